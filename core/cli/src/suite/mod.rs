@@ -269,6 +269,7 @@ impl TestSuite {
         let shows_progress = stderr().is_terminal();
         let work = |job: usize, results: Sender<Done>| {
             process::stay_on_a_core(job, pools.len());
+            process::relax_timers();
             loop {
                 let next = tasks.lock().unwrap_or_else(PoisonError::into_inner).next();
                 let Some(task) = next else { return };

@@ -53,14 +53,30 @@ pub struct Cluster<'a> {
     programs: BTreeMap<ServerId, Program>,
     /// The lines of all answers, in their order.
     pub answers: Vec<String>,
-    /// The short answers by their line. More than half of all answers repeat an earlier one.
-    known: HashMap<String, Answer>,
+    known: Known,
+}
+
+/// The short answers by their line. More than half of all answers repeat an earlier one.
+#[derive(Default)]
+struct Known(HashMap<String, Answer>);
+
+impl Known {
+    /// Reads the answer to an input, unless it was read before.
+    fn read(&mut self, input: &Input, text: &str) -> Result<Answer, Fault> {
+        if matches!(input, Input::Start(_)) || text.len() > LONGEST_KEPT {
+            return protocol::answer_to(input, text);
+        }
+        if let Some(answer) = self.0.get(text) {
+            return Ok(answer.clone());
+        }
+        protocol::answer_to(input, text).inspect(|answer| _ = self.0.insert(text.to_owned(), answer.clone()))
+    }
 }
 
 impl<'a> Cluster<'a> {
     /// Creates a cluster. No program runs yet.
     pub fn new(command: &'a [OsString], limits: Limits, pool: Option<&'a Pool>) -> Cluster<'a> {
-        Cluster { command, limits, pool, programs: BTreeMap::new(), answers: Vec::new(), known: HashMap::new() }
+        Cluster { command, limits, pool, programs: BTreeMap::new(), answers: Vec::new(), known: Known::default() }
     }
 
     fn idle(&self) -> Option<Program> {
@@ -83,12 +99,7 @@ impl Programs for Cluster<'_> {
         // After a mistake, the process ends.
         let could_restart = std::mem::take(&mut program.can_restart);
         let text = program.ask(&line, time, self.limits)?;
-        let known = if to_start { None } else { self.known.get(&text).cloned() };
-        let is_kept = known.is_none() && !to_start && text.len() <= LONGEST_KEPT;
-        let answer = known.map_or_else(|| protocol::answer_to(input, &text), Ok);
-        if is_kept && let Ok(answer) = &answer {
-            self.known.insert(text.clone(), answer.clone());
-        }
+        let answer = self.known.read(input, &text);
         self.answers.push(text);
         program.can_restart = answer.as_ref().is_ok_and(|answer| match to_start {
             true => answer.supports.contains(&Feature::Restart),
@@ -159,6 +170,16 @@ pub fn stay_on_a_core(job: usize, jobs: usize) {
     }
     #[cfg(not(target_os = "linux"))]
     let _ = (job, jobs);
+}
+
+/// Lets the real timers of this thread, and of the programs that it starts, end a little late.
+///
+/// A program has only simulated timers. But the runtime of Go looks at each blocked read after 20 µs, and these looks
+/// cost an eighth of the time.
+pub fn relax_timers() {
+    // After an error, the timers stay as they are.
+    #[cfg(target_os = "linux")]
+    let _ = rustix::thread::set_current_timer_slack(std::num::NonZeroU64::new(4_000_000));
 }
 
 /// Returns a command line as a person types it.

@@ -216,16 +216,15 @@ struct Fields<'v> {
     /// The place of the effect.
     effect: Option<usize>,
     all: &'v Map<String, Value>,
-    /// The names that were asked for, and the number of those that are there.
+    /// The names that were asked for.
     known: Vec<&'static str>,
-    found: usize,
 }
 
 impl<'v> Fields<'v> {
     fn of(effect: Option<usize>, value: &'v Value, expected: &str) -> Result<Fields<'v>, String> {
         let path = || effect.map(|place| format!("effects[{place}]")).unwrap_or_default();
         let all = value.as_object().ok_or_else(|| mistake(&path(), expected, Some(value)))?;
-        Ok(Fields { effect, all, known: Vec::with_capacity(8), found: 0 })
+        Ok(Fields { effect, all, known: Vec::with_capacity(8) })
     }
 
     /// Reads a field that must be there.
@@ -247,7 +246,6 @@ impl<'v> Fields<'v> {
     ) -> Result<Option<T>, String> {
         self.known.push(name);
         let Some(value) = self.all.get(name) else { return Ok(None) };
-        self.found += 1;
         read(value).map(Some).ok_or_else(|| mistake(&self.path(name), expected, Some(value)))
     }
 
@@ -257,8 +255,7 @@ impl<'v> Fields<'v> {
 
     /// Fails if a field is left.
     fn end(&self, what: impl Display) -> Result<(), String> {
-        let is_unknown = |name: &&String| self.found < self.all.len() && !self.known.contains(&name.as_str());
-        match self.all.keys().find(is_unknown) {
+        match self.all.keys().find(|name| !self.known.contains(&name.as_str())) {
             None => Ok(()),
             Some(name) => {
                 Err(format!("{}: {what} has no such field. Its fields are {}", self.path(name), self.known.join(", ")))
