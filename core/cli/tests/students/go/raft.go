@@ -536,14 +536,14 @@ func (s *Server) finishChange() {
 }
 
 // Report returns what raftlab checks after each step.
-func (s *Server) Report() map[string]any {
+func (s *Server) Report() Report {
 	terms := make([]int, len(s.Log))
 	for i, entry := range s.Log {
 		terms[i] = entry.Term
 	}
-	report := map[string]any{"role": s.role, "term": s.Term, "vote": nil, "log": terms, "log_first": s.Snapshot.Index + 1}
+	report := Report{Role: s.role, Term: s.Term, Log: terms, LogFirst: s.Snapshot.Index + 1}
 	if s.Vote != 0 {
-		report["vote"] = s.Vote
+		report.Vote = &s.Vote
 	}
 	return report
 }
