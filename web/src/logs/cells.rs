@@ -87,7 +87,7 @@ impl Shown {
         self.grid = grid;
         let base = self.base;
         let moved = grid.x(base) as i64;
-        if self.moved != moved {
+        if self.moved != moved && !cells.is_empty() {
             self.moved = moved;
             browser::set(&self.group, "transform", &format!("translate({moved} 0)"));
         }

@@ -59,6 +59,7 @@ pub fn go_to(page: Page) -> El {
         }
     };
     let field = html("input").attr("type", "number").attr("min", "1").attr("step", "1").attr("inputmode", "numeric");
-    let field = field.follow("max", move || page.logs.with(|logs| logs.last.to_string()));
+    // With each new limit, the browser lays out and paints the field again. So it has none while time runs.
+    let field = field.bind("max", move || (!page.playing.get()).then(|| page.logs.with(|logs| logs.last.to_string())));
     html("label").class("go-to").child(html("span").text(common::GO_TO_ENTRY)).child(field.on_number("change", go))
 }

@@ -9,6 +9,7 @@ use super::cells::cells;
 use super::entry_panel;
 use crate::dom::element::{El, html, svg};
 use crate::dom::resize::watch_size;
+use crate::dom::scheduler;
 use crate::dom::signal::Memo;
 use crate::scene::geometry::logs::{CELL, GAP, Grid, LEFT, TOP, WIDE, row as high};
 use crate::scene::geometry::whole;
@@ -92,18 +93,20 @@ fn matrix(page: Page) -> El {
             if shown { format!("M{x} {top}V{end}") } else { String::new() }
         })
     };
-    let wide = Memo::new(move || grid.with(|grid| grid.wide));
+    // The columns stay at their places when the logs scroll.
+    let columns = Memo::new(move || Grid { first: 0, ..grid.get() });
     let number = move |n: u64| {
-        let x = move || whole(LEFT + wide.get() * n as f64 + (wide.get() - GAP) / 2.0);
+        let x = move || columns.with(|columns| whole(columns.x(n) + (columns.wide - GAP) / 2.0));
         let text = svg("text").class("col").follow("x", x).attr("y", "11").attr("aria-hidden", "true");
         text.say(move || (grid.get().first + n).to_string())
     };
     let pitch = Memo::new(move || logs.with(|logs| high(logs.rows.len())));
     let ids = move || rows.with(|rows| rows.iter().map(|id| u64::from(id.0)).collect());
+    let seconds = Memo::new(move || page.watch(|_| scheduler::clock() / 1_000_000));
     let row = move |id: u64| {
         let id = ServerId(id as u32);
         let n = rows.with_untracked(|rows| rows.iter().position(|other| *other == id)).unwrap_or_default();
-        log_row(page, n, id, grid, pitch)
+        log_row(page, n, id, grid, pitch, seconds)
     };
     let empty = || {
         let text = svg("text").class("what").attr("x", whole(LEFT)).attr("y", whole(TOP + 18.0));
@@ -129,9 +132,10 @@ fn bottom(logs: &Logs) -> String {
     whole(TOP + high(logs.rows.len()) * logs.rows.len() as f64)
 }
 
-fn log_row(page: Page, n: usize, id: ServerId, grid: Memo<Grid>, pitch: Memo<f64>) -> El {
+/// Returns the row of a server. While time runs, its name for screen readers changes only with `seconds`.
+fn log_row(page: Page, n: usize, id: ServerId, grid: Memo<Grid>, pitch: Memo<f64>, seconds: Memo<u64>) -> El {
     let row = Memo::new(move || page.logs.with(|logs| logs.rows.iter().find(|row| row.id == id).cloned()));
-    let name = at_ease(page, row, |row| row.as_deref().map(row_name).unwrap_or_default());
+    let name = at_ease(page, move || _ = seconds.get(), row, |row| row.as_deref().map(row_name).unwrap_or_default());
     // The row changes with each entry, and its head seldom.
     let head = Memo::new(move || row.with_some(|row| (row.condition == Condition::Down, note(row))));
     let class = move || {
@@ -144,7 +148,7 @@ fn log_row(page: Page, n: usize, id: ServerId, grid: Memo<Grid>, pitch: Memo<f64
     let line = move |class: &str, d: fn(&Over) -> String| svg("path").class(class).follow("d", move || over.with(d));
     let place = move || over.with(|over| format!("translate({} 0)", over.word.0));
     let word = move || text("next-word", "0").follow("transform", place);
-    let word = move || word().say(at_ease(page, over, |over| over.word.1.clone()));
+    let word = move || word().say(at_ease(page, move || page.moment.track(), over, |over| over.word.1.clone()));
     let in_snapshot = Memo::new(move || row.with_some(|row| row.folded).map(|last| (last, grid.get())));
     let hit = svg("rect")
         .class("hit")
@@ -170,13 +174,13 @@ fn log_row(page: Page, n: usize, id: ServerId, grid: Memo<Grid>, pitch: Memo<f64
         .when(move || over.with(|over| !over.word.1.is_empty()), word)
 }
 
-/// Returns a text for screen readers. While time runs, it changes only a few times per second.
-fn at_ease<T: 'static>(page: Page, of: Memo<T>, said: fn(&T) -> Text) -> impl Fn() -> Text {
+/// Returns a text. While time runs, it changes only with the signal that `beat` reads.
+fn at_ease<T: 'static>(page: Page, beat: impl Fn(), of: Memo<T>, said: fn(&T) -> Text) -> impl Fn() -> Text {
     move || {
         if !page.playing.get() {
             return of.with(said);
         }
-        page.moment.track();
+        beat();
         of.with_untracked(said)
     }
 }
