@@ -112,3 +112,12 @@ test("the line of a partition leaves the bar with its run", async (t) => {
   await until(page, "the other run", ({ servers }) => servers.length === 3);
   await page.waitForFunction(() => !document.querySelector("#scrub-parted")?.getAttribute("d"));
 });
+
+test("no style of another part changes the size of a shape", async (t) => {
+  const page = await openPage(t, { hash });
+  await pause(page);
+  const differing = await page.locator("rect[height]").evaluateAll((shapes) =>
+    shapes.filter((shape) => Number(shape.getAttribute("height")) !== Number.parseFloat(getComputedStyle(shape).height)).map((shape) => shape.outerHTML),
+  );
+  assert.deepEqual(differing, []);
+});

@@ -31,8 +31,6 @@ fn x_of(at: Time, span: Time, width: f64) -> f64 {
 
 thread_local! {
     static WIDTH: Cell<f64> = const { Cell::new(0.0) };
-    /// True if the bar shows a partition. Another run or branch removes its lines.
-    static HAS_LINES: Cell<bool> = const { Cell::new(false) };
     /// The free space at both ends.
     static ROOM: Cell<f64> = const { Cell::new(PAD) };
 }
@@ -73,16 +71,11 @@ pub fn paint(painter: &mut Painter, playback: &Playback, span: Time, aloud: bool
         painter.write("scrub", "aria-valuetext", value);
     }
     let is_parted = !playback.history.lanes.parted.is_empty();
-    if is_parted {
-        paint_partitions(painter, playback, span, width, end);
-    }
-    if HAS_LINES.replace(is_parted) && !is_parted {
-        painter.write("scrub-parted", "d", String::new());
-    }
+    painter.write("scrub-parted", "d", if is_parted { partitions(playback, span, width, end) } else { String::new() });
 }
 
-/// Draws the times with cut links as dashed lines above the track. The last line grows with time.
-fn paint_partitions(painter: &mut Painter, playback: &Playback, span: Time, width: f64, end: f64) {
+/// Returns the times with cut links as dashed lines above the track. The last line grows with time.
+fn partitions(playback: &Playback, span: Time, width: f64, end: f64) -> String {
     let mut d = String::new();
     let mut free = f64::MIN;
     for stretch in playback.history.lanes.parted.iter().rev().take(400).rev() {
@@ -93,7 +86,7 @@ fn paint_partitions(painter: &mut Painter, playback: &Playback, span: Time, widt
             free = to;
         }
     }
-    painter.draw_above("#scrub svg", "scrub-parted", d);
+    d
 }
 
 /// Returns the scrub bar.
@@ -210,7 +203,7 @@ fn key(page: Page, event: &KeyboardEvent) {
 
 fn drawing(page: Page, width: RwSignal<f64>) -> El {
     let (top, high) = TRACK;
-    let track = rect(top, high).class("track").attr("x", whole(ROOM.get() - 5.0)).attr("rx", whole(high / 2.0));
+    let track = rect(top, high).class("rail").attr("x", whole(ROOM.get() - 5.0)).attr("rx", whole(high / 2.0));
     let track = track.follow("width", move || whole((width.get() - 2.0 * ROOM.get() + 10.0).max(0.0)));
     let landmarks = Memo::new(move || {
         let ((_, span), width) = (page.paint.get(), width.get());
@@ -228,5 +221,6 @@ fn drawing(page: Page, width: RwSignal<f64>) -> El {
         .child(band_name().attr("id", "scrub-open-name"))
         .child(landmarks::view(landmarks))
         .child(rect(top - 1.0, high + 2.0).class("later").attr("id", "scrub-later").attr("width", "0"))
+        .child(svg("path").class("scrub-parted").attr("id", "scrub-parted"))
         .child(hand)
 }
