@@ -37,6 +37,9 @@ const WORLDS = [
   { name: "15 servers, 1,000 messages", text: world(15, 360), messages: 950, promised: 16 },
 ];
 
+/** The speeds at which frames are measured. */
+const PACES = [0.05, 1, 10];
+
 /**
  * Wrong rules whose violation is known: every fourth one of the table that `cargo test --profile checked -p it verdicts
  * -- --nocapture` prints.
@@ -67,10 +70,10 @@ const WRONG_RULES = [
 
 const FIRST = { name: "first visit", text: null, layout: "start" };
 
-const PARTS = { start: firstVisit, frames: frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
-
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
+const against = option("against");
+const PARTS = { start: firstVisit, frames: against ? frameRatio : frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
 const many = Number(option("seeks", 1_000));
@@ -144,11 +147,10 @@ function watchRing() {
 
 /** Main-thread time of a frame. */
 async function frameCost() {
-  if (option("against")) return frameRatio(option("against"));
   console.log("\nMain-thread time of a frame, milliseconds of processor time");
   row("world", "pace", "messages", "frames", "p50", "p95", "p99", "max", "promised p95", "where it goes, on average");
   for (const { messages, promised, ...place } of WORLDS) {
-    for (const pace of [0.05, 1, 10]) {
+    for (const pace of PACES) {
       await opened(place, { at: 2, pace }, async (page) => {
         const { inFlight } = await state(page);
         if (inFlight < messages) throw new Error(`only ${inFlight} messages are on their way`);
@@ -162,12 +164,12 @@ async function frameCost() {
 }
 
 /** The frames of two release folders, in turns of one second. The speed of a shared machine changes more slowly. */
-async function frameRatio(folder) {
-  const other = await servePage({ root: resolve(folder) });
-  console.log(`\nMain-thread time of a frame, milliseconds of processor time: ${folder}, this page, and their ratio`);
+async function frameRatio() {
+  const other = await servePage({ root: resolve(against) });
+  console.log(`\nMain-thread time of a frame, milliseconds of processor time: ${against}, this page, and their ratio`);
   row("world", "pace", "p50", "p95");
   for (const place of WORLDS) {
-    for (const pace of [0.05, 1, 10]) {
+    for (const pace of PACES) {
       const times = [[], []];
       const inTurns = async (pages) => {
         for (let turn = 0; turn < seconds; turn += 1) {
