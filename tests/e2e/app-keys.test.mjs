@@ -124,6 +124,7 @@ test("keys of one character can be switched off, and the choice stays", async (t
   await button(page, "Help: legend and keys").click();
   await page.getByRole("checkbox", { name: "Single-key shortcuts" }).check();
   await page.keyboard.press("Escape");
+  await page.locator("dialog").waitFor({ state: "detached" });
   const here = await state(page);
   await page.keyboard.press("w");
   await until(page, "keys are heard again", ({ digest }) => digest !== here.digest);
