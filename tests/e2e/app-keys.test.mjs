@@ -124,8 +124,29 @@ test("keys of one character can be switched off, and the choice stays", async (t
   await button(page, "Help: legend and keys").click();
   await page.getByRole("checkbox", { name: "Single-key shortcuts" }).check();
   await page.keyboard.press("Escape");
-  await page.locator("dialog").waitFor({ state: "detached" });
   const here = await state(page);
   await page.keyboard.press("w");
   await until(page, "keys are heard again", ({ digest }) => digest !== here.digest);
+});
+
+test("a key works before the browser has reported that a dialog is closed", async (t) => {
+  const page = await openPage(t, { hash: RUN });
+  const closeAndPress = (key) =>
+    page.evaluate((key) => {
+      const dialog = document.querySelector("dialog");
+      const focused = document.activeElement;
+      const reported = new Promise((done) => dialog.addEventListener("close", () => setTimeout(done)));
+      dialog.close();
+      focused.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+      return reported;
+    }, key);
+  await page.keyboard.press("?");
+  await page.getByRole("dialog", { name: "Legend and keys" }).waitFor();
+  // The late report about the first dialog leaves the second one open.
+  await closeAndPress("o");
+  await page.locator("dialog[open] #library-words:focus").waitFor();
+  // A field of a closed dialog takes no text.
+  await closeAndPress("Home");
+  await until(page, "the start", ({ t }) => t === 0);
+  assert.equal(await page.locator("dialog").count(), 0);
 });

@@ -91,8 +91,6 @@ test("homework leads to the exercises, and a link opens", async (t) => {
   await page.keyboard.press("Enter");
   await button(page, "Check the solutions of a class …").waitFor();
   await page.keyboard.press("Escape");
-  // The browser reports a closed dialog with the next frame. Until then, keys belong to the dialog.
-  await page.locator("dialog").waitFor({ state: "detached" });
   await ask(page, "https://example.org/raft/#demo=figure-8&at=438ms");
   await page.keyboard.press("Enter");
   await until(page, "the moment", (now) => now.t === 438_000);

@@ -185,10 +185,13 @@ fn key(page: Page, event: &KeyboardEvent) {
     let pressed = event.key();
     let Some(command) = keymap::command(&pressed, page.figure.raftscope) else { return };
     // A dialog closes itself, and keys in a field are text.
-    if page.dialog.get_untracked().is_some() {
+    if browser::find("dialog[open]").is_some() {
         return;
     }
-    let tag = browser::target(event).map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
+    // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
+    page.dialog.set_if_new(None);
+    let target = browser::target(event).filter(|element| matches!(element.closest("dialog"), Ok(None)));
+    let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
     let typing = matches!(tag.as_str(), "input" | "textarea" | "select");
     let leaves = pressed == "Escape";
     if typing && !leaves {

@@ -329,5 +329,18 @@ fn listen(target: &web_sys::EventTarget, event: &'static str, mut act: Box<dyn F
     // The function does not subscribe to the signals that it reads.
     let act: Closure<dyn FnMut(Event)> = Closure::new(move |event| untrack(|| act(event)));
     let _ = target.add_event_listener_with_callback(event, act.as_ref().unchecked_ref());
-    keep(act);
+    keep(Listener { target: target.clone(), event, act });
+}
+
+/// A listener that ends with its owner. Some events, such as `close`, still arrive after their element was removed.
+struct Listener {
+    target: web_sys::EventTarget,
+    event: &'static str,
+    act: Closure<dyn FnMut(Event)>,
+}
+
+impl Drop for Listener {
+    fn drop(&mut self) {
+        let _ = self.target.remove_event_listener_with_callback(self.event, self.act.as_ref().unchecked_ref());
+    }
 }
