@@ -102,7 +102,10 @@ fn matrix(page: Page) -> El {
     };
     let pitch = Memo::new(move || logs.with(|logs| high(logs.rows.len())));
     let ids = move || rows.with(|rows| rows.iter().map(|id| u64::from(id.0)).collect());
-    let seconds = Memo::new(move || page.watch(|_| scheduler::clock() / 1_000_000));
+    let seconds = Memo::new(move || {
+        page.moment.track();
+        scheduler::clock() / 1_000_000
+    });
     let row = move |id: u64| {
         let id = ServerId(id as u32);
         let n = rows.with_untracked(|rows| rows.iter().position(|other| *other == id)).unwrap_or_default();

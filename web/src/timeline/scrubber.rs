@@ -70,6 +70,7 @@ pub fn paint(painter: &mut Painter, playback: &Playback, span: Time, aloud: bool
             if read { Preview::of(playback, playback.now()).said() } else { common::moment(playback.now()).into() };
         painter.write("scrub", "aria-valuetext", value);
     }
+    // A first visit has no partition, and so does not load the code that draws one.
     let is_parted = !playback.history.lanes.parted.is_empty();
     painter.write("scrub-parted", "d", if is_parted { partitions(playback, span, width, end) } else { String::new() });
 }
