@@ -68,12 +68,16 @@ const WRONG_RULES = [
   "may-read = committed-term = committed-term",
 ];
 
+/** The two times of a seek. */
+const SEEK_ROWS = ["the seek, and all that is shown of it made anew", "with style, layout and paint"];
+
 const FIRST = { name: "first visit", text: null, layout: "start" };
 
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, frames: against ? frameRatio : frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
+const PARTS = { start: firstVisit, frames: frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
+if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
 const many = Number(option("seeks", 1_000));
@@ -173,20 +177,27 @@ async function frameRatio() {
       const times = [[], []];
       const inTurns = async (pages) => {
         for (let turn = 0; turn < seconds; turn += 1) {
-          for (const side of turn % 2 === 0 ? [0, 1] : [1, 0]) {
+          for (const side of sides(turn)) {
             times[side].push(...frames(await played(pages[side], 1)).map((frame) => frame.cpu));
           }
         }
       };
       await opened(place, { at: 2, pace, from: other }, (before) => opened(place, { at: 2, pace }, (now) => inTurns([before, now])));
-      const compared = (share) => {
-        const [before, now] = times.map((cpu) => percentile(cpu, share));
-        return `${before.toFixed(1)}, ${now.toFixed(1)}: ${(now / before).toFixed(2)}`;
-      };
-      row(place.name, pace, compared(0.5), compared(0.95));
+      row(place.name, pace, compared(times, 0.5), compared(times, 0.95));
     }
   }
   await other.close();
+}
+
+/** The order of the two pages in a turn. Each is the first one equally often. */
+function sides(turn) {
+  return turn % 2 === 0 ? [0, 1] : [1, 0];
+}
+
+/** A percentile of the times of both pages, and their ratio. */
+function compared(times, share) {
+  const [before, now] = times.map((cpu) => percentile(cpu, share));
+  return `${before.toFixed(1)}, ${now.toFixed(1)}: ${(now / before).toFixed(2)}`;
 }
 
 /** The time of a frame in each browser. Only Chromium tells the processor time, so this is real time. */
@@ -273,11 +284,9 @@ function hour() {
   return `${lines.join("\n")}\n`;
 }
 
-/** Jumps all over an hour of a million events. */
-async function seeks() {
-  console.log("\nSeeks in an hour of a million events, milliseconds of processor time");
-  row("", "seeks", "p50", "p99", "max", "promised p99");
-  await opened({ text: null }, {}, async (page) => {
+/** Opens a page that has seen the whole hour, and has done its first seeks. */
+function afterHour(from, act) {
+  return opened({ text: null }, { from }, async (page) => {
     const end = 3_600_000_000;
     await command(page, "load", { text: hour() });
     await command(page, "pause");
@@ -286,38 +295,75 @@ async function seeks() {
     await until(page, "the end of the hour", ({ t }) => t === end, 600_000);
     console.log(`  the hour was seen after ${((Date.now() - began) / 1_000).toFixed(1)} s`);
     console.log(`  all of WebAssembly's memory is ${(await weigh(page)).wasm.toFixed(0)} MB; promised for the history 64 MB`);
-    let random = 0x9e3779b9;
-    const next = () => {
-      random ^= random << 13;
-      random ^= random >>> 17;
-      random ^= random << 5;
-      return (random >>> 0) / 2 ** 32;
-    };
-    const shares = Array.from({ length: many }, next);
-    // As somebody does who drags along the bar; in the page itself, so that nothing but the seeks is
-    // measured; each has its frame to be drawn in.
-    const jump = (shares) =>
-      page.evaluate(async (shares) => {
-        const bar = document.querySelector("#scrub");
-        const { left, top, width } = bar.getBoundingClientRect();
-        const point = (type, clientX) => bar.dispatchEvent(new PointerEvent(type, { clientX, clientY: top + 4, bubbles: true }));
-        point("pointerdown", left);
-        for (const share of shares) {
-          point("pointermove", left + share * width);
-          await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
-        }
-        point("pointerup", left);
-      }, shares);
-    await jump(shares.slice(0, 20));
-    const events = await traced(page, () => jump(shares));
-    // The seek and the new elements are one task. Drawing is another.
-    const handled = tasks(events).filter(({ frames, stages }) => !frames && stages.script > 0.5).map(({ cpu }) => cpu);
-    const shown = [0.5, 0.99, 1].map((share) => percentile(handled, share).toFixed(1));
-    row("the seek, and all that is shown of it made anew", handled.length, ...shown, verdict(percentile(handled, 0.99), 33));
-    const all = frames(events).map(({ cpu }) => cpu);
-    const whole = [0.5, 0.99, 1].map((share) => percentile(all, share).toFixed(1));
-    row("with style, layout and paint", all.length, ...whole, "");
+    await page.evaluate(drag, moments(20));
+    await act(page);
   });
+}
+
+/** So many places on the scrub bar, as shares of its width. They are the same in each run. */
+function moments(length) {
+  let random = 0x9e3779b9;
+  return Array.from({ length }, () => {
+    random ^= random << 13;
+    random ^= random >>> 17;
+    random ^= random << 5;
+    return (random >>> 0) / 2 ** 32;
+  });
+}
+
+/** Runs in the page, so that only the seeks are measured: drags along the bar, with a frame for each seek. */
+async function drag(shares) {
+  const bar = document.querySelector("#scrub");
+  const { left, top, width } = bar.getBoundingClientRect();
+  const point = (type, clientX) => bar.dispatchEvent(new PointerEvent(type, { clientX, clientY: top + 4, bubbles: true }));
+  point("pointerdown", left);
+  for (const share of shares) {
+    point("pointermove", left + share * width);
+    await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+  }
+  point("pointerup", left);
+}
+
+/** The times of the seeks in a drag, for each of the `SEEK_ROWS`. */
+async function dragged(page, shares) {
+  const events = await traced(page, () => page.evaluate(drag, shares));
+  // The seek and the new elements are one task. Drawing is another.
+  const handled = tasks(events).filter(({ frames, stages }) => !frames && stages.script > 0.5);
+  return [handled, frames(events)].map((all) => all.map(({ cpu }) => cpu));
+}
+
+/** Jumps all over an hour of a million events. */
+async function seeks() {
+  console.log("\nSeeks in an hour of a million events, milliseconds of processor time");
+  await afterHour(server, async (page) => {
+    row("", "seeks", "p50", "p99", "max", "promised p99");
+    for (const [n, times] of (await dragged(page, moments(many))).entries()) {
+      const shown = [0.5, 0.99, 1].map((share) => percentile(times, share).toFixed(1));
+      row(SEEK_ROWS[n], times.length, ...shown, n === 0 ? verdict(percentile(times, 0.99), 33) : "");
+    }
+  });
+}
+
+/** The same seeks in two release folders, in turns of one drag. */
+async function seekRatio() {
+  const TURN = 50;
+  const other = await servePage({ root: resolve(against) });
+  console.log(`\nSeeks in an hour of a million events, milliseconds of processor time: ${against}, this page, and their ratio`);
+  const shares = moments(many);
+  const times = SEEK_ROWS.map(() => [[], []]);
+  const inTurns = async (pages) => {
+    for (let turn = 0; turn * TURN < many; turn += 1) {
+      for (const side of sides(turn)) {
+        const rows = await dragged(pages[side], shares.slice(turn * TURN, (turn + 1) * TURN));
+        // The first task of a drag has two seeks: the press and the first move.
+        rows.forEach((cpu, n) => times[n][side].push(...cpu.slice(1)));
+      }
+    }
+  };
+  await afterHour(other, (before) => afterHour(server, (now) => inTurns([before, now])));
+  row("", "p50", "p95", "p99");
+  SEEK_ROWS.forEach((name, n) => row(name, ...[0.5, 0.95, 0.99].map((share) => compared(times[n], share))));
+  await other.close();
 }
 
 /** The heap in so many minutes of play: worlds beside each other, as nothing of it is timed. */
