@@ -1,11 +1,12 @@
 //! Keyframes: copies of a run at some of its events. Every event of the run is close to one of them.
 
+use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::world::run::Run;
 
-/// The maximum number of keyframes. When it is exceeded, every other keyframe is removed.
+/// The maximum number of keyframes. A long run keeps so many: each new one replaces an old one.
 const MOST: usize = 512;
 
 /// The approximate maximum of memory that only keyframes use, in bytes.
@@ -24,23 +25,22 @@ const MOST_NEAR: usize = 8;
 /// A copy of the run at one of its events.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframe {
-    pub(super) run: Run,
+    /// It is boxed, because a list of keyframes moves them when it loses one.
+    pub(super) run: Box<Run>,
     /// The number of records before it.
     pub(super) records: usize,
     bytes: usize,
+    effort: u64,
 }
 
 impl Keyframe {
     pub(super) fn new(run: &Run, records: usize) -> Keyframe {
-        Keyframe { run: run.clone(), records, bytes: run.world().bytes_of_a_clone() }
+        let world = run.world();
+        Keyframe { run: Box::new(run.clone()), records, bytes: world.bytes_of_a_clone(), effort: world.effort() }
     }
 
     pub(super) fn events(&self) -> u64 {
         self.run.world().events()
-    }
-
-    fn effort(&self) -> u64 {
-        self.run.world().effort()
     }
 }
 
@@ -69,7 +69,7 @@ impl Keyframes {
     /// Adds a keyframe after an event if the distance is large enough.
     pub(super) fn pass(&mut self, run: &Run, records: impl Fn() -> usize) {
         let effort = run.world().effort();
-        if self.all.last().is_none_or(|last| effort >= last.effort() + self.spacing) {
+        if self.all.last().is_none_or(|last| effort >= last.effort + self.spacing) {
             let keyframe = Keyframe::new(run, records());
             self.bytes += keyframe.bytes;
             self.all.push(keyframe);
@@ -81,28 +81,19 @@ impl Keyframes {
         }
     }
 
-    /// Removes the keyframes whose neighbours are close enough to each other.
+    /// Removes the first keyframe whose neighbours are close enough to each other. Without one, the distance doubles.
     fn thin_out(&mut self) {
-        self.spacing *= 2;
-        let efforts: Vec<u64> = self.all.iter().map(Keyframe::effort).collect();
-        let (mut place, mut kept) = (0, 0);
-        self.all.retain(|keyframe| {
-            place += 1;
-            let next = efforts.get(place).copied();
-            let needed = place == 1 || next.is_none_or(|next| next > kept + self.spacing);
-            if needed {
-                kept = keyframe.effort();
-            }
-            needed
-        });
-        self.bytes = self.all.iter().map(|keyframe| keyframe.bytes).sum();
+        match self.all.windows(3).position(|three| three[2].effort <= three[0].effort + self.spacing) {
+            Some(before) => self.bytes -= self.all.remove(before + 1).bytes,
+            None => self.spacing *= 2,
+        }
     }
 
     fn pass_near(&mut self, run: &Run, records: impl Fn() -> usize) {
         let (effort, spacing) = (run.world().effort(), self.near_spacing());
         match (self.near.front(), self.near.back()) {
-            (Some(first), Some(last)) if first.effort() <= effort && effort < last.effort() + spacing => return,
-            (Some(first), Some(last)) if first.effort() <= effort && effort < last.effort() + 2 * spacing => {}
+            (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + spacing => return,
+            (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + 2 * spacing => {}
             // The run continues at another place.
             _ => self.near.clear(),
         }
@@ -127,8 +118,8 @@ impl Keyframes {
     /// Returns the last keyframe for which the condition holds. If the distance from there to `than` is long, returns a
     /// later one between them.
     pub(super) fn earlier<'k>(&'k self, than: &'k Keyframe, before: impl Fn(&Run) -> bool) -> &'k Keyframe {
-        let far = than.effort().saturating_sub(self.spacing.max(LONG_WAY));
-        let on_the_way = self.all.partition_point(|keyframe| keyframe.effort() < far);
+        let far = than.effort.saturating_sub(self.spacing.max(LONG_WAY));
+        let on_the_way = self.all.partition_point(|keyframe| keyframe.effort < far);
         let early = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
         let found = self.all.get(early.max(on_the_way)).unwrap_or(than);
         if found.events() < than.events() { found } else { than }
@@ -161,7 +152,8 @@ mod tests {
         while run.world().events() < EVENTS && run.step(&mut trace) {
             keyframes.pass(&run, || 0);
         }
-        assert!(keyframes.all.len() <= MOST && keyframes.spacing > FIRST_SPACING);
+        assert_eq!(keyframes.all.len(), MOST);
+        assert!(keyframes.spacing > FIRST_SPACING);
         let way = |event: u64| event - keyframes.last(|run| run.world().events() <= event).events();
         let longest = (0..EVENTS).map(way).max();
         assert!(longest < Some(EVENTS / 100), "a seek repeats {longest:?} events");

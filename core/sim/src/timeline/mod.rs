@@ -389,7 +389,7 @@ impl Timeline {
         if !self.recent.covers(keyframe.events()) {
             self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);
         }
-        self.run = keyframe.run.clone();
+        self.run = Run::clone(&keyframe.run);
     }
 
     /// Moves to the last keyframe before a future time if it is nearer than the current moment.
@@ -399,13 +399,13 @@ impl Timeline {
             return;
         }
         if self.recent.covers(nearest.events()) {
-            self.run = nearest.run.clone();
+            self.run = Run::clone(&nearest.run);
             return;
         }
         let near = time.since(REACH);
         let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= near);
         if keyframe.events() > self.events() {
-            self.run = keyframe.run.clone();
+            self.run = Run::clone(&keyframe.run);
             self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);
         }
     }
