@@ -170,6 +170,21 @@ fn a_mistake_is_found_shortened_and_repeated() {
     assert_eq!(without_time(&first.out), without_time(&replay().out));
 }
 
+/// The search finds this mistake after more than 50 faults, and most of them have nothing to do with it.
+#[test]
+fn a_failure_of_a_search_loses_the_faults_that_it_does_not_need() {
+    let program = [&*raft_core(), "--bug", "double-vote"];
+    let answer = test("shortened", &["--stage", "re-election", "--random", "--seeds", "4..5"], &program);
+    assert_eq!(answer.code, 1, "{}{}", answer.out, answer.err);
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("shortened/raftlab-failures/re-election-seed-4.raft");
+    let text = fs::read_to_string(&file).expect("the scenario of the failure");
+    let steps = raft_sim::scenario::parse(&text).expect("a scenario").scenario.steps;
+    assert!(steps.len() <= 10, "{} steps:\n{text}", steps.len());
+    let replay = ["test", "--replay", file.to_str().expect("a path in UTF-8"), "--"];
+    let again = raftlab(&[&replay, &program[..]].concat(), "");
+    assert!(again.code == 1 && again.out.contains("voted for both"), "{}{}", again.out, again.err);
+}
+
 /// Programs of students with one mistake each: the lines that change, a run that shows the mistake, and its name.
 const MISTAKES: [(&str, [&str; 2], &str, &str); 4] = [
     (

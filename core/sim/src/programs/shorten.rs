@@ -24,8 +24,7 @@ pub fn shorten(
     };
     let (mut best, mut left) = (scenario.clone(), runs);
     let mut attempt = |best: &mut Scenario, next: Scenario| {
-        // A later step may refer to something that is gone, such as a server.
-        let is_valid = left > 0 && next != *best && parse(&format(&next)).is_ok_and(|parsed| parsed.scenario == next);
+        let is_valid = left > 0 && next != *best && has_text(&next);
         left -= usize::from(is_valid);
         let shorter = is_valid && fails(&next);
         if shorter {
@@ -33,6 +32,11 @@ pub fn shorten(
         }
         shorter
     };
+    if condition.is_some() {
+        // An unfinished program makes no progress even without faults, and each of its runs lasts until the time limit.
+        let calm = without_faults(&best, condition);
+        attempt(&mut best, calm);
+    }
     loop {
         let before = best.clone();
         remove_steps(&mut best, condition, &mut attempt);
@@ -42,6 +46,13 @@ pub fn shorten(
             return best;
         }
     }
+}
+
+/// Returns true if a text can describe the scenario. A step may refer to something that is gone, such as a server.
+fn has_text(scenario: &Scenario) -> bool {
+    // A played scenario has the answers of its programs, which no text contains.
+    let programs = scenario.programs.clone();
+    parse(&format(scenario)).is_ok_and(|parsed| Scenario { programs, ..parsed.scenario } == *scenario)
 }
 
 /// Tries to replace the best scenario. Returns true if the new one fails in the same way.
@@ -103,6 +114,23 @@ fn changes_nothing(scenario: &Scenario, place: (usize, usize)) -> bool {
         }
         _ => false,
     }
+}
+
+/// Returns the scenario without all actions that can go, and without their repairs.
+fn without_faults(scenario: &Scenario, condition: Option<&str>) -> Scenario {
+    let mut calm = scenario.clone();
+    let stays =
+        |action: &Action| !can_go(action, condition) && !matches!(action, Action::Restart(_) | Action::Resume(_));
+    for step in 0..calm.steps.len() {
+        calm.steps[step].actions.retain(stays);
+        for action in (0..calm.steps[step].actions.len()).rev() {
+            if changes_nothing(&calm, (step, action)) {
+                calm.steps[step].actions.remove(action);
+            }
+        }
+    }
+    calm.steps.retain(|step| !is_empty(step));
+    calm
 }
 
 /// Removes runs of steps: first half of them, at the end single ones.

@@ -193,6 +193,15 @@ fn a_shortened_scenario_has_no_repairs_of_faults_that_are_gone() {
 }
 
 #[test]
+fn a_program_without_any_progress_loses_all_faults_in_one_run() {
+    let steps = "at 0ms isolate S1\nat 1ms crash S2\nat 2ms heal\nrestart S2\nexpect one leader within 1s";
+    let run = played(steps, |_, _, _| Answer::default());
+    let shortest = super::shorten::shorten(&run.scenario, &run.problem.expect("no leader"), 1, |_| true);
+    let left: Vec<_> = shortest.steps.iter().flat_map(|step| &step.actions).collect();
+    assert!(matches!(left[..], [crate::scenario::Action::Expect { .. }]), "{left:?}");
+}
+
+#[test]
 fn a_timer_that_does_not_fit_its_role_explains_a_run_without_progress() {
     use RoleName::{Candidate, Follower, Leader};
     // The role of S1 and the timers that it sets, in its first answer and in each later one.
