@@ -1,10 +1,9 @@
-// Bundles the editor and the interpreter for a reader's program into www/program/dist, with the licences of their
-// packages. Equal files stay as they are, so that `serve` does not build the page again.
-// Usage: node program.mjs
+// Bundles the editor and the interpreter for a reader's program into a folder, with the licences of their packages.
+// Usage: node program.mjs FOLDER
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join, relative } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
@@ -12,7 +11,7 @@ const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 // Packages are those of the browser tests.
 const require = createRequire(at("tests/e2e/package.json"));
 const packages = at("tests/e2e/node_modules");
-const out = at("www/program/dist");
+const out = resolve(process.argv[2]);
 
 const { metafile, outputFiles } = await require("esbuild").build({
   entryPoints: ["editor", "files", "worker"].map((name) => at(`web/program/${name}.js`)),
@@ -23,7 +22,6 @@ const { metafile, outputFiles } = await require("esbuild").build({
   write: false,
   outdir: out,
   nodePaths: [packages],
-  external: ["./simulator.js"],
   plugins: [
     {
       name: "templates are texts",
@@ -36,12 +34,8 @@ const { metafile, outputFiles } = await require("esbuild").build({
   ],
 });
 
-function write(name, contents) {
-  const path = join(out, name);
-  if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) return;
-  mkdirSync(out, { recursive: true });
-  writeFileSync(path, contents);
-}
+mkdirSync(out, { recursive: true });
+const write = (name, contents) => writeFileSync(join(out, name), contents);
 
 for (const { path, contents } of outputFiles) write(relative(out, path), contents);
 

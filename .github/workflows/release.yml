@@ -1,5 +1,5 @@
 # Publishes a version on GitHub when it is tagged: `git tag v0.2.0`. It has `raftlab` for Linux, macOS and Windows with
-# the page inside, the page as one file, the npm package, and checksums.
+# the page inside, the page as one file, the packages for cargo and npm, and checksums.
 name: release
 on:
   push:
@@ -22,7 +22,7 @@ jobs:
       - run: cargo xtask dist --single
       - name: The packages can be installed
         run: cargo xtask packages --built
-      - run: mkdir out && mv dist/raft-playground.html target/package/*.tgz out
+      - run: mkdir out && mv dist/raft-playground.html dist/licences.txt target/package/*.tgz target/package/*.crate out
       - uses: actions/upload-artifact@v5
         with:
           name: page
@@ -32,12 +32,14 @@ jobs:
     strategy:
       matrix:
         include:
-          # The program needs a C library that is at least as new as that of the runner.
-          - { runner: ubuntu-24.04, target: x86_64-unknown-linux-gnu }
-          - { runner: ubuntu-24.04-arm, target: aarch64-unknown-linux-gnu }
+          # With musl, the program contains its C library, and starts on any Linux.
+          - { runner: ubuntu-24.04, target: x86_64-unknown-linux-musl }
+          - { runner: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
           - { runner: macos-15, target: aarch64-apple-darwin }
           - { runner: windows-2025, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.runner }}
+    env:
+      TARGET: ${{ matrix.target }}
     defaults:
       run:
         shell: bash
@@ -47,17 +49,22 @@ jobs:
         with:
           name: page
           path: target/page
-      - run: cargo build --release --locked --package raftlab
-        env:
-          RAFTLAB_PAGE: ${{ github.workspace }}/target/page/raft-playground.html
-      - name: Pack
+      - if: runner.os == 'Linux'
         run: |
-          mkdir out
-          tar -czf "out/raftlab-${{ matrix.target }}.tar.gz" -C target/release "raftlab${{ runner.os == 'Windows' && '.exe' || '' }}"
+          sudo apt-get update
+          sudo apt-get install --yes musl-tools
+          echo "CC_${TARGET//-/_}=musl-gcc" >> "$GITHUB_ENV"
+      - run: cargo xtask archive "$TARGET" --dist target/page
+      - name: The program of the archive starts on a Linux of 2019
+        if: runner.os == 'Linux'
+        run: |
+          mkdir unpacked
+          tar -xzf "target/package/raftlab-$TARGET.tar.gz" -C unpacked
+          docker run --rm --network none --volume "$PWD/unpacked:/raftlab:ro" debian:10-slim /raftlab/raftlab check '#demo=figure-8'
       - uses: actions/upload-artifact@v5
         with:
           name: raftlab-${{ matrix.target }}
-          path: out
+          path: target/package/raftlab-${{ matrix.target }}.tar.gz
   publish:
     needs: raftlab
     runs-on: ubuntu-24.04

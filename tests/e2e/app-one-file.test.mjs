@@ -9,11 +9,11 @@ import { after, before, describe, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { launch, open } from "./lib/browser.mjs";
+import { writeOneFile } from "./lib/one-file.mjs";
 import { button, leader, pause, playFigure, raftlabPath, state, until } from "./lib/play.mjs";
 import { copyProgram, crashAndBranch, servePlay } from "./lib/program.mjs";
 import { DIST, DRAFT, servePage } from "./lib/server.mjs";
 
-const WRITER = fileURLToPath(new URL("../../xtask/single/main.mjs", import.meta.url));
 const PACKAGE_WRITER = fileURLToPath(new URL("../../xtask/npm/main.mjs", import.meta.url));
 /** Many mail servers accept 10 MB. The limit shows growth that nobody wanted. */
 const MOST_BYTES = 2_800_000;
@@ -25,7 +25,7 @@ describe("the page as one file", { skip: DRAFT }, () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "one file "));
     file = join(folder, "raft-playground.html");
-    execFileSync("node", [WRITER, DIST, file]);
+    writeOneFile(file);
     // The first build takes longer than a test.
     raftlabPath();
     browser = await launch();
@@ -67,6 +67,13 @@ describe("the page as one file", { skip: DRAFT }, () => {
   test("a scenario of the library opens in another language", async (t) => {
     const page = await opened(t, "?lang=zh#demo=figure-8");
     await page.getByRole("button", { name: "播放" }).waitFor();
+  });
+
+  test("its help opens the licences of the code inside", async (t) => {
+    const page = await opened(t);
+    await button(page, /^Help/).click();
+    const address = await page.getByRole("link", { name: "Licences" }).getAttribute("href");
+    assert.match(await page.evaluate(async (address) => (await fetch(address)).text(), address), /^leptos 0\./m);
   });
 
   // `cargo xtask packages` tests the same in pages of bundlers.

@@ -503,7 +503,8 @@ function beside(page, histories) {
 /** Returns the output of the released command line. Meanwhile, this process still listens to the browser. */
 async function raftlab(...words) {
   const cargo = ["run", "--quiet", "--release", "--package", "raftlab", "--", ...words];
-  return (await promisify(execFile)("cargo", cargo, { cwd: ROOT, maxBuffer: 1 << 26 })).stdout;
+  const env = { ...process.env, RAFTLAB_PAGE: "" };
+  return (await promisify(execFile)("cargo", cargo, { cwd: ROOT, env, maxBuffer: 1 << 26 })).stdout;
 }
 
 /** Frames a second, for three seconds. */

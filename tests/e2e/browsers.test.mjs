@@ -1,16 +1,16 @@
 // The main paths of a reader, the same in each browser. BROWSER names it: chromium (default), firefox or webkit.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 
 import { launch } from "./lib/drivers.mjs";
+import { writeOneFile } from "./lib/one-file.mjs";
 import { leader, state, until } from "./lib/play.mjs";
-import { DIST, DRAFT, servePage, serveSite, STRICT_POLICY } from "./lib/server.mjs";
+import { DRAFT, servePage, serveSite, STRICT_POLICY } from "./lib/server.mjs";
 
 const PATIENCE = 60_000;
 
@@ -160,7 +160,7 @@ test("file: the page in one file plays from a disk, and opens a link", { skip: D
   const folder = mkdtempSync(join(tmpdir(), "one file "));
   t.after(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "raft-playground.html");
-  execFileSync("node", [fileURLToPath(new URL("../../xtask/single/main.mjs", import.meta.url)), DIST, file]);
+  writeOneFile(file);
   await open(pathToFileURL(file).href);
   await until(page, "a leader", leader, PATIENCE);
   await open(`${pathToFileURL(file).href}#demo=figure-8&at=300ms`);

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { button } from "./lib/play.mjs";
-import { serveSite } from "./lib/server.mjs";
+import { DRAFT, serveSite } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
 
@@ -53,6 +53,8 @@ test("each kind of page has its snippet, and those of HTML show the run", async 
   // MDX reads attributes as JSX does: all of them are texts, but for the style.
   assert.match(texts.Docusaurus, /^<iframe( [a-z]+="[^"{}]*")+ style=\{\{width: "100%", border: 0\}\} \/>$/);
   assert.match(texts.MyST, /^```\{iframe\} \S+\n:width: 100%\n\nLeader crash\n```$/);
+  // Only a release has pictures of its scenarios.
+  if (DRAFT) return assert.match(texts["Markdown, with a picture"], /^\[!\[Leader crash\]\(ring\.svg\)/);
   assert.match(texts["Markdown, with a picture"], /^\[!\[Leader crash\]\(\S+\/s\/leader-crash\.png\)\]\(\S+#demo=leader-crash&at=900ms\)$/);
 });
 

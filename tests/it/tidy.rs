@@ -303,7 +303,7 @@ fn versions_of_tools_are_named_once_and_agree() {
     let locked = package.and_then(|package| package.split("version = \"").nth(1)?.split('"').next());
     let locked = locked.expect("the page links wasm-bindgen");
     assert!(text("Cargo.toml").contains(&format!("wasm-bindgen = \"={locked}\"")), "the crate is pinned to {locked}");
-    assert!(text("xtask/src/tools.rs").contains(&format!("version: \"{locked}\"")), "the tool has {locked}");
+    assert!(text("xtask/src/bindgen.rs").contains(&format!("VERSION: &str = \"{locked}\"")), "the tool has {locked}");
     let elsewhere = files(".", &[".toml", ".mjs", ".md", ".html", "run"]).into_iter();
     let elsewhere = elsewhere.filter(|(path, text)| path != "Cargo.toml" && text.contains(locked));
     nothing(elsewhere.map(|(path, _)| path).collect());

@@ -9,13 +9,20 @@ const SHORTENING = 5_000;
 
 const at = (name) => new URL(name, import.meta.url).href;
 
+/** A file did not load. The message is its name in the page. */
+class Missing extends Error {}
+
+/** Loads a file of the page with a function that gets its address. */
+const part = (file, read) => read(at(`../../${file}`)).catch(() => Promise.reject(new Missing(file)));
+
+const compile = async (address) => WebAssembly.compile(await (await fetch(address)).arrayBuffer());
+
 async function prepare() {
-  const bytes = fetch(at("quickjs.wasm")).then((answer) => answer.arrayBuffer());
   const [start, { default: initialise, play, Tests }] = await Promise.all([
-    bytes.then(WebAssembly.compile).then((module) => load(module, { "./protocol.mjs": protocol })),
-    import("./simulator.js"),
+    part("program/dist/quickjs.wasm", compile).then((module) => load(module, { "./protocol.mjs": protocol })),
+    part("simulator/simulator.js", (address) => import(address)),
   ]);
-  await initialise({ module_or_path: at("simulator_bg.wasm") });
+  await part("simulator/simulator_bg.wasm", (address) => initialise({ module_or_path: address }));
   return { start, play, Tests };
 }
 
@@ -26,12 +33,12 @@ function tell(input) {
   postMessage({ type: "asks", input: input.slice(0, 300) });
 }
 
-const prepared = prepare();
+let prepared;
 
 onmessage = async ({ data: { code, text, until, tests } }) => {
   let cluster;
   try {
-    const { start, play, Tests } = await prepared;
+    const { start, play, Tests } = await (prepared ??= prepare());
     cluster = start(code, tell);
     if (!tests) return postMessage({ type: "played", recording: play(text, until, cluster) });
     const all = new Tests();
@@ -41,6 +48,7 @@ onmessage = async ({ data: { code, text, until, tests } }) => {
     }
     postMessage({ type: "done" });
   } catch (error) {
+    if (error instanceof Missing) return postMessage({ type: "missing", file: error.message });
     postMessage({ type: "failed", what: String(error?.message ?? error) });
   } finally {
     cluster?.end();

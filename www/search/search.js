@@ -11,15 +11,27 @@ const SILENT = 6_000;
 
 const inWorker = typeof document === "undefined";
 
-/** The addresses of the search's glue and module. A page in one file has its own: `xtask/single`. */
+/** The addresses of the search's glue and module. A page in one file has its own: `xtask/one-file`. */
 function parts() {
-  const at = (name) => new URL(`dist/${name}`, import.meta.url).href;
-  return globalThis.raftSearchParts ?? { glue: at("searcher.js"), module: at("searcher_bg.wasm") };
+  const at = (name) => new URL(`../simulator/${name}`, import.meta.url).href;
+  return globalThis.raftSearchParts ?? { glue: at("simulator.js"), module: at("simulator_bg.wasm") };
 }
 
+/** A file of the search did not load. The message is its name. */
+class Missing extends Error {}
+
+/** A browser remembers a failed import by its address, so the next attempt has this number in its query. */
+let failures = 0;
+
 async function load({ glue, module }) {
-  const { default: initialise, Search } = await import(glue);
-  await initialise({ module_or_path: module });
+  const lacks = (name) => () => {
+    failures += 1;
+    throw new Missing(`simulator/${name}`);
+  };
+  // The address of a part of the page in one file cannot have a query.
+  const query = failures && !glue.startsWith("blob:") ? `?again=${failures}` : "";
+  const { default: initialise, Search } = await import(glue + query).catch(lacks("simulator.js"));
+  await initialise({ module_or_path: module }).catch(lacks("simulator_bg.wasm"));
   return Search;
 }
 
@@ -63,7 +75,8 @@ async function search(order, tell, slice, rest, goesOn) {
   job.free();
 }
 
-const failed = (error) => ({ type: "failed", what: String(error?.message ?? error) });
+const failed = (error) =>
+  error instanceof Missing ? { type: "missing", file: error.message } : { type: "failed", what: String(error?.message ?? error) };
 
 /** Begins a search; what comes of it goes to `tell`. Gives what ends it. */
 function begin(wanted, tell) {

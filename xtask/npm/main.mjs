@@ -3,7 +3,7 @@
 
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const [folder, target] = process.argv.slice(2);
@@ -20,7 +20,7 @@ function found(text, pattern) {
 rmSync(target, { recursive: true, force: true });
 mkdirSync(target, { recursive: true });
 for (const name of readdirSync(join(root, "publish/npm"))) copyFileSync(join(root, "publish/npm", name), join(target, name));
-for (const name of ["LICENSE-MIT", "LICENSE-APACHE"]) copyFileSync(join(root, name), join(target, name));
+for (const name of ["LICENSE-MIT", "LICENSE-APACHE", "licences.txt"]) copyFileSync(join(folder, name), join(target, name));
 
 const [, version] = found(read("Cargo.toml"), /^version = "(.*)"$/m);
 const { name, ...rest } = JSON.parse(read("publish/npm/package.json"));
@@ -31,8 +31,7 @@ const tables = ["shown", "options", "ours"].map((table) => found(read("docs/embe
 write("README.md", read("publish/npm/README.md").replace("ATTRIBUTES", () => tables.join("\n").trim()));
 
 // The ending `.htm`: the development server of Vite changes each file that ends with `.html`.
-const single = [join(root, "xtask/single/main.mjs"), folder, join(target, "playground.htm"), process.env.PLAYGROUND_URL ?? ""];
-execFileSync(process.execPath, single, { stdio: "inherit" });
+execFileSync("cargo", ["xtask", "one-file", resolve(folder), resolve(target, "playground.htm")], { cwd: root, stdio: "inherit" });
 
 // The component finds the page beside itself, and bundlers find it by the same line. A server that renders pages has no elements.
 const component = read("www/embed/v1.js");

@@ -92,7 +92,7 @@ forAssistants(folder);
 const index = readFileSync(join(folder, "index.html"), "utf8");
 if (!index.includes("<html ")) throw new Error("index.html has no place for its policy");
 const image = `<meta property="og:image" content="${address}card.png">`;
-const own = `<html data-docs="docs/" data-policy="${POLICY}" `;
+const own = `<html data-docs="docs/" data-licences="licences.txt" data-policy="${POLICY}" `;
 write("index.html", index.replace("<html ", own).replace('<meta name="twitter:card"', `${image}$&`));
 
 // For Netlify and Cloudflare Pages; publish/Caddyfile has the same headers. A policy is not among them: it

@@ -10,13 +10,16 @@ use clap::builder::PossibleValuesParser;
 use crate::engines::{Engine, FIREFOX, WEBKIT};
 use crate::node::{e2e, missing, node, with_web_sockets};
 use crate::run::{Outcome, run, target_dir};
-use crate::{dist, serve, workers};
+use crate::{dist, serve};
 
 /// The ending of a test file.
 const TEST: &str = ".test.mjs";
 
 /// The test file that runs in each browser.
 const MAIN_PATHS: &str = "browsers";
+
+/// The test file that finds each part of the page in the result of `trunk build`.
+const TRUNK_BUILD: &str = "trunk";
 
 const TEST_RUNNER: [&str; 2] = ["--test", "--test-reporter=spec"];
 
@@ -25,11 +28,11 @@ pub fn tests() -> Outcome {
     run(test_runner()?.args(test_files().iter().map(path)))
 }
 
-/// Runs the tests of the main paths in Chromium, on the page that `serve` builds.
+/// Runs the tests of the main paths and of the parts in Chromium, on the page that trunk builds.
 pub fn page() -> Outcome {
     match missing() {
         Some(reason) => println!("{reason}"),
-        None => feature(MAIN_PATHS, None)?,
+        None => run(on_draft()?.args([MAIN_PATHS, TRUNK_BUILD].map(path)))?,
     }
     Ok(())
 }
@@ -59,15 +62,16 @@ fn main_paths(engine: &Engine) -> Outcome {
 
 /// Runs the browser tests of a feature, or of one test file, on the page that `serve` builds.
 pub fn feature(name: &str, title: Option<&str>) -> Outcome {
-    let mut tests = test_runner()?;
-    // Only these tests need the module of the search, which takes minutes after a change of the simulator.
-    if ["search", "program"].contains(&name) {
-        workers::editor()?;
-        workers::build()?;
-    }
-    tests.env("PLAYGROUND_PAGE", serve::build()?);
+    let mut tests = on_draft()?;
     tests.args(title.map(|title| format!("--test-name-pattern={title}")));
     run(tests.args(test_files().iter().filter(|file| *file == name || feature_of(file) == name).map(path)))
+}
+
+/// A test runner for the page that `trunk build` or a running `serve` writes.
+fn on_draft() -> Outcome<Command> {
+    let mut tests = test_runner()?;
+    tests.env("PLAYGROUND_PAGE", serve::build()?);
+    Ok(tests)
 }
 
 /// The names that [`feature`] accepts.
@@ -104,6 +108,11 @@ fn test_runner() -> Outcome<Command> {
 /// Tests the packed npm package in a browser.
 pub fn npm_package(file: &Path) -> Outcome {
     run(test_runner()?.arg("tests/e2e/packages.mjs").env("PACKAGE", file))
+}
+
+/// Tests the page of an installed `raftlab` in a browser.
+pub fn installed_raftlab(program: &Path) -> Outcome {
+    run(test_runner()?.arg("tests/e2e/installed.mjs").env("RAFTLAB", program))
 }
 
 /// Measures what a first visit downloads.

@@ -1,11 +1,12 @@
 //! `cargo xtask dist`: builds the folder for a web server. It works under any path.
 
 use std::path::{Path, PathBuf};
-use std::{env, fs, thread};
+use std::{env, fs};
 
-use crate::run::{Outcome, cargo, cargo_home, command, output_of, root, run, target_dir};
+use crate::parts::{self, Build};
+use crate::run::{Outcome, beside, cargo, cargo_home, command, output_of, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
-use crate::{node, tools, translations, workers};
+use crate::{files, licences, node, one_file, tools, translations};
 
 /// The profile of the released module, as in `www/index.html`.
 pub const PROFILE: &str = "wasm-release";
@@ -31,20 +32,19 @@ pub fn dist() -> Outcome {
     let mut split = node("xtask/split/main.mjs")?;
     let mut trunk = tools::trunk()?;
     let folder = root().join("dist");
-    if folder.exists() {
-        fs::remove_dir_all(folder).map_err(|error| format!("dist: {error}"))?;
-    }
-    workers::editor()?;
+    files::remove(&folder)?;
     let flags = encoded(&FLAGS.map(str::to_owned).into_iter().chain(path_flags()).collect::<Vec<_>>());
     let mut page = cargo();
     page.args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]);
     page.args(["--profile", PROFILE]).env("CARGO_ENCODED_RUSTFLAGS", &flags);
     // The linker of each module uses one processor, so both modules are built at the same time.
-    thread::scope(|scope| {
-        let page = scope.spawn(|| run(&mut page));
-        workers::build().and(page.join().expect("`run` returns its errors"))
-    })?;
-    run(trunk.env("CARGO_ENCODED_RUSTFLAGS", flags).args(["build", "--release", "--dist", "dist"]))?;
+    let ((), bindgen) = beside(|| run(&mut page), || parts::prepare(Build::Release))?;
+    // The flags of the page would also reach trunk's hook, which compiles xtask. So the hook does nothing here.
+    trunk.env("CARGO_ENCODED_RUSTFLAGS", flags).env("CARGO_ALIAS_PAGE_PARTS", "version");
+    run(trunk.args(["build", "--release", "--dist", "dist"]))?;
+    parts::write_simulator(Build::Release, &bindgen, &folder)?;
+    parts::write_editor(node::script()?, &folder)?;
+    licences::write_for_page(&folder)?;
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
     run(split.arg(linked).arg(target_dir().join("first-visit.txt")))?;
     run(&mut node("xtask/terse.mjs")?)?;
@@ -59,9 +59,8 @@ pub fn dist() -> Outcome {
 /// Builds the release folder, and from it the page as one file. Returns the path of this file.
 pub fn single() -> Outcome<PathBuf> {
     dist()?;
-    let file = root().join("dist").join("raft-playground.html");
-    let address = env::var("PLAYGROUND_URL").unwrap_or_default();
-    run(node::node()?.args(["xtask/single/main.mjs", "dist"]).arg(&file).arg(address))?;
+    let file = root().join("dist").join(one_file::NAME);
+    one_file::write(&root().join("dist"), &file)?;
     Ok(file)
 }
 

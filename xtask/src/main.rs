@@ -1,17 +1,23 @@
 //! `cargo xtask`: builds, tests and measures the project. A task installs the tools that it needs: a new machine
 //! needs only `rustup`, and Node.js for the browser tests and the release.
 
+mod archive;
 mod bench;
+mod bindgen;
 mod browser;
 mod compat;
 mod deny;
 mod dist;
 mod engines;
 mod explore;
+mod files;
+mod licences;
 mod node;
+mod one_file;
 mod packages;
+mod parts;
+mod prebuilt;
 mod run;
-mod workers;
 mod serve;
 mod system;
 mod test;
@@ -19,6 +25,7 @@ mod tools;
 mod translations;
 mod workspaces;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -68,6 +75,21 @@ enum Task {
         /// Also write the page as one file, which opens without a server: `dist/raft-playground.html`
         #[arg(long)]
         single: bool,
+    },
+    /// Write a built page as one file
+    OneFile {
+        /// The folder of the page, such as `dist`
+        folder: PathBuf,
+        /// The file to write
+        file: PathBuf,
+    },
+    /// Build `raftlab` with the page, and pack it with its licences into `target/package`
+    Archive {
+        /// The target of the program, such as `x86_64-unknown-linux-musl`
+        target: String,
+        /// The folder of `cargo xtask dist --single`
+        #[arg(long, value_name = "FOLDER", default_value = "dist")]
+        dist: PathBuf,
     },
     /// Pack the crates and the npm package, install them from their files in an empty folder, and run them there
     Packages {
@@ -122,6 +144,12 @@ enum Task {
         #[arg(value_name = "CHECK")]
         checks: Vec<String>,
     },
+    /// The hook of trunk: add the workers and the editor to its build
+    #[command(hide = true)]
+    Parts,
+    /// For the build script of `raftlab`: build the page as one file with cargo alone
+    #[command(hide = true)]
+    InstalledPage { file: PathBuf },
 }
 
 fn main() -> ExitCode {
@@ -140,6 +168,8 @@ fn main() -> ExitCode {
         Task::E2e { name, title } => browser::feature(&name, title.as_deref()),
         Task::Dist { single: false } => dist::dist(),
         Task::Dist { single: true } => dist::single().map(drop),
+        Task::OneFile { folder, file } => one_file::write(&folder, &file),
+        Task::Archive { target, dist } => archive::archive(&target, &dist),
         Task::Packages { built } => packages::packages(built),
         Task::Shots { states } => browser::shots(&states),
         Task::Bench { parts } => bench::bench(&parts),
@@ -152,6 +182,8 @@ fn main() -> ExitCode {
         Task::Compat => compat::compat(),
         Task::Translations => translations::translations(true),
         Task::Deny { checks } => deny::deny(&checks),
+        Task::Parts => parts::hook(),
+        Task::InstalledPage { file } => one_file::with_cargo_alone(&file),
     };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,

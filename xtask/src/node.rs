@@ -36,6 +36,16 @@ pub fn script() -> Outcome<Command> {
     Ok(program("node"))
 }
 
+/// A Node.js command with the npm packages, if Node.js is installed.
+pub fn script_if_installed() -> Option<Outcome<Command>> {
+    is_new_enough().then(script)
+}
+
+/// The command that installs Node.js on this machine.
+pub fn install_command() -> Option<&'static str> {
+    command_to_type(COMMANDS)
+}
+
 /// A Node.js command that also finds Chromium.
 pub fn node() -> Outcome<Command> {
     let mut node = script()?;
@@ -89,7 +99,7 @@ fn install_node() -> Outcome {
     if is_new_enough() {
         return Ok(());
     }
-    let how = match command_to_type(COMMANDS) {
+    let how = match install_command() {
         Some(line) => format!("type `{line}`"),
         None => "install it from https://nodejs.org".into(),
     };

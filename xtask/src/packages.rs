@@ -1,12 +1,12 @@
 //! `cargo xtask packages`: packs everything that people install, and runs it from the packed files in an empty folder.
 //! Nothing is published.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
 
 use crate::run::{Outcome, cargo, command, command_line, output_of, root, run, target_dir};
-use crate::{browser, dist, node};
+use crate::{archive, browser, dist, files, licences, node, one_file};
 
 /// The crates that others can use, each after the crates that it needs.
 const CRATES: [&str; 5] = ["raft-core", "raft-paxos", "raft-sim", "raft-library", "raftlab"];
@@ -30,12 +30,30 @@ pub fn pack() -> Outcome {
     }
 }
 
+/// Packs the crates, with the page of the folder `dist` in `raftlab`.
+fn pack_with_page() -> Outcome {
+    // A package takes only files of its own folder. `core/cli/build.rs` finds the page there.
+    let folder = root().join("core/cli/page");
+    let file = folder.join(one_file::NAME);
+    files::create_folder_of(&file)?;
+    let packed = one_file::write(&root().join("dist"), &file).and_then(|()| pack());
+    files::remove(&folder).and(packed)
+}
+
+/// Installs `raftlab` from its package, opens its page in a browser, and packs it as a release does.
+pub fn installed() -> Outcome {
+    pack_with_page()?;
+    let place = Place::new()?;
+    println!("{}\n{}", place.raftlab()?, place.archive()?);
+    Ok(())
+}
+
 /// Packs and runs all packages, and prints the results.
 pub fn packages(built: bool) -> Outcome {
     if !built {
         dist::dist()?;
     }
-    pack()?;
+    pack_with_page()?;
     let place = Place::new()?;
     let mut shown = vec![place.core()?, place.raftlab()?, place.program()?, place.git_install()?];
     let file = pack_page()?;
@@ -76,9 +94,7 @@ impl Place {
     fn new() -> Outcome<Place> {
         // Always the same folder: cargo builds a crate again if its path has changed.
         let place = Place(env::temp_dir().join("raft-packages"));
-        if place.0.exists() {
-            fs::remove_dir_all(&place.0).map_err(|error| format!("{}: {error}", place.0.display()))?;
-        }
+        files::remove(&place.0)?;
         fs::create_dir_all(place.0.join(".cargo")).map_err(|error| format!("{}: {error}", place.0.display()))?;
         let mut config = "[patch.crates-io]\n".to_owned();
         for name in CRATES {
@@ -100,14 +116,37 @@ impl Place {
         Ok(format!("{}.crate: the example of its documentation", folder_of("raft-core")))
     }
 
-    /// The installed `raftlab` checks a scenario and finds one of its own.
+    /// The installed `raftlab` checks a scenario, finds one of its own, and shows its page.
     fn raftlab(&self) -> Outcome<String> {
         let folder = folder_of("raftlab");
         self.locked(&folder)?;
         run(self.cargo("install").args(["--locked", "--debug", "--root", "installed", "--path", &folder]))?;
         let checked = self.output("installed/bin/raftlab", &["check", SCENARIO])?;
         let found = self.output("installed/bin/raftlab", &["check", "#demo=figure-8"])?;
-        Ok(format!("{folder}.crate: `raftlab check`\n{checked}{}", found.trim_end()))
+        browser::installed_raftlab(&self.program_at("installed/bin/raftlab"))?;
+        Ok(format!("{folder}.crate: `raftlab open`, `play` and `check`\n{checked}{}", found.trim_end()))
+    }
+
+    /// The folder `dist` and an archive of the installed `raftlab` have our licences and those of the crates inside.
+    fn archive(&self) -> Outcome<String> {
+        let target = output_of(command("rustc").args(["--print", "host-tuple"])).ok_or("rustc names no target")?;
+        let dist = root().join("dist");
+        let file = archive::pack(&self.program_at("installed/bin/raftlab"), target.trim(), &dist, &self.0)?;
+        let unpacked = self.0.join("unpacked");
+        fs::create_dir_all(&unpacked).map_err(files::at(&unpacked))?;
+        run(command("tar").arg("-xzf").arg(&file).arg("-C").arg(&unpacked))?;
+        self.output("unpacked/raftlab", &["check", SCENARIO])?;
+        for folder in [&dist, &unpacked] {
+            require(&folder.join("LICENSE-MIT"), &["Permission is hereby granted"])?;
+            require(&folder.join("LICENSE-APACHE"), &["Apache License"])?;
+        }
+        let of_page = ["\nleptos 0.", "Greg Johnston", "\nwasm-bindgen 0.", "\nminiz_oxide 0."];
+        require(&dist.join(licences::ALL), &of_page)?;
+        require(&dist.join("program/dist").join(licences::ALL), &["@codemirror/view", "Marijn Haverbeke"])?;
+        require(&unpacked.join("licences-of-the-page.txt"), &of_page)?;
+        // The allocator is a C library with a licence of its own, and the tables of encodings have one, too.
+        require(&unpacked.join(licences::ALL), &["\nclap 4.", "Microsoft Corporation, Daan Leijen", "WHATWG"])?;
+        Ok(format!("{}: the program and its licences", file.file_name().unwrap_or_default().display()))
     }
 
     /// The program in the README of `raft-sim` runs.
@@ -126,15 +165,16 @@ impl Place {
         Ok(format!("{}.crate: the program of its README\n{}\n  …\n{digest}", folder_of("raft-sim"), lines[0]))
     }
 
-    /// `raftlab` can be installed from the repository itself.
+    /// `raftlab` can be installed from the repository itself, and builds its page.
     fn git_install(&self) -> Outcome<String> {
         let address = format!("file://{}", root().display());
         let mut install = self.cargo("install");
-        install.args(["--locked", "--debug", "--root", "from-git", "--git", &address, "raftlab"]);
+        install.args(["--locked", "--root", "from-git", "--git", &address, "raftlab"]);
         // Git also reads a clone without the whole history.
         run(install.env("CARGO_NET_GIT_FETCH_WITH_CLI", "true"))?;
         let checked = self.output("from-git/bin/raftlab", &["check", SCENARIO])?;
-        Ok(format!("cargo install --git, the last commit: `raftlab check`\n{}", checked.trim_end()))
+        browser::installed_raftlab(&self.program_at("from-git/bin/raftlab"))?;
+        Ok(format!("cargo install --git, the last commit: `raftlab open`, `play` and `check`\n{}", checked.trim_end()))
     }
 
     /// A cargo command in the folder. Crates that are the same as in the workspace are built once.
@@ -142,7 +182,7 @@ impl Place {
         let mut cargo = cargo();
         cargo.current_dir(&self.0).args([name, "--quiet"]);
         cargo.env("CARGO_TARGET_DIR", self.0.join("built")).env("CARGO_BUILD_BUILD_DIR", target_dir());
-        cargo.env("CARGO_PROFILE_DEV_DEBUG", "false");
+        cargo.env("CARGO_PROFILE_DEV_DEBUG", "false").env_remove("RAFTLAB_PAGE");
         cargo
     }
 
@@ -156,21 +196,22 @@ impl Place {
     /// The first block of code in the README of an unpacked crate.
     fn example(&self, name: &str, language: &str) -> Outcome<String> {
         let file = self.0.join(folder_of(name)).join("README.md");
-        let text = fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+        let text = files::read(&file)?;
         let block = text.split(&format!("```{language}\n")).nth(1).and_then(|rest| rest.split("```").next());
         block.map(str::to_owned).ok_or_else(|| format!("the README of {name} has no example"))
     }
 
     fn write(&self, name: &str, text: &str) -> Outcome {
-        let file = self.0.join(name);
-        let folder = file.parent().expect("a file is in a folder");
-        fs::create_dir_all(folder).and_then(|()| fs::write(&file, text)).map_err(|error| format!("{name}: {error}"))
+        files::write(&self.0.join(name), text)
+    }
+
+    fn program_at(&self, path: &str) -> PathBuf {
+        self.0.join(format!("{path}{}", env::consts::EXE_SUFFIX))
     }
 
     /// Runs an installed program in the folder and returns what it prints.
     fn output(&self, program: &str, arguments: &[&str]) -> Outcome<String> {
-        let path = self.0.join(format!("{program}{}", env::consts::EXE_SUFFIX));
-        let mut command = Command::new(path);
+        let mut command = Command::new(self.program_at(program));
         command.current_dir(&self.0).args(arguments).stdin(Stdio::null());
         let line = command_line(&command);
         println!("$ {line}");
@@ -180,6 +221,15 @@ impl Place {
             true => Ok(printed),
             false => Err(format!("`{line}` failed\n{printed}{}", String::from_utf8_lossy(&output.stderr))),
         }
+    }
+}
+
+/// Fails unless a file contains each of these texts.
+fn require(file: &Path, texts: &[&str]) -> Outcome {
+    let content = files::read(file)?;
+    match texts.iter().find(|text| !content.contains(**text)) {
+        Some(text) => Err(format!("{} does not contain {text:?}", file.display())),
+        None => Ok(()),
     }
 }
 

@@ -1,9 +1,9 @@
 //! Runs other programs in the root of the repository, prints their command lines and describes their failures.
 
-use std::env;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::{env, thread};
 
 /// The result of a step. An error says what to do.
 pub type Outcome<T = ()> = Result<T, String>;
@@ -63,6 +63,15 @@ pub fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     let printed = String::from_utf8_lossy(&output.stdout).into_owned();
     output.status.success().then_some(printed)
+}
+
+/// Runs two steps at the same time.
+pub fn beside<A: Send, B>(first: impl FnOnce() -> Outcome<A> + Send, second: impl FnOnce() -> Outcome<B>) -> Outcome<(A, B)> {
+    thread::scope(|scope| {
+        let first = scope.spawn(first);
+        let second = second();
+        Ok((first.join().expect("a step returns its errors")?, second?))
+    })
 }
 
 /// The path of a program on the search path.

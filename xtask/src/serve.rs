@@ -1,17 +1,18 @@
-//! `cargo xtask serve`: builds the page after each change and shows it in a browser.
+//! `cargo xtask serve`: installs what `trunk serve` needs, and runs it.
 
 use std::env;
-use std::fs::{self, File, TryLockError};
+use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
-use std::thread::{self, sleep};
+use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime};
 
-use crate::run::{Outcome, cargo, root, run, target_dir};
-use crate::tools::PAGE_TARGET;
-use crate::{tools, workers};
+use crate::files::{inside, modified};
+use crate::parts::{self, Build};
+use crate::run::{Outcome, root, run, target_dir};
+use crate::{node, tools};
 
 /// The sources of the page, as in `Trunk.toml`.
-const SOURCES: [&str; 4] = ["www", "web", "core", "Cargo.toml"];
+const SOURCES: [&str; 5] = ["www", "web", "core", "docs/model.md", "Cargo.toml"];
 
 /// The longest time that a running `serve` needs after the compiler.
 const BINDINGS: Duration = Duration::from_secs(60);
@@ -24,15 +25,9 @@ fn folder() -> PathBuf {
 /// Builds the page and serves it on this machine until it is interrupted.
 pub fn serve(open: bool, options: &[String]) -> Outcome {
     let mut trunk = tools::trunk()?;
-    // The page opens first. Its search panel and its own programs work as soon as this second module is complete.
-    thread::spawn(|| {
-        if let Err(error) = workers::editor() {
-            eprintln!("the editor for programs does not work: {error}");
-        }
-        if let Err(error) = compile().and_then(|()| workers::build()) {
-            eprintln!("the search panel does not work: {error}");
-        }
-    });
+    if let Some(reason) = node::missing() {
+        println!("The page has no tab Code. {reason}");
+    }
     // The lock lasts until this program ends. Several servers can share it.
     let lock = lock()?;
     lock.lock_shared().map_err(|error| format!("target/serve.lock: {error}"))?;
@@ -63,7 +58,8 @@ fn lock() -> Outcome<File> {
 fn wait_for_server() -> Outcome {
     println!("`cargo xtask serve` runs: these tests use its build");
     let changed = SOURCES.iter().filter_map(|name| last_change(&root().join(name))).max();
-    compile()?;
+    // If trunk compiles the page at this time, cargo waits and prints the same errors.
+    parts::compile(Build::Draft)?;
     let started = Instant::now();
     while modified(&folder().join("index.html")) < changed {
         if started.elapsed() > BINDINGS {
@@ -74,19 +70,9 @@ fn wait_for_server() -> Outcome {
     Ok(())
 }
 
-/// Compiles the page as trunk does. If trunk compiles it at this time, cargo waits and prints the same errors.
-fn compile() -> Outcome {
-    run(cargo().args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]))
-}
-
 /// The time of the last change of a file, or of anything in a folder.
 fn last_change(path: &Path) -> Option<SystemTime> {
-    let inside = fs::read_dir(path).into_iter().flatten().flatten();
-    inside.filter_map(|entry| last_change(&entry.path())).chain(modified(path)).max()
-}
-
-fn modified(path: &Path) -> Option<SystemTime> {
-    path.metadata().and_then(|data| data.modified()).ok()
+    inside(path).iter().filter_map(|path| last_change(path)).chain(modified(path)).max()
 }
 
 /// False in continuous integration and on a machine without a screen.

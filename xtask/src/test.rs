@@ -1,5 +1,6 @@
 //! `cargo xtask test`: runs all tests in order and prints a summary.
 
+use std::process::Command;
 use std::time::{Duration, Instant};
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
@@ -23,7 +24,7 @@ struct Part {
 }
 
 /// The quick ones first, and among them those that find most mistakes per second.
-const PARTS: [Part; 14] = [
+const PARTS: [Part; 15] = [
     part("format", "the format of the code", format),
     part("lint", "warnings of clippy", lint),
     part("packages", "the crates can be packed", packages::pack),
@@ -31,7 +32,7 @@ const PARTS: [Part; 14] = [
     part("native", "the tests without a browser", native),
     Part {
         left_out: node::missing,
-        ..part("page", "the main paths in Chromium, on the page of `serve`", browser::page)
+        ..part("page", "the page of `trunk build` is whole, and its main paths work in Chromium", browser::page)
     },
     long(
         "long",
@@ -69,6 +70,12 @@ const PARTS: [Part; 14] = [
         left_out: || WEBKIT.missing(),
         ..on_dist("webkit", "the main paths in WebKit", "needs the release", browser::webkit)
     },
+    on_dist(
+        "installed",
+        "an installed `raftlab` shows the page, and a release has its licences",
+        "needs the release",
+        packages::installed,
+    ),
     on_dist("size", "the size of a first visit", "needs the release", browser::size),
 ];
 
@@ -156,7 +163,7 @@ pub fn test(names: &[String], choice: Choice, built: bool) -> Outcome {
 fn summarise<'a>(reports: &[Report], not_chosen: impl Iterator<Item = &'a Part>, took: Duration) -> Outcome {
     println!("\n━━ summary");
     let line = |mark: &str, name: &str, took: Duration, text: &str| {
-        println!("{mark:8} {name:8} {:3} min {:02} s  {text}", took.as_secs() / 60, took.as_secs() % 60);
+        println!("{mark:8} {name:9} {:3} min {:02} s  {text}", took.as_secs() / 60, took.as_secs() % 60);
     };
     let (mut passed, mut failed) = (0, vec![]);
     for Report { part, took, outcome } in reports {
@@ -174,7 +181,7 @@ fn summarise<'a>(reports: &[Report], not_chosen: impl Iterator<Item = &'a Part>,
     }
     line("", "total", took, "");
     for Part { name, long, .. } in not_chosen {
-        println!("only with `--all`: {name:8} {}", long.unwrap_or_default());
+        println!("only with `--all`: {name:9} {}", long.unwrap_or_default());
     }
     println!("\n{passed} passed, {} failed", failed.len());
     if failed.is_empty() {
@@ -197,20 +204,27 @@ fn lint() -> Outcome {
     let clippy = |options: &[&str]| run(cargo().arg("clippy").args(options).args(["--", "--deny", "warnings"]));
     // Each profile is the one with which the same macros are built anyway: for the tests, and for the page of `serve`.
     let workspace = clippy(&["--workspace", "--all-targets", "--profile", CHECKED]);
-    let page = clippy(&["-p", "raft-web", "-p", "raft-search", "-p", "raft-program", "--target", PAGE_TARGET]);
+    let page = clippy(&["-p", "raft-web", "-p", "raft-worker", "--target", PAGE_TARGET]);
     // Both have run by now: one report shows all warnings.
     workspace.and(page)
 }
 
 /// Runs the tests of the workspace. One command for all packages builds the simulator once.
 fn native() -> Outcome {
-    run(cargo().args(["test", "--workspace", "--no-fail-fast", "--profile", CHECKED]))
+    run(&mut workspace_tests())
 }
 
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
 fn long_native() -> Outcome {
-    let tests = ["--lib", "--bins", "--tests", "--", "--ignored"];
-    run(cargo().args(["test", "--workspace", "--no-fail-fast", "--profile", CHECKED]).args(tests))
+    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored"]))
+}
+
+/// The command for the tests of all packages. The two tools of xtask are tested by the pages that they build.
+fn workspace_tests() -> Command {
+    let mut cargo = cargo();
+    cargo.args(["test", "--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
+    cargo.args(["--no-fail-fast", "--profile", CHECKED]);
+    cargo
 }
 
 fn core() -> Outcome {

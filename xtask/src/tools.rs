@@ -1,16 +1,16 @@
 //! The tools that build and test the project, with their versions.
 //!
-//! A tool on the search path is used if it has the right version. A missing tool is installed into the folder of
-//! `cargo install`. A tool of another version stays as it is, and the right version goes into `target/tools`. With
-//! micromamba, a tool comes from conda-forge in seconds. Without it, cargo builds the tool in minutes.
+//! A tool on the search path is used if it has the right version. Otherwise a prebuilt one goes into `target/tools`: from
+//! conda-forge with micromamba, or from its makers. Where neither can be had, cargo builds the tool in minutes. It
+//! installs a missing tool into its own folder, and a tool of another version stays as it is.
 
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::node;
 use crate::run::{Outcome, cargo, cargo_home, command, find, output_of, run, target_dir, with_path};
+use crate::{node, prebuilt};
 
 /// A program from the crates registry.
 struct Tool {
@@ -22,6 +22,8 @@ struct Tool {
     options: &'static [&'static str],
     /// True if conda-forge has a build of it.
     on_conda: bool,
+    /// The address of its makers' build for this machine, by version.
+    archive: fn(&str) -> Option<String>,
 }
 
 /// Builds, watches and serves the page. 0.22 needs a newer compiler.
@@ -32,16 +34,7 @@ const TRUNK: Tool = Tool {
     subcommand: &[],
     options: &["--no-default-features", "--features", "rustls"],
     on_conda: true,
-};
-
-/// Must have the version of the crate `wasm-bindgen` in Cargo.lock.
-const WASM_BINDGEN: Tool = Tool {
-    program: "wasm-bindgen",
-    package: "wasm-bindgen-cli",
-    version: "0.2.126",
-    subcommand: &[],
-    options: &[],
-    on_conda: false,
+    archive: prebuilt::trunk,
 };
 
 /// Changes the code in many ways and reports the changes that no test detects.
@@ -52,6 +45,7 @@ const CARGO_MUTANTS: Tool = Tool {
     subcommand: &["mutants"],
     options: &[],
     on_conda: false,
+    archive: |_| None,
 };
 
 /// Checks the licences and sources of dependencies.
@@ -62,6 +56,7 @@ const CARGO_DENY: Tool = Tool {
     subcommand: &["deny"],
     options: &[],
     on_conda: false,
+    archive: |_| None,
 };
 
 /// The targets besides this machine.
@@ -81,12 +76,11 @@ const QUICK_BUILD: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_DEBUG", "false"),
 ];
 
-/// A trunk command. Installs trunk and the tools that it calls.
+/// A trunk command. Installs trunk.
 pub fn trunk() -> Outcome<Command> {
     targets()?;
     let mut path = vec![];
     path.extend(provide(&TRUNK)?);
-    path.extend(provide(&WASM_BINDGEN)?);
     path.extend(node::search_path());
     let mut trunk = command(TRUNK.program);
     // The search path of the command decides which trunk runs.
@@ -96,14 +90,6 @@ pub fn trunk() -> Outcome<Command> {
         trunk.env("NO_COLOR", "true");
     }
     Ok(trunk)
-}
-
-/// A wasm-bindgen command. Installs wasm-bindgen.
-pub fn wasm_bindgen() -> Outcome<Command> {
-    let path: Vec<PathBuf> = provide(&WASM_BINDGEN)?.into_iter().collect();
-    let mut program = command(WASM_BINDGEN.program);
-    with_path(&mut program, &path);
-    Ok(program)
 }
 
 /// A cargo command that finds cargo-mutants. Installs cargo-mutants.
@@ -159,7 +145,9 @@ fn provide(tool: &Tool) -> Outcome<Option<PathBuf>> {
         return Ok(Some(bin));
     }
     let installed = find(tool.program).map(|path| version_of(tool, &path));
-    if installed.as_ref().is_none_or(|found| found.as_deref() != right) && from_conda(tool, &folder) {
+    let from_makers = |address: String| prebuilt::download(&address, tool.program, tool.version, &bin);
+    let is_fetched = || from_conda(tool, &folder) || (tool.archive)(tool.version).is_some_and(from_makers);
+    if installed.as_ref().is_none_or(|found| found.as_deref() != right) && is_fetched() {
         return Ok(Some(bin));
     }
     match installed {

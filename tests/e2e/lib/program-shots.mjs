@@ -4,15 +4,13 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { drop } from "./logs.mjs";
 import { MISTAKES } from "./mistakes.mjs";
+import { writeOneFile } from "./one-file.mjs";
 import { command, raftlabPath, until } from "./play.mjs";
 import { copyProgram, servePlay, showFailure, write } from "./program.mjs";
-import { DIST } from "./server.mjs";
 
-const WRITER = fileURLToPath(new URL("../../../xtask/single/main.mjs", import.meta.url));
 const screens = ["desktop", "phone"];
 const FIGURE_8 = MISTAKES.find(({ name }) => name.includes("Figure 8")).code;
 
@@ -31,7 +29,7 @@ const played = (language, ending, needs, start) => ({
   async serve() {
     const folder = mkdtempSync(join(tmpdir(), "shots-"));
     const [file, scenario] = ["page.html", "crash.raft"].map((name) => join(folder, name));
-    execFileSync("node", [WRITER, DIST, file]);
+    writeOneFile(file);
     writeFileSync(scenario, CRASH.replace("\n", `\ntitle My Raft in ${language}\n`));
     const program = start(copyProgram(language.toLowerCase(), ending, folder), folder);
     const { child, address } = await servePlay(raftlabPath(), file, program, scenario);

@@ -60,7 +60,8 @@ pub fn share(page: Page, lacks: Option<&str>) -> DialogContent {
 fn starts(page: Page, title: &str) -> Vec<(Text, Run)> {
     page.read(|playback| {
         let (scenario, now) = (playback.scenario(), playback.now());
-        let shipped = scenarios::of(scenario);
+        // The pictures of the scenarios lie beside the reference pages, which only a release has.
+        let shipped = scenarios::of(scenario).filter(|_| browser::root().has_attribute("data-docs"));
         let mark = |record: &Record| match &record.what {
             What::Marks(name) => Some((super::text::mark(name, record.at), record.at, None)),
             _ => None,

@@ -2,7 +2,7 @@
 
 const unpacked = new Map();
 
-/** Reads bytes from a text in which two characters are 13 bits: see `main.mjs`. */
+/** Reads bytes from a text in which two characters are 13 bits: see `packing.rs`. */
 function bytesOf(text) {
   const bytes = new Uint8Array((text.length * 13) / 16);
   const value = (at) => text.charCodeAt(at) - (text.charCodeAt(at) < 60 ? 35 : 36);
@@ -54,9 +54,12 @@ const run = (address, dataset = {}) =>
 
 try {
   await Promise.all([...document.querySelectorAll("script[data-file]")].map(unpack));
-  globalThis.raftSearchParts = { glue: at("search/dist/searcher.js"), module: at("search/dist/searcher_bg.wasm") };
+  globalThis.raftSearchParts = { glue: at("simulator/simulator.js"), module: at("simulator/simulator_bg.wasm") };
   await Promise.all([run(at("film.js")), run(at("search/search.js"))]);
-  await run(at("boot.js"), { js: at("page.js"), wasm: at("page.wasm"), rest: at("rest.wasm"), later: at("later.css") });
+  if (unpacked.has("licences.txt")) document.documentElement.dataset.licences = at("licences.txt");
+  // Only a release has its module in two files.
+  const rest = unpacked.has("rest.wasm") && { rest: at("rest.wasm") };
+  await run(at("boot.js"), { js: at("page.js"), wasm: at("page.wasm"), later: at("later.css"), ...rest });
 } catch (error) {
   const text = document.querySelector("[role=status]");
   text.textContent = `The playground did not start: ${error?.message ?? "the browser refuses a part of this file"}`;

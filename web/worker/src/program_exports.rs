@@ -1,4 +1,4 @@
-//! The functions for `worker.js`.
+//! The functions for `web/program/worker.js`.
 
 use std::cell::LazyCell;
 

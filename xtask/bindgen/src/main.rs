@@ -1,0 +1,61 @@
+//! The tool `wasm-bindgen` with the options that trunk and xtask pass, for machines that cannot download it.
+//!
+//! The package `wasm-bindgen-cli` has the same library inside, and also a test runner with a web server and a TLS client,
+//! which take longer to compile than the library.
+
+use std::error::Error;
+use std::process::ExitCode;
+
+use wasm_bindgen_cli_support::Bindgen;
+
+fn main() -> ExitCode {
+    match run(std::env::args().skip(1)) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("wasm-bindgen: {error:?}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn run(mut arguments: impl Iterator<Item = String>) -> Result<(), Box<dyn Error>> {
+    let mut bindgen = Bindgen::new();
+    bindgen.typescript(true).omit_default_module_path(false);
+    let mut folder = None;
+    while let Some(argument) = arguments.next() {
+        let (option, joined) = argument.split_once('=').map_or((&*argument, None), |(name, value)| (name, Some(value)));
+        let mut value =
+            || joined.map(str::to_owned).or_else(|| arguments.next()).ok_or(format!("{option} needs a value"));
+        match option {
+            "--version" => {
+                println!("wasm-bindgen {}", wasm_bindgen_shared::version());
+                return Ok(());
+            }
+            "--target" => choose_target(&mut bindgen, &value()?)?,
+            "--out-dir" => folder = Some(value()?),
+            "--out-name" => _ = bindgen.out_name(&value()?),
+            "--no-typescript" => _ = bindgen.typescript(false),
+            "--keep-debug" => _ = bindgen.keep_debug(true),
+            "--no-demangle" => _ = bindgen.demangle(false),
+            "--remove-name-section" => _ = bindgen.remove_name_section(true),
+            "--remove-producers-section" => _ = bindgen.remove_producers_section(true),
+            // The library finds these features by itself.
+            "--weak-refs" | "--reference-types" => {}
+            _ if option.starts_with('-') => return Err(format!("{option} needs the package wasm-bindgen-cli").into()),
+            _ => _ = bindgen.input_path(&argument),
+        }
+    }
+    Ok(bindgen.generate(folder.ok_or("--out-dir is missing")?)?)
+}
+
+fn choose_target(bindgen: &mut Bindgen, target: &str) -> Result<(), Box<dyn Error>> {
+    match target {
+        "web" => bindgen.web(true)?,
+        "bundler" => bindgen.bundler(true)?,
+        "no-modules" => bindgen.no_modules(true)?,
+        "nodejs" => bindgen.nodejs(true)?,
+        "deno" => bindgen.deno(true)?,
+        _ => return Err(format!("--target {target} needs the package wasm-bindgen-cli").into()),
+    };
+    Ok(())
+}

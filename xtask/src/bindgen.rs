@@ -1,0 +1,61 @@
+//! The tool `wasm-bindgen`, which writes the script between a module and the browser.
+//!
+//! Trunk looks for it on the search path, then in its cache, and stops if it cannot download it. So this module fills
+//! the cache first: with the prebuilt tool, or without access to it with `xtask/bindgen`, which takes all options that
+//! trunk passes.
+
+use std::env::{self, consts::EXE_SUFFIX};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::run::{Outcome, cargo, command, find, run, target_dir};
+use crate::tools::version;
+use crate::{files, prebuilt};
+
+const PROGRAM: &str = "wasm-bindgen";
+
+/// The tool must have the version of the crate in Cargo.lock.
+const VERSION: &str = "0.2.126";
+
+/// The package and the profile of our own build.
+const OWN: &str = "bindgen";
+
+/// Returns the path of the tool that trunk uses. Installs the tool if it is missing.
+pub fn provide() -> Outcome<PathBuf> {
+    let folder = cache_of_trunk().join(format!("{PROGRAM}-{VERSION}"));
+    let cached = folder.join(format!("{PROGRAM}{EXE_SUFFIX}"));
+    let is_right = |path: &PathBuf| version(command(path).arg("--version")).as_deref() == Some(VERSION);
+    if let Some(found) = find(PROGRAM).into_iter().chain([cached.clone()]).find(is_right) {
+        return Ok(found);
+    }
+    if !prebuilt::wasm_bindgen(VERSION).is_some_and(|address| prebuilt::download(&address, PROGRAM, VERSION, &folder)) {
+        // Trunk takes any file with this name, so the file gets its name when it is whole.
+        let partial = cached.with_extension("partial");
+        files::copy(&compile()?, &partial)?;
+        fs::rename(&partial, &cached).map_err(files::at(&cached))?;
+    }
+    Ok(cached)
+}
+
+/// Compiles `xtask/bindgen`, and returns the path of the program.
+pub fn compile() -> Outcome<PathBuf> {
+    run(cargo().args(["build", "--quiet", "--package", OWN, "--profile", OWN]))?;
+    Ok(target_dir().join(OWN).join(format!("{OWN}{EXE_SUFFIX}")))
+}
+
+/// Writes `NAME.js` and `NAME_bg.wasm` into a folder.
+pub fn write(tool: &Path, module: &Path, name: &str, folder: &Path) -> Outcome {
+    let options = ["--target", "web", "--no-typescript", "--remove-name-section", "--remove-producers-section"];
+    run(command(tool).arg(module).args(options).args(["--out-name", name, "--out-dir"]).arg(folder))
+}
+
+/// The folder in which trunk keeps its tools.
+fn cache_of_trunk() -> PathBuf {
+    let named = |variable| env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
+    let home = env::home_dir().unwrap_or_default();
+    match env::consts::OS {
+        "macos" => home.join("Library/Caches/dev.trunkrs.trunk"),
+        "windows" => named("LOCALAPPDATA").unwrap_or_else(|| home.join("AppData/Local")).join("trunkrs/trunk/cache"),
+        _ => named("XDG_CACHE_HOME").unwrap_or_else(|| home.join(".cache")).join("trunk"),
+    }
+}

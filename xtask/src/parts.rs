@@ -1,0 +1,101 @@
+//! The parts that the page loads on demand: the simulator of the workers, and the editor and the interpreter for a
+//! reader's program. Trunk calls [`hook`] before each build.
+//!
+//! Trunk could build a worker by itself, but with a command of its own. Cargo would then choose other features for the
+//! same crates, and compile the simulator twice.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::run::{Outcome, beside, cargo, run, target_dir};
+use crate::tools::PAGE_TARGET;
+use crate::{bindgen, dist, files, node};
+
+/// The folder of the workers' module in the page, and the name of its files.
+const SIMULATOR: &str = "simulator";
+
+/// The folder of the editor and the interpreter in the page.
+const EDITOR: &str = "program/dist";
+
+/// A kind of build of the page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Build {
+    /// `trunk serve`: no optimisation.
+    Draft,
+    /// The page in a `raftlab` from the source: a little optimisation.
+    Installed,
+    /// `cargo xtask dist`: the workers are compiled for speed, and the page by another command for its size.
+    Release,
+}
+
+impl Build {
+    /// The profile of cargo for the workers, and the name of its folder.
+    fn profile(self) -> (&'static str, &'static str) {
+        match self {
+            Build::Draft => ("dev", "debug"),
+            Build::Installed => ("wasm-installed", "wasm-installed"),
+            Build::Release => ("wasm-worker", "wasm-worker"),
+        }
+    }
+
+    /// The folder of the compiled modules.
+    pub fn folder(self) -> PathBuf {
+        target_dir().join(PAGE_TARGET).join(self.profile().1)
+    }
+}
+
+/// Adds the parts to the page that trunk builds. The page is useful without its editor, so a failure of the editor
+/// does not stop the build.
+pub fn hook() -> Outcome {
+    let page = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").ok_or("this is a step of `trunk build`")?);
+    let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
+    let build = if is_release { Build::Release } else { Build::Draft };
+    let editor = || {
+        let Some(node) = node::script_if_installed() else { return write_missing_node(&page) };
+        if let Err(error) = node.and_then(|node| write_editor(node, &page)) {
+            eprintln!("The tab Code will not load: {error}");
+        }
+        Ok(())
+    };
+    beside(editor, || write_simulator(build, &prepare(build)?, &page)).map(drop)
+}
+
+/// Compiles the workers, and meanwhile installs wasm-bindgen. Returns the path of this tool.
+pub fn prepare(build: Build) -> Outcome<PathBuf> {
+    beside(bindgen::provide, || compile(build)).map(|(tool, ())| tool)
+}
+
+/// Compiles the workers. Except for a release, the same command compiles the page, so both share all crates.
+pub fn compile(build: Build) -> Outcome {
+    let mut cargo = cargo();
+    cargo.args(["build", "--target", PAGE_TARGET, "--profile", build.profile().0, "--package", "raft-worker"]);
+    match build {
+        Build::Draft | Build::Installed => cargo.args(["--package", "raft-web"]),
+        Build::Release => cargo.arg("--quiet").env("CARGO_ENCODED_RUSTFLAGS", dist::encoded(&dist::path_flags())),
+    };
+    run(&mut cargo)
+}
+
+/// Writes the compiled module of the workers and its script into a page.
+pub fn write_simulator(build: Build, bindgen: &Path, page: &Path) -> Outcome {
+    let (module, bound) = (build.folder().join("raft_worker.wasm"), build.folder().join(SIMULATOR));
+    // Most changes concern only the page. The tool writes the script last.
+    if files::modified(&bound.join(format!("{SIMULATOR}.js"))) <= files::modified(&module) {
+        bindgen::write(bindgen, &module, SIMULATOR, &bound)?;
+    }
+    files::copy(&bound, &page.join(SIMULATOR))
+}
+
+/// Bundles the editor and the interpreter from their npm packages into a page.
+pub fn write_editor(mut node: Command, page: &Path) -> Outcome {
+    run(node.arg("xtask/program.mjs").arg(page.join(EDITOR)))
+}
+
+/// Writes scripts in the editor's place that tell the tab *Code* how to install Node.js.
+fn write_missing_node(page: &Path) -> Outcome {
+    let install = node::install_command().unwrap_or_default();
+    println!("The tab Code needs Node.js with npm. All other parts of the page work without it.");
+    let script = format!("throw Object.assign(new Error({install:?}), {{ name: \"NodeMissing\" }});\n");
+    ["editor.js", "files.js"].iter().try_for_each(|name| files::write(&page.join(EDITOR).join(name), &script))
+}
