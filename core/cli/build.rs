@@ -1,21 +1,106 @@
-//! Puts the page into the program, for `raftlab open`: `RAFTLAB_PAGE` names the file that `cargo xtask dist --single`
-//! writes. Without it, the program has no page and says so.
+//! Puts the page into the program, for `raftlab open` and `raftlab play`. The first source that applies is used:
+//!
+//! 1. The file that `RAFTLAB_PAGE` names. If the variable is empty, the program has no page.
+//! 2. The built page in the package of `cargo xtask packages`.
+//! 3. In a release build, the sources of the repository, which this script compiles with cargo.
+//!
+//! A program without a page gets the reason in `RAFTLAB_NO_PAGE`: see `src/page/missing.rs`.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::{env, fs};
 
+/// The page in the package, below the folder of this file.
+const PACKED: &str = "page/raft-playground.html";
+
+const PAGE_TARGET: &str = "wasm32-unknown-unknown";
+
+/// The sources of the page, below the root of the repository. `core` is listed by [`watch_sources`].
+const SOURCES: [&str; 6] = ["web", "www", "xtask", "docs/model.md", "Cargo.toml", "Cargo.lock"];
+
+/// Settings of the build that runs this script, which are wrong for the page.
+const OF_THIS_BUILD: [&str; 5] =
+    ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "CARGO_BUILD_TARGET", "CARGO_MAKEFLAGS", "RUSTC_WORKSPACE_WRAPPER"];
+
 fn main() {
-    println!("cargo::rerun-if-env-changed=RAFTLAB_PAGE");
-    let page = match env::var_os("RAFTLAB_PAGE").filter(|path| !path.is_empty()) {
-        Some(path) => {
-            let path = PathBuf::from(path);
-            println!("cargo::rerun-if-changed={}", path.display());
-            fs::read(&path).unwrap_or_else(|error| {
-                panic!("RAFTLAB_PAGE={}: {error}; write the whole path of raft-playground.html", path.display())
-            })
+    let folder = path_in("OUT_DIR");
+    let (page, reason) = match source(&folder) {
+        Ok(file) => {
+            let page = fs::read(&file).unwrap_or_else(|error| {
+                panic!("{}: {error}; RAFTLAB_PAGE needs the whole path of raft-playground.html", file.display())
+            });
+            (page, "")
         }
-        None => Vec::new(),
+        Err(reason) => (Vec::new(), reason),
     };
-    let folder = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets OUT_DIR"));
+    println!("cargo::rustc-env=RAFTLAB_NO_PAGE={reason}");
     fs::write(folder.join("page.html"), page).expect("cargo creates OUT_DIR");
+}
+
+/// Returns the file with the page, or the reason why there is none.
+fn source(folder: &Path) -> Result<PathBuf, &'static str> {
+    println!("cargo::rerun-if-env-changed=RAFTLAB_PAGE");
+    if let Some(named) = env::var_os("RAFTLAB_PAGE") {
+        return if named.is_empty() { Err("unwanted") } else { Ok(watched(named.into())) };
+    }
+    let package = path_in("CARGO_MANIFEST_DIR");
+    let root = package.join("../..");
+    if !root.join("web/worker/Cargo.toml").is_file() {
+        return Some(package.join(PACKED)).filter(|file| file.is_file()).map(watched).ok_or("package");
+    }
+    if env::var("PROFILE").as_deref() != Ok("release") {
+        return Err("debug");
+    }
+    // Cargo runs this script again while a watched folder is missing.
+    if !watched(library_of_target()).is_dir() {
+        println!(
+            "cargo::warning=raftlab gets no page, because the target {PAGE_TARGET} is missing: see `raftlab open`"
+        );
+        return Err("target");
+    }
+    watch_sources(&root);
+    Ok(build(&root, folder))
+}
+
+/// Builds the page as one file in a folder, and returns its path.
+fn build(root: &Path, folder: &Path) -> PathBuf {
+    let (file, built) = (folder.join("built.html"), folder.join("target"));
+    let mut cargo = Command::new(path_in("CARGO"));
+    cargo
+        .current_dir(root)
+        .args(["run", "--quiet", "--locked", "--package", "xtask", "--", "installed-page"])
+        .arg(&file);
+    // The cargo that runs this script has locked its own folders.
+    cargo.env("CARGO_TARGET_DIR", &built).env("CARGO_BUILD_BUILD_DIR", &built);
+    for variable in OF_THIS_BUILD {
+        cargo.env_remove(variable);
+    }
+    // Cargo reads the standard output of this script as instructions.
+    let is_built = cargo.stdout(std::io::stderr()).status().is_ok_and(|status| status.success());
+    assert!(is_built, "the page did not build, see above; with an empty RAFTLAB_PAGE, raftlab builds without it");
+    file
+}
+
+/// The folder of the standard library for the page. It exists only if the target is installed.
+fn library_of_target() -> PathBuf {
+    let printed = Command::new(path_in("RUSTC")).args(["--print", "target-libdir", "--target", PAGE_TARGET]).output();
+    String::from_utf8_lossy(&printed.expect("cargo names a compiler that runs").stdout).trim().into()
+}
+
+fn watch_sources(root: &Path) {
+    let crates = fs::read_dir(root.join("core")).into_iter().flatten().flatten().map(|entry| entry.path());
+    for path in crates.filter(|path| !path.ends_with("cli")).chain(SOURCES.map(|name| root.join(name))) {
+        watched(path);
+    }
+    println!("cargo::rerun-if-env-changed=PLAYGROUND_URL");
+}
+
+/// Tells cargo to run this script again after a change of a file or folder.
+fn watched(path: PathBuf) -> PathBuf {
+    println!("cargo::rerun-if-changed={}", path.display());
+    path
+}
+
+fn path_in(variable: &str) -> PathBuf {
+    env::var_os(variable).unwrap_or_else(|| panic!("cargo sets {variable}")).into()
 }

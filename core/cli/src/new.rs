@@ -35,8 +35,10 @@ struct Template {
     name: &'static str,
     /// The path and the text of each file: first the Raft, then the connection to `raftlab`.
     files: &'static [(&'static str, &'static str)],
-    /// The commands that run the tests.
-    commands: &'static str,
+    /// The line that compiles the program, if it needs one.
+    build: &'static str,
+    /// The command that starts the program.
+    program: &'static str,
 }
 
 /// Names a file of a template and includes its text.
@@ -55,17 +57,20 @@ impl Language {
             Language::Python => Template {
                 name: "Python",
                 files: &[file!("python", "raft.py"), file!("python", "protocol.py")],
-                commands: "$ raftlab test --stage election -- python3 raft.py",
+                build: "",
+                program: "python3 raft.py",
             },
             Language::Javascript => Template {
                 name: "JavaScript",
                 files: &[file!("javascript", "raft.mjs"), file!("javascript", "protocol.mjs")],
-                commands: "$ raftlab test --stage election -- node raft.mjs",
+                build: "",
+                program: "node raft.mjs",
             },
             Language::Go => Template {
                 name: "Go",
                 files: &[file!("go", "raft.go"), file!("go", "protocol.go"), file!("go", "go.mod", "go.mod.txt")],
-                commands: "$ go build -o my-raft\n$ raftlab test --stage election -- ./my-raft",
+                build: "$ go build -o my-raft\n",
+                program: "./my-raft",
             },
             Language::Rust => Template {
                 name: "Rust",
@@ -74,7 +79,8 @@ impl Language {
                     file!("rust", "src/main.rs"),
                     file!("rust", "Cargo.toml", "Cargo.toml.txt"),
                 ],
-                commands: "$ cargo build --release\n$ raftlab test --stage election -- target/release/my-raft",
+                build: "$ cargo build --release\n",
+                program: "target/release/my-raft",
             },
         }
     }
@@ -83,12 +89,15 @@ impl Language {
 impl New {
     /// Writes the files. An existing file stays as it is, and is an error.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let Template { name, files, commands } = self.language.template();
+        let Template { name, files, build, program } = self.language.template();
+        let test = format!("{build}$ raftlab test --stage election -- {program}");
+        let play = format!("$ raftlab play -- {program}");
         let readme = include_str!("../templates/README.md")
             .replace("LANGUAGE", name)
             .replace("PROTOCOL_FILE", files[1].0)
             .replace("RAFT_FILE", files[0].0)
-            .replace("TEST_COMMAND", commands);
+            .replace("TEST_COMMAND", &test)
+            .replace("PLAY_COMMAND", &play);
         let mut all: Vec<(&str, &str)> = files.to_vec();
         all.extend([("PROTOCOL.md", include_str!("../templates/PROTOCOL.md")), ("README.md", &*readme)]);
         let taken = all.iter().map(|(path, _)| self.folder.join(path)).find(|path| path.exists());
@@ -100,7 +109,8 @@ impl New {
             writeln!(out, "wrote {}", self.folder.join(path).display())?;
         }
         writeln!(out, "\nWrite your Raft in {}. To test it:\n", self.folder.join(files[0].0).display())?;
-        writeln!(out, "$ cd {}\n{commands}", self.folder.display())?;
+        writeln!(out, "$ cd {}\n{test}", self.folder.display())?;
+        writeln!(out, "\nTo see it run in the browser:\n\n{play}")?;
         Ok(ExitCode::SUCCESS)
     }
 }

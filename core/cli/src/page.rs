@@ -1,5 +1,7 @@
 //! The page on this machine, for `raftlab open` and `raftlab play`: one file, served to browsers on this machine only.
 
+mod missing;
+
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
@@ -14,9 +16,6 @@ use crate::output::{Output, note};
 
 /// The page as one file. It is empty if `build.rs` got no page.
 const PAGE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/page.html"));
-
-const NO_PAGE: &str = "this raftlab contains no page\n\
-    `cargo xtask dist --single` in the project writes dist/raft-playground.html: open this file, or name it with --page";
 
 /// The longest head of a request. A browser sends less than 2 KB.
 const MOST_HEAD: u64 = 16_384;
@@ -69,7 +68,7 @@ impl PageOptions {
     pub fn read(&self) -> Result<Vec<u8>, String> {
         match &self.page {
             Some(path) => fs::read(path).map_err(|error| format!("--page {}: {error}", path.display())),
-            None if PAGE.is_empty() => Err(NO_PAGE.into()),
+            None if PAGE.is_empty() => Err(missing::message()),
             None => Ok(PAGE.to_vec()),
         }
     }

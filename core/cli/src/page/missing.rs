@@ -1,0 +1,83 @@
+//! The message of a `raftlab` without a page: why it has none, and the commands that build one with it.
+
+use std::path::Path;
+use std::{env, fs};
+
+/// The command for a program that was built in a copy of the repository.
+const BUILD: &str = "cargo build --release --package raftlab";
+
+/// Returns the message for this program. `build.rs` names the reason.
+pub fn message() -> String {
+    let program = env::current_exe().unwrap_or_default();
+    let again = program.ancestors().nth(2).and_then(install_command);
+    explain(env!("RAFTLAB_NO_PAGE"), option_env!("RUSTUP_TOOLCHAIN"), again.as_deref().unwrap_or(BUILD))
+}
+
+/// Returns the message for a reason. `again` is the command that builds this program as a release.
+fn explain(reason: &str, toolchain: Option<&str>, again: &str) -> String {
+    let why = match reason {
+        "target" => {
+            let toolchain = toolchain.map(|name| format!(" --toolchain {}", quoted(name))).unwrap_or_default();
+            let add = format!("rustup target add wasm32-unknown-unknown{toolchain}");
+            format!("its compiler had no target for WebAssembly\nto get the page, type\n  {add}\n  {again}")
+        }
+        "debug" => format!("it is a debug build\nto get the page, type\n  {again}"),
+        "unwanted" => format!("RAFTLAB_PAGE was empty\nto get the page, remove this variable and type\n  {again}"),
+        _ => "its package has none\n`cargo xtask packages` writes a package with the page".into(),
+    };
+    format!("this raftlab contains no page: {why}\nif you have the file raft-playground.html, name it with --page")
+}
+
+/// Returns the command that installs `raftlab` again, if `cargo install` has put it below this folder.
+fn install_command(root: &Path) -> Option<String> {
+    let source = source_in(&fs::read_to_string(root.join(".crates.toml")).ok()?)?;
+    let usual = env::var_os("CARGO_HOME").map(Into::into).or_else(|| Some(env::home_dir()?.join(".cargo")));
+    let is_usual = usual.is_some_and(|usual| usual.canonicalize().ok() == root.canonicalize().ok());
+    let root = if is_usual { String::new() } else { format!(" --root {}", quoted(&root.to_string_lossy())) };
+    Some(format!("cargo install --locked --force{root} {source}"))
+}
+
+/// Returns the options of `cargo install` that name the source of `raftlab` in cargo's list of installed packages.
+fn source_in(list: &str) -> Option<String> {
+    let line = list.lines().find(|line| line.starts_with("\"raftlab "))?;
+    let source = line.split_once(" (")?.1.rsplit_once(")\"")?.0;
+    if source.starts_with("path+") {
+        return Some(format!("--path {}", quoted(env!("CARGO_MANIFEST_DIR"))));
+    }
+    let address = source.strip_prefix("git+")?.rsplit_once('#')?.0;
+    // The query is `branch=…`, `tag=…` or `rev=…`.
+    let (address, query) = address.split_once('?').unwrap_or((address, ""));
+    let reference = query.split_once('=').map(|(kind, name)| format!(" --{kind} {}", name.replace("%2F", "/")));
+    Some(format!("--git {}{} raftlab", quoted(address), reference.unwrap_or_default()))
+}
+
+/// Returns a path or an address as one word of a command line.
+fn quoted(word: &str) -> String {
+    if word.contains(char::is_whitespace) { format!("\"{word}\"") } else { word.into() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_command_names_the_source_from_which_raftlab_was_installed() {
+        #[track_caller]
+        fn check(source: &str, options: Option<&str>) {
+            let list = format!("[v1]\n\"other 1.0.0 (git+x#1)\" = [\"other\"]\n\"raftlab 0.1.0 ({source})\" = [\"raftlab\"]\n");
+            assert_eq!(source_in(&list).as_deref(), options);
+        }
+        check("git+https://example.org/raft#9cbdee1", Some("--git https://example.org/raft raftlab"));
+        check("git+file:///raft?tag=v1#9cbdee1", Some("--git file:///raft --tag v1 raftlab"));
+        check("git+file:///raft?branch=a%2Fb#9cbdee1", Some("--git file:///raft --branch a/b raftlab"));
+        check("path+file:///raft/core/cli", Some(&format!("--path {}", quoted(env!("CARGO_MANIFEST_DIR")))));
+        check("registry+https://example.org/index", None);
+    }
+
+    #[test]
+    fn a_missing_target_comes_with_both_commands() {
+        let message = explain("target", Some("stable"), "cargo install …");
+        let commands = "\n  rustup target add wasm32-unknown-unknown --toolchain stable\n  cargo install …\n";
+        assert!(message.contains(commands), "{message}");
+    }
+}
