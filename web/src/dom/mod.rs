@@ -11,3 +11,6 @@ pub(crate) mod lazy_script;
 pub(crate) mod signal;
 pub(crate) mod resize;
 pub(crate) mod widgets;
+pub(crate) mod storage;
+pub(crate) mod storage_text;
+pub(crate) mod versions;

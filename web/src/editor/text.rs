@@ -55,12 +55,8 @@ pub const OUTDATED: &str =
     "The run continued while this text had an error. Once you fix the error, the run follows the text again.";
 /// The button that replaces the text by that of the run.
 pub const TAKE_RUN: &str = "Replace with the run’s text";
-/// The note about a text of an earlier visit.
-pub const STORED: &str = "The text of your last visit is saved. It differs from this run.";
-/// The button that restores the text.
-pub const RESTORE: &str = "Restore it";
-/// The button that discards the text.
-pub const DISCARD: &str = "Discard it";
+/// The note about a stored text that this tab does not edit.
+pub const STORED: &str = "This browser has a text from another tab or from an earlier visit:";
 /// The error for a file that is not a text.
 pub const NO_FILE: &str = "This file cannot be opened: choose a text file, such as a .raft file.";
 

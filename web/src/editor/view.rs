@@ -16,6 +16,7 @@ use super::field::Field;
 use super::text as says;
 use crate::dom::element::{El, html, react};
 use crate::dom::signal::RwSignal;
+use crate::dom::versions::Versions;
 use crate::dom::widgets::{copy, expander, file_field, save_file, text_button};
 use crate::dom::{browser, js, scheduler};
 use crate::editor::{
@@ -33,10 +34,9 @@ const REST: u64 = 250;
 /// The maximum number of errors below the text.
 const MAX_MISTAKES: usize = 4;
 
-/// The key under which the typed text is stored.
-const STORED: &str = "draft";
-
 thread_local! {
+    /// The typed texts in the storage. Each tab has its own run, so none follows the text of another tab.
+    static STORED: Versions = Versions::new("draft");
     /// The text in the editor. It stays while the panel is closed.
     static DRAFT: RefCell<Option<Draft>> = const { RefCell::new(None) };
     /// The original text of the last opened run, with its comments.
@@ -102,8 +102,6 @@ pub(crate) struct Editor {
     /// True if the text describes another run than the visible one.
     writes: RwSignal<bool>,
     outdated: RwSignal<bool>,
-    /// The text of an earlier visit.
-    stored: RwSignal<Option<String>>,
     /// True if the link to the text is visible.
     links: RwSignal<bool>,
     /// The message beside the buttons.
@@ -117,11 +115,13 @@ pub const PANEL: Panel =
     Panel { id: PanelId("text"), title: says::TEXT, view: panel, open: |_| shown(), needs: Some(Command::Rules) };
 
 fn panel(page: Page) -> El {
-    let first = DRAFT.with_borrow(Option::is_none);
     let now = page.scenario();
     let mut draft = DRAFT.take().unwrap_or_else(|| draft_of(&now));
     follows(&mut draft, &now);
-    let stored = browser::stored(STORED).filter(|text| first && !text.is_empty() && *text != draft.text);
+    let stored = STORED.with(|stored| *stored);
+    if stored.has(&draft.text) {
+        stored.edit(&draft.text);
+    }
     let field = Field::new();
     let editor = Editor {
         page,
@@ -129,7 +129,6 @@ fn panel(page: Page) -> El {
         wrong: RwSignal::new(draft.mistakes().to_vec()),
         writes: RwSignal::new(draft.news().is_some()),
         outdated: RwSignal::new(draft.outdated),
-        stored: RwSignal::new(stored),
         links: RwSignal::new(false),
         said: RwSignal::new(""),
         turn: RwSignal::new(0),
@@ -138,9 +137,10 @@ fn panel(page: Page) -> El {
     DRAFT.set(Some(draft));
     field.show(&text);
     field.draw(&text, &editor.wrong.get_untracked());
+    let restore = move |text: &str| editor.put(0, editor.field().text().len(), text);
     let view = html("div")
         .class("editor")
-        .slot(move || editor.stored.get().map(|text| untrack(|| stored_card(editor, text))))
+        .child(stored.cards(says::STORED, super::field::ID, move || editor.field().text(), restore))
         .when(move || editor.outdated.get(), move || outdated_card(editor))
         .child(buttons(editor))
         .when(move || editor.links.get(), move || link_card(editor))
@@ -190,7 +190,7 @@ impl Editor {
 
     /// Handles typed text.
     pub(crate) fn typed(self, text: String) {
-        browser::store(STORED, &text);
+        STORED.with(|stored| stored.write(&text));
         let known = self.wrong.get_untracked();
         let still = DRAFT.with_borrow_mut(|draft| {
             let Some(draft) = draft.as_mut() else { return Vec::new() };
@@ -362,21 +362,6 @@ fn outdated_card(editor: Editor) -> El {
         .attr("role", "status")
         .child(html("p").text(says::OUTDATED))
         .child(text_button(says::TAKE_RUN, take))
-}
-
-fn stored_card(editor: Editor, text: String) -> El {
-    let take = move || {
-        editor.stored.set(None);
-        editor.put(0, editor.field().text().len(), &text);
-    };
-    let forget = move || {
-        browser::store(STORED, "");
-        editor.stored.set(None);
-        browser::focus(super::field::ID);
-    };
-    html("div").class("editor-card").attr("role", "status").child(html("p").text(says::STORED)).child(
-        html("div").class("actions").child(text_button(says::RESTORE, take)).child(text_button(says::DISCARD, forget)),
-    )
 }
 
 // ---- Buttons ---------------------------------------------------------------------------------------

@@ -36,6 +36,14 @@ pub const SHEET: &str = "Questions about Raft";
 pub const TASK: &str = "Choose your answers. Then hand in the link below the last question.";
 /// The label of a student's link.
 pub const HAND_IN: &str = "Hand in this link: it contains your answers";
+/// The note about a stored exam that this tab does not show.
+pub const STORED: &str = "This browser has an exam from another tab or from an earlier visit:";
+/// The note after the sheet has taken answers of another tab.
+pub const FOLLOWS: &str = "Another tab has changed answers. This sheet and its link now contain them.";
+/// The note about a link whose answers differ from the stored ones.
+pub const DIFFERS: &str = "This browser has other answers to these questions than the link that you opened.";
+/// The button that takes the stored answers.
+pub const TAKE_STORED: &str = "Use the answers of this browser";
 
 /// Returns the progress of a student.
 pub fn answered(done: usize, all: usize) -> Text {

@@ -1,6 +1,6 @@
 //! The dialog in which an instructor chooses exam questions, reads their key, and saves them.
 
-use leptos::prelude::event_target_value;
+use leptos::prelude::{event_target_value, untrack};
 use raft_sim::formats::exam_files;
 use raft_sim::possible_logs::exam::{
     EXAM_LINK, Exam, Kind, Level, MOST_QUESTIONS, MOST_STUDENTS, Question, SHEET_LINK, Sheet,
@@ -14,14 +14,14 @@ use crate::dom::element::{El, html};
 use crate::dom::signal::RwSignal;
 use crate::dom::widgets::{DialogContent, changing_field, option, save_file, text_button};
 use crate::state::app_state::{Dialog, Page};
-use crate::state::exam::{choose, chosen};
+use crate::state::exam::{self, choose, chosen};
 use crate::state::tasks::Task;
 use crate::text::common;
 
 /// Opens the link of an exam or of a sheet, and returns true if it is valid. Returns `None` for other links.
 pub fn open_link(page: Page, link: &str) -> Option<bool> {
     let opened = match &link[link.find('#')?..] {
-        link if link.starts_with(EXAM_LINK) => Exam::read(link).map(choose).map(|()| Dialog::Exam),
+        link if link.starts_with(EXAM_LINK) => Exam::read(link).map(exam::open).map(|()| Dialog::Exam),
         link if link.starts_with(SHEET_LINK) => Sheet::read(link).map(sheet_view::take).map(|()| Dialog::Sheet),
         _ => return None,
     };
@@ -65,8 +65,24 @@ pub fn dialog(page: Page) -> DialogContent {
     DialogContent { title: says::TITLE, fields: false, body: vec![body] }
 }
 
-/// Returns the fields that determine the exam.
+/// Returns the fields that determine the exam, and the other stored exams.
 pub fn settings() -> El {
+    let restored = RwSignal::new(());
+    let restore = move |link: &str| {
+        Exam::read(link).into_iter().for_each(choose);
+        restored.set(());
+    };
+    let fields = html("div").attr("id", "exam-fields").attr("tabindex", "-1").slot(move || {
+        restored.track();
+        Some(untrack(fields))
+    });
+    html("div")
+        .class("exam-stored")
+        .child(exam::stored().cards(says::STORED, "exam-fields", String::new, restore))
+        .child(fields)
+}
+
+fn fields() -> El {
     let now = chosen();
     html("div")
         .class("exam-settings")

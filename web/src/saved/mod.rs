@@ -150,6 +150,17 @@ impl Book {
         Ok(())
     }
 
+    /// Puts a deleted run back at its place, unless another tab has saved it again.
+    pub fn restore(&mut self, place: usize, run: &SavedRun) -> Result<(), Full> {
+        if !self.runs.iter().any(|known| (&known.link, &known.name) == (&run.link, &run.name)) {
+            if self.runs.len() >= MOST_RUNS {
+                return Err(Full);
+            }
+            self.runs.insert(place.min(self.runs.len()), run.clone());
+        }
+        Ok(())
+    }
+
     /// Adds the runs of a file.
     pub fn merge(&mut self, file: Book) -> Merged {
         let mut merged = Merged::default();
@@ -352,6 +363,8 @@ mod tests {
         }
         assert_eq!(book.save(saved_run("one more", 0)), Err(Full));
         assert_eq!(book.save(saved_run("7", 1_000)), Ok(()), "it was there");
+        assert_eq!(book.restore(0, &saved_run("one more", 0)), Err(Full));
+        assert_eq!((book.restore(0, &saved_run("7", 7)), book.runs.len()), (Ok(()), MOST_RUNS), "it is there");
         let merged = book.merge(Book { runs: vec![saved_run("one more", 0)], ..Book::default() });
         assert_eq!(merged, Merged { new: 0, known: 0, left: 1 });
         assert!(book.text().len() < MOST_BYTES);

@@ -35,6 +35,10 @@ pub const STORE_FULL: &str = "The storage of this browser is full. Runs that you
 /// The error for saved runs that cannot be read.
 pub const UNREADABLE: &str =
     "The runs saved earlier cannot be read. They stay stored unchanged, next to the runs that you save from now on.";
+/// The message after the list has taken the changes of another tab.
+pub const FOLLOWS: &str = "Another tab has changed this list.";
+/// The error for an action on a run that is no longer in the list.
+pub const GONE: &str = "Another tab has renamed or deleted this run.";
 /// The error for a run whose link would be too long.
 pub const TOO_LONG: &str = "This run is too long for a link. Share its text instead.";
 /// The error for a file that cannot be read.

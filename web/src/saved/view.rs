@@ -2,12 +2,12 @@
 //! browser refuses to store data, saved runs last as long as the page, and the page says so.
 
 use raft_sim::text::Text;
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 
 use js_sys::{Date, Function};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
-use leptos::web_sys::{Event, Storage};
+use leptos::web_sys::Event;
 use raft_sim::formats::share_link;
 use raft_sim::formats::share_link::Source;
 use wasm_bindgen_futures::JsFuture;
@@ -16,10 +16,11 @@ use super::text as says;
 use super::{Book, BookError, MOST_BYTES, SavedBranch, SavedRun, clean, fitting};
 use crate::dom::element::{El, html, on_window};
 use crate::dom::signal::RwSignal;
+use crate::dom::storage::{self, Refusal, Value};
 use crate::dom::widgets::{DialogContent, close_button, file_field, text_button};
 use crate::dom::{browser, js};
 use crate::state::app_state::Page;
-use crate::state::progress;
+use crate::state::progress::{self, Done};
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language;
@@ -35,16 +36,12 @@ pub enum Offer {
 
 // ---- The browser's store -----------------------------------------------------------------------------
 
-const SAVED: &str = "raft-playground.saved";
-const UNREAD: &str = "raft-playground.saved.unread";
-const LAST: &str = "raft-playground.last";
+const SAVED: &str = "saved";
+const UNREAD: &str = "saved.unread";
+const LAST: &str = "last";
 
 thread_local! {
     static OFFER: RwSignal<Option<Offer>> = RwSignal::lasting(None);
-    /// The saved runs, for a browser that stores nothing.
-    static BOOK: RefCell<Book> = RefCell::default();
-    /// The reason why the browser stores nothing, if it refused.
-    static ALONE: Cell<Option<&'static str>> = const { Cell::new(None) };
     static FOLLOWS: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -53,50 +50,23 @@ pub fn offered() -> RwSignal<Option<Offer>> {
     OFFER.with(|offer| *offer)
 }
 
-fn store() -> Option<Storage> {
-    browser::window().local_storage().ok().flatten()
-}
-
-fn stored(name: &str) -> Result<Option<String>, &'static str> {
-    store().and_then(|store| store.get_item(name).ok()).ok_or(says::REFUSED)
-}
-
-fn put(name: &str, text: &str) -> Result<(), &'static str> {
-    let store = store().ok_or(says::REFUSED)?;
-    store.set_item(name, text).map_err(|_| says::STORE_FULL)
-}
-
-/// Returns all saved runs. Another tab may have changed them.
-fn read() -> Book {
-    if ALONE.get().is_none() {
-        match stored(SAVED) {
-            Ok(None) => BOOK.set(Book::default()),
-            Ok(Some(text)) => match Book::read(&text) {
-                Ok(book) => BOOK.set(book),
-                Err(_) => set_aside(&text),
-            },
-            Err(why) => ALONE.set(Some(why)),
-        }
+/// Moves unreadable saved runs to another key, so that they are not overwritten. Returns true if there are any.
+fn set_aside() -> bool {
+    let Some(text) = browser::stored(SAVED).filter(|text| Book::read(text).is_err()) else { return false };
+    // A full storage has no room for a copy.
+    if storage::set(SAVED, None).and_then(|()| storage::set(UNREAD, Some(&text))).is_err() {
+        browser::store(SAVED, &text);
     }
-    BOOK.with_borrow(Clone::clone)
+    true
 }
 
-/// Moves unreadable saved runs to another key, so that they are not overwritten.
-fn set_aside(text: &str) {
-    let aside = put(UNREAD, text).is_ok() && store().is_some_and(|store| store.remove_item(SAVED).is_ok());
-    if !aside {
-        ALONE.set(Some(says::STORE_FULL));
-    }
-    BOOK.set(Book::default());
+fn book_in(text: &str) -> Book {
+    Book::read(text).unwrap_or_default()
 }
 
-/// Saves all runs. The error is the reason why they last only as long as the page.
-fn write(book: Book) -> Result<(), &'static str> {
-    let text = book.text();
-    BOOK.set(book);
-    let dialog = put(SAVED, &text);
-    ALONE.set(dialog.err());
-    dialog
+/// Returns the reason why saved runs last only as long as the page.
+fn warning(value: &Value) -> Option<&'static str> {
+    value.refusal.map(|why| if why == Refusal::Full { says::STORE_FULL } else { says::REFUSED })
 }
 
 // ---- The last run of the previous visit ----------------------------------------------------------------
@@ -122,7 +92,7 @@ pub fn follow(page: Page) {
 fn remember(page: Page) {
     if page.with(|model| !model.untouched) {
         // If this fails, the next visit starts like the first one.
-        let _ = put(LAST, &fragment(page));
+        browser::store(LAST, &fragment(page));
     }
 }
 
@@ -135,7 +105,7 @@ fn fragment(page: Page) -> String {
 pub fn begin(page: Page) {
     let linked = browser::window().location().hash().is_ok_and(|hash| hash.len() > 1);
     if !linked
-        && let Ok(Some(link)) = stored(LAST)
+        && let Some(link) = browser::stored(LAST)
         && share_link::decode(&link).is_ok()
     {
         offered().set(Some(Offer::Continue(link)));
@@ -192,10 +162,18 @@ struct Status {
     undo: Option<(usize, SavedRun)>,
 }
 
+impl Status {
+    fn of(text: impl Into<Text>) -> Status {
+        Status { text: text.into(), undo: None }
+    }
+}
+
 #[derive(Clone, Copy)]
 struct Desk {
     page: Page,
     book: RwSignal<Book>,
+    /// The completed scenarios, which the exported file contains.
+    done: RwSignal<Done>,
     status: RwSignal<Status>,
     /// The run whose name is being changed.
     renames: RwSignal<Option<usize>>,
@@ -204,15 +182,17 @@ struct Desk {
 /// Returns the dialog.
 pub fn dialog(page: Page) -> DialogContent {
     page.pause();
-    let unread = stored(SAVED).ok().flatten().is_some_and(|text| Book::read(&text).is_err());
-    let book = read();
-    let first = ALONE.get().or(unread.then_some(says::UNREADABLE)).unwrap_or_default();
+    let unread = set_aside();
+    let value = storage::read(SAVED);
+    let first = warning(&value).or(unread.then_some(says::UNREADABLE)).unwrap_or_default();
     let desk = Desk {
         page,
-        book: RwSignal::new(book),
-        status: RwSignal::new(Status { text: first.into(), undo: None }),
+        book: RwSignal::new(book_in(&value.text)),
+        done: RwSignal::new(progress::done()),
+        status: RwSignal::new(Status::of(first)),
         renames: RwSignal::new(None),
     };
+    storage::watch(move || desk.follow());
     DialogContent {
         title: says::TITLE,
         fields: true,
@@ -228,20 +208,39 @@ fn name_field(id: &str, name: RwSignal<String>) -> El {
 }
 
 impl Desk {
-    /// Changes the saved runs, and shows the result.
-    fn change(self, change: impl FnOnce(&mut Book) -> Status) {
-        let mut book = read();
-        let mut status = change(&mut book);
-        if let Err(why) = write(book.clone()) {
+    /// Changes the runs that are saved at this moment, and shows the result.
+    fn change(self, change: impl Fn(&mut Book) -> Status + 'static) {
+        set_aside();
+        let mut status = change(&mut book_in(&storage::read(SAVED).text));
+        let value = storage::change(SAVED, move |stored| {
+            let mut book = book_in(stored);
+            change(&mut book);
+            book.text()
+        });
+        if let Some(why) = warning(&value) {
             status.text = why.into();
         }
         self.renames.set(None);
         self.status.set(status);
-        self.book.set(book);
+        self.book.set(book_in(&value.text));
+        self.done.set_if_new(progress::done());
+    }
+
+    /// Shows the changes of other tabs, unless this would remove the field for a new name.
+    fn follow(self) {
+        self.done.set_if_new(progress::done());
+        let book = book_in(&storage::read(SAVED).text);
+        if self.renames.get_untracked().is_none() && self.book.with_untracked(|shown| *shown != book) {
+            self.book.set(book);
+            self.status.update(|status| {
+                let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
+                status.text = Text::sentences([says::FOLLOWS.into(), deleted.unwrap_or_default()]);
+            });
+        }
     }
 
     fn tell(self, text: impl Into<Text>) {
-        self.status.set(Status { text: text.into(), undo: None });
+        self.status.set(Status::of(text));
     }
 
     fn form(self) -> El {
@@ -277,9 +276,8 @@ impl Desk {
         let branches = fitting(&link, all);
         let left = count - branches.len();
         let run = SavedRun { name, at: Date::now() as u64, link, branch, branches };
-        self.change(|book| match book.save(run) {
-            Ok(()) => Status { text: says::saved(left), undo: None },
-            Err(_) => Status { text: says::full(), undo: None },
+        self.change(move |book| {
+            Status::of(book.save(run.clone()).map_or_else(|_| says::full(), |()| says::saved(left)))
         });
     }
 
@@ -288,9 +286,8 @@ impl Desk {
             let (place, run) = self.status.with(|status| status.undo.clone())?;
             let back = move || {
                 let run = run.clone();
-                self.change(|book| {
-                    book.runs.insert(place.min(book.runs.len()), run);
-                    Status::default()
+                self.change(move |book| {
+                    book.restore(place, &run).map_or_else(|_| Status::of(says::full()), |()| Status::default())
                 });
                 browser::focus("kept-name");
             };
@@ -338,9 +335,8 @@ impl Desk {
         let known = run.clone();
         let delete = move || {
             let known = known.clone();
-            self.change(|book| {
-                // Another tab may have changed the list.
-                let Some(place) = book.runs.iter().position(|run| *run == known) else { return Status::default() };
+            self.change(move |book| {
+                let Some(place) = book.runs.iter().position(|run| *run == known) else { return Status::of(says::GONE) };
                 let text = common::deleted(&known.name);
                 Status { text, undo: Some((place, book.runs.remove(place))) }
             });
@@ -360,11 +356,10 @@ impl Desk {
         let name = RwSignal::new(run.name.clone());
         let done = move || {
             let (known, name) = (run.clone(), clean(&name.get_untracked()));
-            self.change(|book| {
-                if let Some(run) = book.runs.iter_mut().find(|run| **run == known)
-                    && !name.is_empty()
-                {
-                    run.name = name;
+            self.change(move |book| {
+                let Some(run) = book.runs.iter_mut().find(|run| **run == known) else { return Status::of(says::GONE) };
+                if !name.is_empty() {
+                    run.name.clone_from(&name);
                 }
                 Status::default()
             });
@@ -378,6 +373,7 @@ impl Desk {
             if browser::key(&event) == "Escape" {
                 event.prevent_default();
                 self.renames.set(None);
+                self.follow();
             }
         };
         let input = name_field("kept-rename", name).attr("aria-label", says::NEW_NAME).on("keydown", leave);
@@ -387,7 +383,7 @@ impl Desk {
 
     fn files(self) -> El {
         let export = move || {
-            let book = Book { done: progress::done(), ..self.book.get() };
+            let book = Book { done: self.done.get(), ..self.book.get() };
             if book == Book::default() {
                 return None;
             }
@@ -411,7 +407,7 @@ impl Desk {
             match Book::read(&text) {
                 Ok(mut file) => {
                     let marked = progress::take_in(&std::mem::take(&mut file.done));
-                    self.change(|book| Status { text: says::merged(book.merge(file), marked), undo: None });
+                    self.change(move |book| Status::of(says::merged(book.merge(file.clone()), marked)));
                 }
                 Err(error) => self.tell(says::refused(error.text())),
             }

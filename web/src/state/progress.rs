@@ -1,13 +1,11 @@
 //! The reader's progress in the scenarios of the library. The browser stores it. If the browser refuses, it lasts as
 //! long as the page.
 
-#[cfg(target_arch = "wasm32")]
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use super::scenarios;
 #[cfg(target_arch = "wasm32")]
-use crate::dom::browser;
+use crate::dom::storage;
 
 /// The open scenario of the library, and its lesson, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -71,27 +69,30 @@ impl Done {
     }
 }
 
+/// The name under which the browser stores the completed scenarios.
 #[cfg(target_arch = "wasm32")]
-thread_local! {
-    static DONE: RefCell<Done> = RefCell::new(Done::read(&browser::stored("done").unwrap_or_default()));
-}
+const STORED: &str = "done";
 
-/// Returns the completed scenarios.
+/// Returns the scenarios that are completed in any tab.
 #[cfg(target_arch = "wasm32")]
 pub fn done() -> Done {
-    DONE.with_borrow(Done::clone)
+    Done::read(&storage::read(STORED).text)
 }
 
 /// Adds the progress in a file. Returns true if any of it is new.
 #[cfg(target_arch = "wasm32")]
 pub fn take_in(other: &Done) -> bool {
-    DONE.with_borrow_mut(|done| {
-        let new = done.join(other);
-        if new {
-            browser::store("done", &done.write());
-        }
-        new
-    })
+    let is_new = done().join(other);
+    if is_new {
+        let other = other.clone();
+        // Unknown names stay: another tab can have a later version of the library.
+        storage::change(STORED, move |stored| {
+            let mut all = other.clone();
+            all.0.extend(stored.split_whitespace().map(String::from));
+            all.write()
+        });
+    }
+    is_new
 }
 
 /// Adds a completed scenario.

@@ -1,0 +1,76 @@
+//! The reader's work in the storage of the browser, which all tabs of the page share.
+//!
+//! A tab never stores its own copy of a value, because the copy can be old. It applies its change to the value that is
+//! stored at this moment, so a tab that has missed an event loses nothing either. Texts cannot be merged: `versions`
+//! has their change. A setting needs none of this, because the last choice counts (`browser::store`).
+
+use std::cell::RefCell;
+
+use leptos::web_sys::Storage;
+
+use super::browser;
+use super::element::on_window;
+
+/// The reason why the browser does not store a value.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Refusal {
+    /// The page may not store anything, for example in a sandboxed frame.
+    Forbidden,
+    /// The storage has no room.
+    Full,
+}
+
+/// A value with all changes of this tab.
+pub struct Value {
+    /// The text; empty if nothing is stored.
+    pub text: String,
+    /// The reason why the changes last only as long as the page.
+    pub refusal: Option<Refusal>,
+}
+
+type Change = Box<dyn Fn(&str) -> String>;
+
+thread_local! {
+    /// The changes that the browser has not stored yet, each with the name of its value.
+    static WAITING: RefCell<Vec<(String, Change)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Returns a value. The changes that wait are applied to it, and stored if there is room now.
+pub fn read(name: &str) -> Value {
+    let mut value = Value { text: browser::stored(name).unwrap_or_default(), refusal: storage().err() };
+    WAITING.with_borrow_mut(|waiting| {
+        let mut waits = false;
+        for (_, change) in waiting.iter().filter(|(of, _)| of == name) {
+            (value.text, waits) = (change(&value.text), true);
+        }
+        if waits {
+            value.refusal = set(name, Some(&value.text)).err();
+        }
+        waiting.retain(|(of, _)| of != name || value.refusal.is_some());
+    });
+    value
+}
+
+/// Changes a value, and returns the result. While the browser refuses it, `change` runs again for each [`read`].
+pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
+    WAITING.with_borrow_mut(|waiting| waiting.push((name.to_owned(), Box::new(change))));
+    read(name)
+}
+
+/// Stores a text that follows from the stored one, or removes the value for `None`.
+pub fn set(name: &str, text: Option<&str>) -> Result<(), Refusal> {
+    let (storage, key) = (storage()?, ["raft-playground.", name].concat());
+    text.map_or_else(|| storage.remove_item(&key), |text| storage.set_item(&key, text)).map_err(|_| Refusal::Full)
+}
+
+/// Calls a function whenever another tab may have changed a value, while the current owner exists.
+pub fn watch(look: impl Fn() + Copy + 'static) {
+    // A tab that is frozen or in the back/forward cache misses `storage`. It comes back with one of the other events.
+    for event in ["storage", "pageshow", "visibilitychange", "focus"] {
+        on_window(event, move |_| look());
+    }
+}
+
+fn storage() -> Result<Storage, Refusal> {
+    browser::window().local_storage().ok().flatten().ok_or(Refusal::Forbidden)
+}

@@ -1,0 +1,181 @@
+//! A stored text that several tabs edit. The storage has a list of its versions, and a tab replaces only the version
+//! that it edits. If two tabs write different texts, both stay until the reader discards one.
+//!
+//! The latest version is stored under the name of the text, and the others as a JSON array under `NAME.others`.
+
+use std::collections::BTreeSet;
+
+use js_sys::{Array, JSON};
+use leptos::prelude::untrack;
+use leptos::wasm_bindgen::{JsCast, JsValue};
+
+use super::element::{El, html};
+use super::signal::{Memo, RwSignal};
+use super::storage::{self, Refusal};
+use super::widgets::text_button;
+use super::{browser, storage_text as says};
+
+/// The versions of a text, as this tab knows them.
+#[derive(Clone, Copy)]
+pub struct Versions {
+    name: &'static str,
+    /// The stored versions, the latest first.
+    all: RwSignal<Vec<String>>,
+    /// The version that this tab edits.
+    own: RwSignal<String>,
+    /// The text of this tab while the browser refuses it.
+    refused: RwSignal<Option<(String, Refusal)>>,
+}
+
+impl Versions {
+    /// Creates the versions of a text for a `thread_local`. The tab edits none of them yet.
+    pub fn new(name: &'static str) -> Versions {
+        let (own, refused) = (RwSignal::lasting(String::new()), RwSignal::lasting(None));
+        Versions { name, all: RwSignal::lasting(Vec::new()), own, refused }
+    }
+
+    /// Returns the latest version.
+    pub fn latest(self) -> Option<String> {
+        browser::stored(self.name)
+    }
+
+    /// Returns true if a text is a stored version.
+    pub fn has(self, text: &str) -> bool {
+        self.stored().iter().any(|version| version == text)
+    }
+
+    /// Lets this tab edit a version.
+    pub fn edit(self, version: &str) {
+        self.own.set_if_new(version.to_owned());
+    }
+
+    /// Replaces the version of this tab.
+    pub fn write(self, text: &str) {
+        let own = self.own.get_untracked();
+        if text != own || self.refused.with_untracked(Option::is_some) {
+            self.replace(&own, text);
+        }
+    }
+
+    /// Makes a text the latest version, and lets this tab edit it. The earlier version of this tab stays.
+    pub fn add(self, text: &str) {
+        self.replace(text, text);
+    }
+
+    /// Returns the latest version if another tab has replaced the version of this tab, and subscribes to this.
+    pub fn successor(self) -> Option<String> {
+        let (own, is_stored) = (self.own.get(), self.refused.with(Option::is_none));
+        self.all.with(|all| {
+            let (latest, others) = all.split_first()?;
+            // While another tab has written only the first of the two keys, the latest version is also among the others.
+            (is_stored && !all.contains(&own) && !others.contains(latest)).then(|| latest.clone())
+        })
+    }
+
+    /// Returns the cards with the other versions, and the warning about a text that is not stored. `shown` returns the
+    /// text of this tab, `show` replaces it, and `field` is the id of the element that edits it.
+    pub fn cards(
+        self,
+        about: &'static str,
+        field: &'static str,
+        shown: impl Fn() -> String + 'static,
+        show: impl Fn(&str) + Copy + 'static,
+    ) -> El {
+        let look = move || self.all.set_if_new(self.stored());
+        look();
+        storage::watch(look);
+        let others = Memo::new(move || {
+            let is_other = |text: &&String| !text.trim().is_empty() && self.own.with(|own| own != *text);
+            self.all.with(|all| all.iter().filter(is_other).cloned().collect::<Vec<_>>())
+        });
+        let offer = move || {
+            let (others, shown) = (others.get(), untrack(&shown));
+            let mut rows = others.iter().map(|text| self.row(text, telling_line(text, &shown, &others), field, show));
+            let card = html("div").class("editor-card").attr("role", "status").child(html("p").text(about));
+            let card = card.child(rows.next()?);
+            let older = (rows.len() > 0).then(|| html("summary").text(says::older(rows.len())));
+            Some(card.maybe(older.map(|older| html("details").child(older).children(rows))))
+        };
+        html("div").class("versions").slot(offer).child(warning(move || self.refused.with_some(|(_, why)| Some(*why))))
+    }
+
+    /// Returns a line of a version, with the buttons for this version.
+    fn row(self, text: &str, line: &str, field: &'static str, show: impl Fn(&str) + 'static) -> El {
+        let (restored, discarded) = (text.to_owned(), text.to_owned());
+        let restore = move || {
+            self.add(&restored);
+            show(&restored);
+            browser::focus_soon(field);
+        };
+        let discard = move || {
+            self.discard(&discarded);
+            browser::focus_soon(field);
+        };
+        html("div")
+            .class("with")
+            .child(html("code").attr("dir", "ltr").verbatim(line))
+            .child(text_button(says::RESTORE, restore))
+            .child(text_button(says::DISCARD, discard))
+    }
+
+    fn replace(self, old: &str, new: &str) {
+        let mut all = self.stored();
+        // An equal version of another tab stays.
+        if let Some(place) = all.iter().position(|text| text == old) {
+            all.remove(place);
+        }
+        all.retain(|text| !text.trim().is_empty());
+        all.insert(0, new.to_owned());
+        let refusal = self.store(all).err();
+        if refusal.is_none() {
+            self.own.set_if_new(new.to_owned());
+        }
+        self.refused.set_if_new(refusal.map(|why| (new.to_owned(), why)));
+    }
+
+    fn discard(self, old: &str) {
+        // If the browser refuses, the card stays.
+        let _ = self.store(self.stored().into_iter().filter(|text| text != old).collect());
+        if let Some((text, _)) = self.refused.get_untracked() {
+            self.write(&text);
+        }
+    }
+
+    fn stored(self) -> Vec<String> {
+        let others = browser::stored(&self.others()).and_then(|list| JSON::parse(&list).ok()?.dyn_into::<Array>().ok());
+        self.latest().into_iter().chain(others.unwrap_or_default().iter().filter_map(|text| text.as_string())).collect()
+    }
+
+    /// Stores all versions, or changes nothing.
+    fn store(self, all: Vec<String>) -> Result<(), Refusal> {
+        let others: Array = all.iter().skip(1).map(JsValue::from).collect();
+        let others = JSON::stringify(&others).ok().filter(|_| all.len() > 1).map(String::from);
+        let before = browser::stored(&self.others());
+        storage::set(&self.others(), others.as_deref())?;
+        if let Err(why) = storage::set(self.name, all.first().map(String::as_str)) {
+            return storage::set(&self.others(), before.as_deref()).and(Err(why));
+        }
+        self.all.set(all);
+        Ok(())
+    }
+
+    fn others(self) -> String {
+        [self.name, ".others"].concat()
+    }
+}
+
+/// Returns the first line that only this version has, or else the first one that this tab does not show.
+fn telling_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
+    let shown: BTreeSet<&str> = shown.lines().collect();
+    let elsewhere: BTreeSet<&str> = all.iter().filter(|other| *other != text).flat_map(|other| other.lines()).collect();
+    let lines = text.lines().filter(|line| !line.trim().is_empty());
+    lines.min_by_key(|line| (shown.contains(line), elsewhere.contains(line))).unwrap_or_default()
+}
+
+/// Returns the warning about work that the browser does not store. A figure has none: it rarely has a storage.
+pub fn warning(refusal: impl Fn() -> Option<Refusal> + 'static) -> El {
+    let is_figure = browser::root().has_attribute("data-embed");
+    let why = Memo::new(move || refusal().filter(|_| !is_figure));
+    let card = |why| html("p").class("editor-card warm").attr("role", "alert").text(says::refused(why));
+    html("div").class("versions").slot(move || why.get().map(card))
+}
