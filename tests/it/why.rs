@@ -104,7 +104,11 @@ fn holds(world: &World, fact: &Fact) -> bool {
         Fact::HandsOver { from, to } => view(from).transfer == Some(*to),
         Fact::NoEntry { index, .. } => world.servers().iter().all(|server| server.log().last_index() < *index),
         Fact::LogEnds { server: id, last, index } => server(id).log().last() == *last && last.index < *index,
-        Fact::OtherEntry { server: id, has, .. } => server(id).log().holds(*has),
+        Fact::OtherEntry { has, theirs, .. } => {
+            let mut knowing = world.servers().iter().filter(|server| server.commit() >= theirs.index);
+            let agree = knowing.all(|server| server.log().position(theirs.index).is_none_or(|at| at == *theirs));
+            has.index == theirs.index && has != theirs && world.checker().committed() >= theirs.index && agree
+        }
         Fact::OldTerm { at, leader, current } => at.term < *current && view(leader).term == *current,
         Fact::Matches { leader, follower, matched } => {
             view(leader).followers.iter().find(|f| f.server == *follower).is_none_or(|f| f.matched == *matched)
@@ -316,6 +320,47 @@ fn a_client_waits_for_its_entry_and_that_for_copies() {
     );
     let way = Search::new(Goal::Answered(ClientId(1), Some(1)), timeline.run().world()).finish();
     assert!(matches!(&way, Found::Way(way) if way.len() == 2), "{way:?}");
+}
+
+/// S1 leads term 1, is cut off, and appends the write of C1 at index 2. S2 is a candidate in term 2.
+const CUT_OFF: &str = "raft 1\nservers 3\nclients 2\nset network manual\nat 0ms\ntimeout S1\nsettle\nisolate S1\n\
+                       write x=1 to S1\ntimeout S2\n";
+
+#[test]
+fn an_entry_is_not_mistaken_for_another_one_at_its_index() {
+    #[track_caller]
+    fn check(steps: &str, question: &str, says: &[&str], never: &str) {
+        let told = told(&at(&format!("{CUT_OFF}{steps}\n"), 0), question).join("\n");
+        assert!(says.iter().all(|part| told.contains(part)) && !told.contains(never), "{told}");
+    }
+    let (waits, knows) = ("why does C1 #1 wait?", "knows that the entry is committed");
+    let replaced = "S1's entry 2@1 is not committed: entry 2@2 is committed at this index and replaces it.";
+    let (alone, cut) = ("store entry 2: 1 of 3 (S1).", "The link from S1 to S2 is cut.");
+    // The others commit the empty entry of term 2.
+    check("settle", waits, &[replaced, "S2 is the leader of term 2.", alone, cut], knows);
+    check("settle\ncrash S2\ncrash S3", waits, &[replaced, alone], "that entry 2 is committed");
+    check("settle", "why is entry 2 not committed?", &[knows, replaced], "S3's entry");
+    check("settle\ncrash S2", "why does S1 not know that entry 2 is committed?", &[replaced], "S3's entry");
+    // A later entry of S1 is lost with the first one.
+    check("write y=1 to S1 by C2\nsettle", "why does C2 #1 wait?", &[replaced, "store entry 3: 1 of 3 (S1)."], knows);
+    // Nothing is committed at the index yet.
+    let elected = "deliver S2->S3 vote\ndeliver S3->S2 vote-reply";
+    check(elected, waits, &["S2 is the leader of term 2.", alone, cut], "(S2)");
+    let leaderless = format!("{elected}\ncrash S1\ncrash S2");
+    check(&leaderless, "why is entry 2 not committed?", &["store entry 2: 1 of 3 (S2)."], "2 of 3");
+}
+
+/// In Multi-Paxos, a new leader gives its own term to the commands of earlier leaders.
+#[test]
+fn a_command_with_a_new_term_is_not_replaced_in_paxos() {
+    let start = "raft 1\nprotocol multi-paxos\nservers 3\nclients 2\nset network manual\nat 0ms\ntimeout S1\n\
+                 settle\nwrite x=1 to S1\n";
+    for (copy, is_replaced) in [("deliver S1->S2 append\n", false), ("", true)] {
+        let text = format!("{start}{copy}isolate S1\ntimeout S2\nsettle\nwrite y=1 to S2 by C2\nsettle\n");
+        let told = told(&at(&text, 0), "why does C1 #1 wait?").join("\n");
+        assert_eq!(told.contains("replaces it"), is_replaced, "{told}");
+        assert_eq!(told.contains("knows that the entry is committed"), !is_replaced, "{told}");
+    }
 }
 
 #[test]

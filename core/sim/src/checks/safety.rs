@@ -230,6 +230,11 @@ impl Checker {
         self.committed_at(index).map(|committed| committed.entry.term)
     }
 
+    /// Returns the committed entry at an index, even if no server has the entry any more.
+    pub(crate) fn committed_entry(&self, index: Index) -> Option<&Entry> {
+        self.committed_at(index).map(|committed| &committed.entry)
+    }
+
     /// Records the new leader of a term.
     pub(crate) fn elected(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
         match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {

@@ -286,6 +286,13 @@ impl World {
         self.leading().map(|server| server.id)
     }
 
+    /// Returns true if a client waits for this entry, and not for another one at the same index.
+    pub(crate) fn is_awaited(&self, entry: &Entry, waiting: &Waiting) -> bool {
+        // In Multi-Paxos, a later leader can have given the entry another term.
+        let is_its = |own: Request| (own.client, own.serial) == (Some(waiting.client), waiting.serial);
+        waiting.term == entry.term || self.protocol() == Protocol::MultiPaxos && decoded(entry).is_some_and(is_its)
+    }
+
     /// Returns the server that [`World::leader`] names.
     pub(crate) fn leading(&self) -> Option<&Server> {
         self.servers.iter().filter(|server| server.leads()).max_by_key(|server| server.term())
@@ -605,13 +612,7 @@ impl World {
             let request = decoded(&entry);
             let applied = request.as_ref().map(|request| process.store.apply(index, request));
             process.applied = index;
-            // In Multi-Paxos, a later leader can have given the entry another term.
-            let is_its = |waiting: &Waiting| {
-                request.as_ref().is_some_and(|own| (own.client, own.serial) == (Some(waiting.client), waiting.serial))
-            };
-            let waiting = process.waiting.remove(&index).filter(|waiting| {
-                waiting.term == entry.term || self.protocol() == Protocol::MultiPaxos && is_its(waiting)
-            });
+            let waiting = process.waiting.remove(&index).filter(|waiting| self.is_awaited(&entry, waiting));
             if let Payload::Membership(members) = &entry.payload {
                 let start = &self.setup.members;
                 self.checker.reconfigured(self.now, index, start, members);

@@ -112,7 +112,12 @@ pub fn fact(fact: &Fact) -> Said {
             (text!("{server} does not have entry {index}: {server}'s log ends at {last}.", server, index, last), "§5.3")
         }
         Fact::OtherEntry { server, has, theirs } => (
-            text!("{server} has entry {entry} where the leader has {other}.", server, entry = has, other = theirs),
+            text!(
+                "{server}'s entry {entry} is not committed: entry {other} is committed at this index and replaces it.",
+                server,
+                entry = has,
+                other = theirs
+            ),
             "§5.3",
         ),
         Fact::OldTerm { at, leader, current } => (

@@ -6,12 +6,12 @@ use raft_core::{Index, Log, Note, Position, RuleSet, ServerId, Time};
 use raft_paxos::Note::TakesOver;
 
 use super::fact::{Counted, Fact, Reason, Since};
-use super::goal::stored;
+use super::goal::{meant, stored};
 use super::past::Past;
-use crate::scenario::MessageKind;
+use crate::scenario::{MessageKind, Protocol};
 use crate::world::event_log::{Record, What};
 use crate::world::network::Place;
-use crate::world::node_host::Server;
+use crate::world::node_host::{Server, Waiting};
 
 /// The messages that carry entries to a follower.
 const THERE: [MessageKind; 4] =
@@ -29,11 +29,11 @@ const BACK: [MessageKind; 5] = [
 impl Past<'_> {
     pub(super) fn not_committed(&self, index: Index) -> Vec<Reason> {
         let servers = self.world.servers();
-        if let Some(knows) = servers.iter().max_by_key(|server| server.commit()).filter(|s| s.commit() >= index) {
-            return [self.knows(knows, index)].into();
-        }
-        if self.world.checker.committed() >= index {
-            return self.forgotten(index);
+        let knows = servers.iter().max_by_key(|server| server.commit()).filter(|server| server.commit() >= index);
+        if knows.is_some() || self.world.checker.committed() >= index {
+            let mut reasons = knows.map_or_else(|| self.forgotten(index), |knows| [self.knows(knows, index)].into());
+            reasons.extend(servers.iter().filter_map(|server| self.replaced(server, index)));
+            return reasons;
         }
         let longest = servers.iter().map(|server| server.log().last()).max_by_key(|last| last.index);
         let longest = longest.unwrap_or_default();
@@ -42,7 +42,7 @@ impl Past<'_> {
         }
         let Some(leader) = self.world.leading() else {
             let mut reasons: Vec<Reason> = [Fact::NobodyLeads.alone()].into();
-            reasons.extend(self.stored(index));
+            reasons.extend(self.stored(meant(self.world, index)));
             reasons.extend(self.no_leader());
             return reasons;
         };
@@ -54,6 +54,64 @@ impl Past<'_> {
         };
         reasons.extend(self.not_counted(leader, at));
         reasons
+    }
+
+    /// Returns the reasons why a server has not committed the entry that it appended for a client. Other servers can
+    /// have another entry at its index (§5.3).
+    pub(super) fn write_not_committed(&self, server: &Server, index: Index, waiting: &Waiting) -> Vec<Reason> {
+        let (at, checker) = (Position { term: waiting.term, index }, &self.world.checker);
+        let (committed, leader) = (checker.committed_entry(index), self.world.leading());
+        let is_its = |entry| self.world.is_awaited(entry, waiting);
+        let is_kept = server.log().entry(index).is_some_and(is_its);
+        let mut reasons = Vec::new();
+        match committed {
+            Some(entry) if is_its(entry) => return self.not_committed(index),
+            Some(entry) => {
+                let theirs = Position { term: entry.term, index };
+                reasons.push(Fact::OtherEntry { server: server.id, has: at, theirs }.alone());
+            }
+            None if leader.and_then(|leader| leader.log().entry(index)).is_some_and(is_its) => {
+                return self.not_committed(index);
+            }
+            None => reasons.extend(self.replaced(server, checker.committed())),
+        }
+        if !is_kept {
+            let removes = |note: &Note| matches!(note, Note::Truncates { from, last, .. } if (from.index..=*last).contains(&index));
+            let removed = self.decided(server.id, removes);
+            reasons.extend(removed.map(|(note, since)| Fact::Decided { server: server.id, note }.since(Some(since))));
+        }
+        match leader {
+            Some(leader) if leader.id != server.id => {
+                reasons.extend(self.leads(leader));
+                reasons.extend((leader.log().last_index() < index).then(|| self.ends(leader, index)));
+                reasons.extend(self.cut(leader.id, server.id));
+            }
+            Some(_) => {}
+            None => {
+                reasons.push(Fact::NobodyLeads.alone());
+                if is_kept && committed.is_none() {
+                    reasons.extend(self.stored(server.log().position(index).unwrap_or(at)));
+                }
+                reasons.extend(self.no_leader());
+            }
+        }
+        if is_kept && server.leads() {
+            reasons.extend(self.not_counted(server, at));
+        }
+        reasons
+    }
+
+    /// Returns a reason if a server's entry is not the committed entry at its index.
+    fn replaced(&self, server: &Server, index: Index) -> Option<Reason> {
+        let own = server.log().entry(index).filter(|own| **own != raft_paxos::HOLE && server.commit() < index)?;
+        let committed = self.world.checker.committed_entry(index)?;
+        // In Multi-Paxos, a later leader can have given the entry another term.
+        let is_same = match self.world.protocol() {
+            Protocol::Raft => own.term == committed.term,
+            Protocol::MultiPaxos => own.payload == committed.payload,
+        };
+        let [has, theirs] = [own, committed].map(|entry| Position { term: entry.term, index });
+        (!is_same).then(|| Fact::OtherEntry { server: server.id, has, theirs }.alone())
     }
 
     /// Returns the reasons why the leader has an entry and does not commit it.
@@ -111,9 +169,13 @@ impl Past<'_> {
         reasons
     }
 
-    /// Returns the servers that store an entry while there is no leader.
-    fn stored(&self, index: Index) -> Vec<Reason> {
-        let has = |log: &Log| log.last_index() >= index && log.entry(index) != Some(&raft_paxos::HOLE);
+    /// Returns the servers that store an entry while there is no leader. With term 0, any entry at the index counts.
+    fn stored(&self, at: Position) -> Vec<Reason> {
+        let index = at.index;
+        let has = |log: &Log| match at.term.0 {
+            0 => log.last_index() >= index && log.entry(index) != Some(&raft_paxos::HOLE),
+            _ => log.holds(at),
+        };
         let holds = |id| self.world.server(id).is_some_and(|server| has(&server.disk().log));
         self.counts(self.latest_members(), Counted::Copies(index), holds)
     }
@@ -182,19 +244,15 @@ impl Past<'_> {
             return reasons;
         };
         reasons.push(self.knows(knows, index));
+        reasons.extend(self.replaced(server, index));
         let Some(leader) = self.world.leader().filter(|leader| *leader != id) else {
             reasons.extend(self.no_leader());
             return reasons;
         };
         let Some(leading) = self.world.server(leader) else { return reasons };
         reasons.extend(self.out(leading));
-        let theirs = leading.log().position(index);
-        match (server.log().position(index), theirs) {
-            (None, _) if server.log().last_index() < index => reasons.push(self.ends(server, index)),
-            (Some(has), Some(theirs)) if has != theirs && has.term.0 > 0 => {
-                reasons.push(Fact::OtherEntry { server: id, has, theirs }.alone());
-            }
-            _ => {}
+        if server.log().last_index() < index {
+            reasons.push(self.ends(server, index));
         }
         let sends_to = |view: &raft_core::View<'_>| view.followers.iter().any(|follower| follower.server == id);
         if leading.view().is_some_and(|view| !sends_to(&view)) {

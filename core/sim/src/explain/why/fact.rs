@@ -103,7 +103,7 @@ pub enum Fact {
     NoEntry { index: Index, last: Position },
     /// The server's log ends before the entry.
     LogEnds { server: ServerId, last: Position, index: Index },
-    /// The server's log has another entry at this index.
+    /// The server's entry (`has`) is not the committed entry at its index (`theirs`).
     OtherEntry { server: ServerId, has: Position, theirs: Position },
     /// The entry has an older term, so its copies are not counted.
     OldTerm { at: Position, leader: ServerId, current: Term },

@@ -53,7 +53,7 @@ impl Goal {
                 let committed = world.checker.committed_term(at.index);
                 is_known(world, *at) || committed.is_some_and(|term| at.term.0 == 0 || term == at.term)
             }
-            Goal::Known(id, at) => world.server(*id).is_some_and(|server| knows(server, *at)),
+            Goal::Known(id, at) => world.server(*id).is_some_and(|server| knows(world, server, *at)),
             Goal::Answered(id, serial) => {
                 let Some(client) = world.client(*id) else { return false };
                 match serial {
@@ -129,7 +129,7 @@ fn to_hold(world: &World, predicate: &Predicate) -> u32 {
 
 /// Returns the entry that a question about an index means: the committed one, otherwise the leader's, otherwise the
 /// newest.
-fn meant(world: &World, index: Index) -> Position {
+pub(super) fn meant(world: &World, index: Index) -> Position {
     // The next leader of Multi-Paxos gives the entry another term.
     if world.protocol() == Protocol::MultiPaxos {
         return Position { index, ..Position::default() };
@@ -144,13 +144,13 @@ fn meant(world: &World, index: Index) -> Position {
 
 /// Returns true if any server that is up knows that an entry is committed.
 fn is_known(world: &World, at: Position) -> bool {
-    world.servers().iter().any(|server| knows(server, at))
+    world.servers().iter().any(|server| knows(world, server, at))
 }
 
-/// Returns true if a server knows that an entry is committed. For an entry in its snapshot, only the index is compared.
-fn knows(server: &Server, at: Position) -> bool {
-    let same = server.log().term(at.index).is_none_or(|term| at.term.0 == 0 || term == at.term);
-    server.commit() >= at.index && same
+/// Returns true if a server knows that an entry is committed. Its snapshot contains the committed entries.
+fn knows(world: &World, server: &Server, at: Position) -> bool {
+    let term = || server.log().term(at.index).or_else(|| world.checker.committed_term(at.index));
+    server.commit() >= at.index && term().is_none_or(|term| at.term.0 == 0 || term == at.term)
 }
 
 /// Returns the least number of steps until a server other than `except` is the leader. Servers that cannot win an

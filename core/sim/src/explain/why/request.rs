@@ -111,13 +111,15 @@ impl Past<'_> {
         let nothing_under_way = under_way.is_empty();
         reasons.extend(under_way);
         let Some(process) = server.process() else { return reasons };
-        let mine = process.waiting.iter().find(|(_, w)| w.client == id && w.serial == client.serial);
+        // An earlier attempt can have left an entry that is replaced by now.
+        let mine = process.waiting.iter().filter(|(_, w)| w.client == id && w.serial == client.serial);
+        let mine = mine.max_by_key(|(_, waiting)| waiting.tries);
         let reading = process.reads.values().find(|read| read.client == id && read.serial == client.serial);
-        if let Some((index, _)) = mine {
+        if let Some((index, waiting)) = mine {
             let applied = process.applied;
             reasons.push(Fact::WaitsForEntry { server: asked, index: *index, applied }.alone());
             if server.commit() < *index {
-                reasons.extend(self.not_committed(*index));
+                reasons.extend(self.write_not_committed(server, *index, waiting));
             }
         } else if let Some(reading) = reading {
             match reading.from {
