@@ -1,7 +1,8 @@
-//! `cargo xtask compat`: tests the programs, scenarios and share links of earlier commits with the libraries of today.
+//! `cargo xtask compat`: tests the programs, scenarios and links of earlier commits with the libraries of today.
 //!
-//! The command line and the tests of these commits are compiled with today's `raft-core` and `raft-sim`. If a public
-//! item is missing or has another type, the compiler names it.
+//! The command lines and the tests of these commits are compiled with today's libraries, and so is the list of the
+//! released API in `core/cli/tests/released`. If a public item is missing, has another type or has grown, the compiler
+//! names it. All commits are in one workspace, so that cargo builds the libraries once and checks them once.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -16,29 +17,24 @@ use crate::run::{Outcome, cargo, command, root, run, target_dir};
 /// A commit that counts as released.
 struct Commit {
     name: &'static str,
-    /// The files that the tests need: programs and their data.
+    /// The files that the tests need besides the `PROGRAMS`.
     needed: &'static [&'static str],
-    /// The members of its workspace among them.
-    members: &'static str,
     /// The folder of its scenarios.
     scenarios: &'static str,
 }
 
 /// The commits, the latest first. Its command line plays the scenarios and links of all.
-const COMMITS: [Commit; 2] = [
-    Commit {
-        name: "a4963ab",
-        needed: &["Cargo.toml", "Cargo.lock", "core/cli", "core/library", "tests", "docs"],
-        members: "members = [\"core/cli\", \"core/library\", \"tests\"]",
-        scenarios: "core/library/scenarios",
-    },
-    Commit {
-        name: "9e36d30",
-        needed: &["Cargo.toml", "Cargo.lock", "core/cli", "tests", "docs/explore.md", "www/scenarios"],
-        members: "members = [\"core/cli\", \"tests\"]",
-        scenarios: "www/scenarios",
-    },
+const COMMITS: [Commit; 3] = [
+    Commit { name: "9cbdee1", needed: &["core/library", "docs"], scenarios: "core/library/scenarios" },
+    Commit { name: "a4963ab", needed: &["core/library", "docs"], scenarios: "core/library/scenarios" },
+    Commit { name: "9e36d30", needed: &["docs/explore.md", "www/scenarios"], scenarios: "www/scenarios" },
 ];
+
+/// The folders of the packages that use the libraries, in each commit.
+const PROGRAMS: [&str; 2] = ["core/cli", "tests"];
+
+/// The tests of the released API, exams, links to logs and recordings.
+const RELEASED: &str = "core/cli/tests/released";
 
 /// The files of that commit whose result a correction of the protocol changes, each with the reason:
 /// `("tests/links/v2/figure-8.txt", "a leader commits no entry of an earlier term by counting (§5.4.2)")`.
@@ -80,9 +76,12 @@ pub fn compat() -> Outcome {
         return Ok(());
     }
     let mut differences = BTreeMap::new();
-    let (mut raftlab, mut known) = (None, BTreeSet::new());
+    let (workspace, mut known) = (target_dir().join("compat/workspace"), BTreeSet::new());
+    unpack(&workspace)?;
+    let raftlab = build(&workspace)?;
     for commit in &COMMITS {
-        let release = Release::build(commit, raftlab.take())?;
+        let release =
+            Release { scenarios: commit.scenarios, folder: workspace.join(commit.name), raftlab: raftlab.clone() };
         for (kind, result, test) in KINDS {
             let (folder, ending) = match kind {
                 "raft" => (commit.scenarios.to_owned(), kind),
@@ -97,7 +96,6 @@ pub fn compat() -> Outcome {
             println!("{}: {} of {} {result}", commit.name, files.len() - found.len(), files.len());
             differences.extend(found);
         }
-        raftlab = Some(release.raftlab);
     }
     judge(&differences, CORRECTED)
 }
@@ -154,35 +152,6 @@ struct Release {
 }
 
 impl Release {
-    /// Checks the types in the command line and the tests. Compiles the command line if there is none yet.
-    fn build(commit: &Commit, raftlab: Option<PathBuf>) -> Outcome<Release> {
-        let built = target_dir().join("compat");
-        let folder = built.join(commit.name);
-        unpack(commit, &folder)?;
-        let old = |verb| {
-            let mut cargo = cargo();
-            cargo.current_dir(&folder).args([verb, "--quiet", "--target-dir"]).arg(&built);
-            // Most crates of others are the same in both workspaces: cargo builds them once.
-            cargo.env("CARGO_BUILD_BUILD_DIR", target_dir());
-            for library in ["raft-core", "raft-sim"] {
-                cargo.args(SETTINGS.map(|setting| format!("--config=profile.dev.package.{library}.{setting}")));
-            }
-            cargo
-        };
-        let verb = if raftlab.is_some() { "check" } else { "build" };
-        run(old(verb).args(["--package", "raftlab"]))
-            .and_then(|()| run(old("check").args(["--package", "it", "--tests"])))
-            .map_err(|error| {
-                format!(
-                    "{error}\na program of commit {} does not compile with the libraries of today: \
-                     keep the old names, in `compat.rs` of the library if they have moved",
-                    commit.name
-                )
-            })?;
-        let new = || built.join("debug").join(format!("raftlab{}", std::env::consts::EXE_SUFFIX));
-        Ok(Release { scenarios: commit.scenarios, folder, raftlab: raftlab.unwrap_or_else(new) })
-    }
-
     fn raftlab(&self, arguments: &[&str]) -> Outcome<Output> {
         let output = Command::new(&self.raftlab).current_dir(&self.folder).args(arguments).output();
         output.map_err(|error| format!("raftlab: {error}"))
@@ -237,35 +206,85 @@ fn is_verdict(line: &str, verdict: &str) -> bool {
     line.split_whitespace().next() == Some(word) && (word != "solved" || line.ends_with(reason))
 }
 
-/// Writes the files of a commit into a folder, as a workspace with the libraries of today.
-fn unpack(commit: &Commit, folder: &Path) -> Outcome {
-    let error = |error| format!("{}: {error}", folder.display());
-    if folder.exists() {
-        fs::remove_dir_all(folder).map_err(error)?;
-    }
-    fs::create_dir_all(folder).map_err(error)?;
-    let archive = folder.with_extension("tar");
-    run(command("git").args(["archive", "--output"]).arg(&archive).arg(commit.name).args(commit.needed))?;
-    run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(folder))?;
-    let manifest = folder.join("Cargo.toml");
-    let text = fs::read_to_string(&manifest).map_err(error)?;
-    fs::write(&manifest, workspace(&text, commit.members, root())).map_err(error)
+/// Runs the tests in `RELEASED`, and checks the types in all programs. Returns the command line of the latest commit.
+fn build(workspace: &Path) -> Outcome<PathBuf> {
+    let built = target_dir().join("compat");
+    let old = |verb| {
+        let mut cargo = cargo();
+        cargo.current_dir(workspace).args([verb, "--quiet", "--target-dir"]).arg(&built);
+        // Most crates of others are the same in both workspaces: cargo builds them once.
+        cargo.env("CARGO_BUILD_BUILD_DIR", target_dir());
+        for library in ["raft-core", "raft-sim"] {
+            cargo.args(SETTINGS.map(|setting| format!("--config=profile.dev.package.{library}.{setting}")));
+        }
+        cargo
+    };
+    run(old("test").args(["--package", "raftlab", "--test", "released"]))
+        .and_then(|()| run(old("check").args(["--workspace", "--exclude", "raftlab", "--bins", "--test", "it"])))
+        .map_err(|error| {
+            format!(
+                "{error}\na released program or file does not work with the libraries of today: \
+                 keep the old names, in `compat.rs` of the library if they have moved, \
+                 and put new variants and fields into new types"
+            )
+        })?;
+    Ok(built.join("debug").join(format!("raftlab{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// The manifest of the old workspace, with some of its members and with the libraries below `root`.
-fn workspace(manifest: &str, members: &str, root: &Path) -> String {
-    let libraries = format!("path = \"{}/core/", root.display().to_string().replace('\\', "/"));
+/// Writes a workspace with the libraries of today, and with a folder for each commit.
+fn unpack(workspace: &Path) -> Outcome {
+    let error = |error| format!("{}: {error}", workspace.display());
+    let extract = |commit: &Commit, files: &[&str], folder: &Path| {
+        fs::create_dir_all(folder).map_err(error)?;
+        let archive = workspace.with_extension("tar");
+        run(command("git").args(["archive", "--output"]).arg(&archive).arg(commit.name).args(files))?;
+        run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(folder))
+    };
+    let change = |folder: &Path, changed: &dyn Fn(&str) -> String| {
+        let manifest = folder.join("Cargo.toml");
+        fs::read_to_string(&manifest).and_then(|text| fs::write(&manifest, changed(&text))).map_err(error)
+    };
+    if workspace.exists() {
+        fs::remove_dir_all(workspace).map_err(error)?;
+    }
+    let latest = &COMMITS[0];
+    extract(latest, &["Cargo.toml", "Cargo.lock"], workspace)?;
+    change(workspace, &|text| workspace_manifest(text, root()))?;
+    for commit in &COMMITS {
+        let folder = workspace.join(commit.name);
+        extract(commit, &[&PROGRAMS, commit.needed].concat(), &folder)?;
+        for program in PROGRAMS {
+            change(&folder.join(program), &|text| match (commit.name == latest.name, program) {
+                (true, "core/cli") => {
+                    format!(
+                        "{text}\n[[test]]\nname = \"released\"\npath = \"{}/{RELEASED}/main.rs\"\n",
+                        slashed(root())
+                    )
+                }
+                // The name of the package comes first, and no other package of the workspace may have it.
+                _ => text.replacen("\nname = \"", &format!("\nname = \"at-{}-", commit.name), 1),
+            })?;
+        }
+    }
+    Ok(())
+}
+
+/// The manifest of an old workspace, with the programs of all commits and with the libraries below `root`.
+fn workspace_manifest(manifest: &str, root: &Path) -> String {
+    let libraries = format!("path = \"{}/core/", slashed(root));
     let line = |line: &str| match line {
-        _ if line.starts_with("members") => members.into(),
+        _ if line.starts_with("members") => format!("members = {:?}", PROGRAMS.map(|program| format!("*/{program}"))),
         _ if line.starts_with("default-members") => String::new(),
         // The old paths of the libraries are deprecated.
         "[workspace.lints.rust]" => format!("{line}\ndeprecated = \"allow\""),
-        // To optimise the simulator takes longer than to run these tests without it.
-        "opt-level = 2" => "opt-level = 0".into(),
-        _ if line.contains("core/library") => line.into(),
         _ => line.replace("path = \"core/", &libraries),
     };
     manifest.lines().map(line).collect::<Vec<String>>().join("\n")
+}
+
+/// A path as a manifest has it.
+fn slashed(path: &Path) -> String {
+    path.to_string_lossy().replace('\\', "/")
 }
 
 /// The files below a folder with this ending, as paths from the root of the commit.
@@ -277,7 +296,7 @@ fn files(root: &Path, folder: &Path, ending: &str) -> Outcome<Vec<String>> {
             found.extend(files(root, &path, ending)?);
         } else if path.extension().is_some_and(|extension| extension == ending) {
             let path = path.strip_prefix(root).expect("the folder is below the root");
-            found.push(path.to_string_lossy().replace('\\', "/"));
+            found.push(slashed(path));
         }
     }
     found.sort();
@@ -314,8 +333,8 @@ mod tests {
     #[test]
     fn the_old_workspace_has_the_libraries_of_today() {
         let old = "members = [\"core/raft\", \"web\"]\nraft-core = { path = \"core/raft\" }\n[workspace.lints.rust]";
-        let new = "members = [\"core/cli\", \"tests\"]\nraft-core = { path = \"/tree/core/raft\" }\n\
+        let new = "members = [\"*/core/cli\", \"*/tests\"]\nraft-core = { path = \"/tree/core/raft\" }\n\
                    [workspace.lints.rust]\ndeprecated = \"allow\"";
-        assert_eq!(workspace(old, "members = [\"core/cli\", \"tests\"]", Path::new("/tree")), new);
+        assert_eq!(workspace_manifest(old, Path::new("/tree")), new);
     }
 }

@@ -1,0 +1,91 @@
+//! What commit 9cbdee1 released: its API, and links and files that it wrote. `cargo xtask compat` runs these tests too.
+//!
+//! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
+//! sentences. `tests/links` has the share links.
+#![allow(missing_docs)]
+
+#[macro_use]
+mod items;
+#[rustfmt::skip]
+#[allow(deprecated, unused, clippy::all, reason = "it names each item, and never runs")]
+mod api;
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use raft_sim::possible_logs::Logs;
+use raft_sim::possible_logs::exam::{Choice, Exam, Question, Sheet, letter};
+use raft_sim::programs::{What, recording};
+use serde_json::{Value, json};
+
+/// An exam is a line with its link, the link of a student and the points. A line for each question follows.
+#[test]
+fn an_exam_has_the_same_questions_and_a_sheet_the_same_points() {
+    let mut lines = include_str!("files/exams.txt").lines().filter(|line| !line.is_empty());
+    while let Some(first) = lines.next() {
+        let [exam, sheet, points] = first.split(' ').collect::<Vec<_>>()[..] else { panic!("no exam: {first}") };
+        let marks = Exam::read(exam).and_then(|exam| exam.grade(sheet)).expect(first);
+        assert_eq!(marks.points.to_string(), points, "{first}");
+        for question in Sheet::read(sheet).expect(first).questions() {
+            assert_eq!(Some(&*meaning(&question)), lines.next(), "{first}");
+        }
+    }
+}
+
+/// Returns the logs, the values in the question, the right letter, and the values and misconceptions of each choice.
+fn meaning(question: &Question) -> String {
+    let choice = |choice: &Choice| {
+        let mistakes: Vec<&str> = choice.mistakes.iter().map(|mistake| mistake.name()).collect();
+        format!(" ({}:{})", values(&choice.text), mistakes.join(","))
+    };
+    let choices: String = question.choices.iter().map(choice).collect();
+    format!("{} ({}) {}{choices}", question.logs.link(), values(&question.text), letter(question.right()))
+}
+
+/// Returns the numbers and truth values of a sentence. A server counts as its number.
+fn values(text: &str) -> String {
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric()).map(|word| word.trim_start_matches('S'));
+    let values = words.filter(|word| word.parse::<u64>().is_ok() || word.parse::<bool>().is_ok());
+    values.collect::<Vec<_>>().join(".")
+}
+
+#[test]
+fn a_link_to_logs_opens_the_same_logs() {
+    for line in include_str!("files/logs.txt").lines() {
+        let logs = line.split(' ').next().and_then(Logs::from_link).expect(line);
+        let verdict = if logs.run().is_ok() { "possible" } else { "impossible" };
+        assert_eq!(format!("{} {verdict}", logs.link()), line);
+    }
+}
+
+/// `raftlab play` wrote the first recording, and `raftlab test` the second.
+#[test]
+fn a_recording_with_answers_plays_to_its_end() {
+    for (text, answers, problem) in [
+        (include_str!("files/answers.jsonl"), 82, None),
+        (include_str!("files/failed-test.jsonl"), 10, Some("a vote changed")),
+    ] {
+        let played = recording::read(text).expect("the programs get the recorded inputs");
+        let steps = played.records.iter().filter(|record| matches!(record.what, What::Step { answer: Some(_), .. }));
+        assert_eq!((steps.count(), played.problem.map(|problem| problem.kind())), (answers, problem));
+    }
+}
+
+/// `raftlab export --as trace` wrote the first recording.
+#[test]
+fn a_recording_of_events_has_the_same_verdict() {
+    // The exit code, the numbers of events, servers and leaders, the commit index, and the line of the problem.
+    for (name, text, expected) in [
+        ("events", include_str!("files/events.jsonl"), json!([0, 50, 4, 1, 5, null])),
+        ("failed-test", include_str!("files/failed-test.jsonl"), json!([1, 36, 3, 1, 0, 37])),
+    ] {
+        let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("released-{name}.jsonl"));
+        fs::write(&file, text).expect("a file");
+        let mut raftlab = Command::new(env!("CARGO_BIN_EXE_raftlab"));
+        let output = raftlab.args(["trace", "--json"]).arg(file).output().expect("raftlab starts");
+        let read: Value = serde_json::from_slice(&output.stdout).expect(name);
+        let [events, servers, leaders, commit] = ["events", "servers", "leaders", "commit"].map(|key| &read[key]);
+        assert_eq!(json!([output.status.code(), events, servers, leaders, commit, read["problem"]["line"]]), expected);
+    }
+}
