@@ -123,6 +123,16 @@ test("is it linearizable? yes, with a moment for each", async (t) => {
   assert.equal(await drawn(page, "call-moments"), 0);
 });
 
+test("the verdict about one run does not stay in another run of the same time", async (t) => {
+  const page = await openPage(t, { hash: RUN });
+  await choose(page, "C1");
+  await page.getByRole("button", { name: "Is this linearizable?" }).click();
+  const proof = page.getByRole("list", { name: "Is this linearizable?" });
+  await proof.waitFor();
+  await page.keyboard.press("w");
+  await proof.waitFor({ state: "detached" });
+});
+
 test("is it linearizable? no: who clashes, and what would have been right", async (t) => {
   const page = await openPage(t, { hash: "#demo=read-without-quorum&at=9s" });
   await page.keyboard.press("0");

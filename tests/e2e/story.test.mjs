@@ -65,6 +65,19 @@ test("Tab reaches the current line of the story, and the arrow keys reach the ot
   assert.equal(await stops.count(), 1);
 });
 
+test("after a branch, the story has no line of the other branch", async (t) => {
+  const page = await openPage(t, { hash: `${RUN(["servers 5", "at 0ms timeout S3"])}&at=300ms` });
+  const story = page.getByRole("tabpanel").getByRole("list").first();
+  await button(page, "Crash leader").click();
+  await story.getByText(/^S3 crashes/).waitFor();
+  await button(page, "Step back").click();
+  await page.keyboard.press("w");
+  await play(page);
+  await story.getByText(/commits and applies entry 2/).waitFor();
+  assert.equal(leader(await pause(page)).id, "S3");
+  assert.doesNotMatch(await story.innerText(), /crashes/);
+});
+
 test("a step says what it did, and each step says something", async (t) => {
   const page = await openPage(t, { hash: `${RUN(["servers 3", "seed 3", "set latency 10ms"])}` });
   await pause(page);

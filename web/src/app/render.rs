@@ -29,13 +29,13 @@ pub fn render(page: &Page, now: bool) {
 
 /// Draws the parts whose turn it is.
 fn draw(model: &mut Model, page: Page, now: bool) {
+    page.follow_run(&model.playback);
     let real = scheduler::clock();
     // If play has ended, everything is updated.
     let now = now || page.playing.get_untracked() != model.playback.playing;
     let world = model.playback.world();
     let (events, time, span) = (world.events(), world.now(), scrub::span(model.playback.end()));
     let servers: Vec<ServerId> = world.ids().collect();
-    page.roster.set_if_new((servers.clone(), world.clients().iter().map(|client| client.id).collect()));
     ring::motion::paint(model, page);
     let turn = if now { Turn::All } else { model.turn.next(model.motion.is_crowd(), events) };
     let anew = turn.of(Turn::Rest) && is_due(&mut model.moment_due, now, real);

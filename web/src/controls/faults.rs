@@ -10,9 +10,9 @@ use super::text as say;
 use crate::dom::element::{El, html};
 use crate::dom::signal::RwSignal;
 use crate::dom::widgets::{checkbox, number, option, row, text_button};
-use crate::state::actions::whole_milliseconds;
 use crate::state::app_state::Page;
 use crate::state::popover::Popover;
+use crate::state::settings::range_fields;
 use crate::state::tasks::Task;
 use crate::state::{popover, toggle};
 use crate::text::common;
@@ -58,7 +58,7 @@ pub fn write_card(page: Page) -> El {
         .child(text_button("Write", write).class("primary"))
         .child(text_button("Read", read));
     let again = text_button("Retry", again).attr("type", "button");
-    let sessions = page.world(|world| world.settings().all().sessions);
+    let sessions = page.setting(|settings| settings.all().sessions);
     let sessions = checkbox(sessions, move |on| _ = page.set(Change::Sessions(on)));
     let servers = page.roster.get_untracked().0.into_iter().map(|id| option(id, id.to_string(), false));
     let select = html("select").on("change", move |event| to.set(event_target_value(&event)));
@@ -109,7 +109,7 @@ pub fn partition_card(page: Page) -> El {
         let [first, second] = [false, true].map(|is_b| common::list(&side(is_b)));
         text!("Side A: {first}. Side B: {second}.", first, second)
     };
-    let cut = page.picture.with_untracked(|picture| !picture.cuts.is_empty());
+    let cut = move || page.picture.with(|picture| !picture.cuts.is_empty());
     let mend = move || {
         page.heal();
         page.popover.set(None);
@@ -131,7 +131,7 @@ pub fn partition_card(page: Page) -> El {
         .child(html("p").say(words))
         .child(row().child(text_button(say::DRAW, line)))
         .child(html("p").text(say::HOW_TO_DRAW))
-        .child(row().child(apply).maybe(cut.then(|| text_button("Heal all links", mend))))
+        .child(row().child(apply).when(cut, move || text_button("Heal all links", mend)))
 }
 
 fn side_button(group_b: RwSignal<Vec<ServerId>>, n: usize, id: ServerId) -> El {
@@ -157,40 +157,28 @@ fn minority(page: Page, servers: &[ServerId]) -> Vec<ServerId> {
 
 /// The card with the settings of the network.
 pub fn network_card(page: Page) -> El {
-    let (latency, loss, twice, rate, manual) = page.world(|world| {
-        let all = world.settings().all();
-        (all.latency.clone(), all.loss_percent, all.duplicate_percent, all.bandwidth, all.network == Network::Manual)
-    });
-    let low = RwSignal::new(latency.start.0 / 1_000);
-    let high = RwSignal::new(latency.end.0.saturating_sub(1).div_ceil(1_000).max(latency.start.0 / 1_000));
+    let latency = page.setting(|settings| settings.all().latency.clone());
+    let loss = page.setting(|settings| settings.all().loss_percent);
+    let twice = page.setting(|settings| settings.all().duplicate_percent);
+    let rate = page.setting(|settings| settings.all().bandwidth.div_ceil(1_000));
+    let manual = page.setting(|settings| settings.all().network == Network::Manual);
     let change = move |change: Change| _ = page.set(change);
-    let set_latency = move || {
-        let (low, high) = (low.get_untracked().clamp(0, 10_000), high.get_untracked().clamp(0, 10_000));
-        let (low, high) = (low.min(high), low.max(high));
-        change(Change::Latency(whole_milliseconds(low, high)));
-    };
-    let latency = move |name, end: RwSignal<u64>| {
-        let set = move |n| {
-            end.set(n);
-            set_latency();
-        };
-        number("10000", name, set).prop("value", move || end.get().to_string().into())
-    };
-    let least = latency("Minimum latency in milliseconds", low).class("first");
-    let greatest = latency("Maximum latency in milliseconds", high);
+    let names = ["Minimum latency in milliseconds".into(), "Maximum latency in milliseconds".into()];
+    let [least, greatest] = range_fields(latency, names, move |range| change(Change::Latency(range)));
+    let least = least.class("first");
     let lost = number("100", "Lost messages, in percent", move |n| change(Change::Loss(n.min(100) as u32)));
     let doubled =
         number("100", "Duplicated messages, in percent", move |n| change(Change::Duplicate(n.min(100) as u32)));
     let carried =
         number("1000000", say::BANDWIDTH, move |n| change(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000)));
-    let carried = carried.attr("value", rate.div_ceil(1_000).to_string());
+    let carried = carried.prop("value", move || rate.get().into());
     let by_hand = checkbox(manual, move |on| change(Change::Network(if on { Network::Manual } else { Network::Auto })));
     let label = |before: &str, field: El, after: &str| html("label").text(before).child(field).text(after);
     popover::card(page, "Network settings (apply from now on)", Popover::Network)
         .child(row().child(html("label").text("Latency ").child(least)).child(label("to ", greatest, " ms")))
-        .child(row().child(label("Lost ", lost.attr("value", loss.to_string()), " %")).child(label(
+        .child(row().child(label("Lost ", lost.prop("value", move || loss.get().into()), " %")).child(label(
             "Doubled ",
-            doubled.attr("value", twice.to_string()),
+            doubled.prop("value", move || twice.get().into()),
             " %",
         )))
         .child(row().child(label("A link carries ", carried, common::RATE)))

@@ -8,7 +8,7 @@ use raft_sim::text::Text;
 
 use super::text as say;
 use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
+use crate::dom::signal::{Memo, RwSignal};
 use crate::dom::widgets::{checkbox, option, row, text_button};
 use crate::state::app_state::Page;
 use crate::state::popover;
@@ -18,7 +18,6 @@ use crate::text::common;
 
 /// The card with the controls.
 pub fn protocol_card(page: Page) -> El {
-    let all = page.world(|world| world.settings().all().clone());
     let is_shown = |setting: &&Setting| !setting.title.is_empty() && is_possible(page, setting, 1);
     let mut settings: Vec<&'static Setting> = TABLE.iter().filter(is_shown).collect();
     // First the choices, then the switches, then the fields.
@@ -28,12 +27,13 @@ pub fn protocol_card(page: Page) -> El {
         _ => 2,
     });
     let controls = settings.into_iter().enumerate().filter_map(|(place, setting)| {
-        let now = all.current(setting.name)?;
+        let now = page.setting(|settings| settings.all().current(setting.name));
+        now.get_untracked()?;
         let class = if place == 0 { "first" } else { "" };
         Some(match setting.takes {
-            Takes::OneOf(_) => choice(page, setting, &now, class),
-            Takes::Switch(_) => switch(page, setting, &now, class),
-            _ => value(page, setting, &now, class),
+            Takes::OneOf(_) => choice(page, setting, now, class),
+            Takes::Switch(_) => switch(page, setting, now, class),
+            _ => value(page, setting, now, class),
         })
     });
     let timing =
@@ -53,7 +53,7 @@ fn is_possible(page: Page, setting: &Setting, place: usize) -> bool {
 }
 
 /// Returns the control for a choice of words.
-fn choice(page: Page, setting: &'static Setting, now: &Change, class: &str) -> El {
+fn choice(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, class: &str) -> El {
     let pick = move |event: Event| {
         let word = event_target_value(&event);
         let place = setting.words.iter().position(|other| *other == word);
@@ -62,22 +62,23 @@ fn choice(page: Page, setting: &'static Setting, now: &Change, class: &str) -> E
         }
     };
     let possible = setting.words.iter().enumerate().filter(|(place, _)| is_possible(page, setting, *place));
-    let options =
-        possible.map(|(place, word)| option(word, setting.label(place), setting.choice(place).as_ref() == Some(now)));
+    let options = possible.map(|(place, word)| {
+        option(word, setting.label(place), false).prop("selected", move || (setting.choice(place) == now.get()).into())
+    });
     let field = html("select").class(class).on("change", pick).children(options);
     row().child(html("label").text(setting.title).text(" ").child(field))
 }
 
 /// Returns the control for a switch.
-fn switch(page: Page, setting: &'static Setting, now: &Change, class: &str) -> El {
-    let on = setting.choice(1).as_ref() == Some(now);
+fn switch(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, class: &str) -> El {
+    let on = Memo::new(move || setting.choice(1) == now.get());
     let field = checkbox(on, move |on| _ = setting.choice(usize::from(on)).map(|change| page.set(change))).class(class);
     let section = html("span").class("ref").text(common::section(setting.section));
     row().class("row line").child(html("label").child(field).text(say::switch(setting))).child(section)
 }
 
 /// Returns the field for a value in the scenario language: `5ms`, `100`, `64KiB`.
-fn value(page: Page, setting: &'static Setting, now: &Change, class: &str) -> El {
+fn value(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, class: &str) -> El {
     let wrong = RwSignal::new(Text::default());
     let set = move |event: Event| match setting.read(&event_target_value(&event)) {
         Ok(change) => {
@@ -90,7 +91,7 @@ fn value(page: Page, setting: &'static Setting, now: &Change, class: &str) -> El
         .class(class)
         .attr("type", "text")
         .attr("size", "6")
-        .attr("value", now.to_string())
+        .prop("value", move || now.with_some(Change::to_string).into())
         .truth("aria-invalid", move || wrong.with(|wrong| !wrong.is_empty()))
         .on("change", set);
     row()

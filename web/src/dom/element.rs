@@ -8,13 +8,15 @@
 //! html("button").class("primary").say(move || label.get()).on("click", move |_| page.play())
 //! ```
 
+use std::any::Any;
+
 use leptos::prelude::*;
 use leptos::wasm_bindgen::prelude::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{self, Element, Event};
 
 use super::browser;
-use super::signal::{Memo, RwSignal};
+use super::signal::{Memo, RwSignal, sealed, unsealed};
 
 use crate::text::language::{Say, is_read};
 
@@ -150,10 +152,24 @@ impl El {
         self.slot(move || holds.get().then(&view))
     }
 
-    /// Adds an element for each key, and keeps it as long as the key is in the list.
-    pub fn each(self, keys: impl Fn() -> Vec<u64> + 'static, view: impl Fn(u64) -> El + 'static) -> El {
-        each(&self.0, Box::new(keys), Box::new(view));
+    /// Adds an element for each item, and keeps it as long as an equal item is in the list.
+    ///
+    /// A list has no keys, because the number of an event or a message means something else in another run. `view`
+    /// builds the fixed parts of an element from its item alone, and reads everything else in effects.
+    pub fn each<T: PartialEq + 'static>(
+        self,
+        items: impl Fn() -> Vec<T> + 'static,
+        view: impl Fn(&T) -> El + 'static,
+    ) -> El {
+        let items = move || items().into_iter().map(|item| Box::new(item) as Box<dyn Item>).collect();
+        let view = move |item: &dyn Any| sealed(|| view(item.downcast_ref().expect("a list has items of one type")));
+        each(&self.0, Box::new(items), Box::new(view));
         self
+    }
+
+    /// Adds an element for each position up to a number. The elements stay, and follow what is at their position.
+    pub fn repeat(self, count: impl Fn() -> usize + 'static, view: impl Fn(usize) -> El + 'static) -> El {
+        repeat(self, Memo::new(count), Box::new(view))
     }
 
     /// Calls a function for each event of this kind.
@@ -220,7 +236,7 @@ pub fn in_attribute(name: &str, value: impl Say) -> String {
 
 /// Runs a function now, and again whenever a signal that it has read changes, while its owner exists.
 pub fn react(mut run: Box<dyn FnMut()>) {
-    keep(RenderEffect::new(move |_| run()));
+    keep(RenderEffect::new(move |_| unsealed(&mut run)));
 }
 
 /// Keeps a value as long as the current owner.
@@ -290,25 +306,43 @@ fn slot(parent: &Element, view: Box<dyn Fn() -> Option<El>>) {
     }));
 }
 
-fn each(parent: &Element, keys: Box<dyn Fn() -> Vec<u64>>, view: Box<dyn Fn(u64) -> El>) {
+/// An item of a list. All lists share one function, whatever the type of their items.
+trait Item: Any {
+    fn equals(&self, other: &dyn Any) -> bool;
+}
+
+impl<T: PartialEq + 'static> Item for T {
+    fn equals(&self, other: &dyn Any) -> bool {
+        other.downcast_ref() == Some(self)
+    }
+}
+
+type Items = Vec<Box<dyn Item>>;
+
+type ItemView = dyn Fn(&dyn Any) -> El;
+
+fn repeat(parent: El, count: Memo<usize>, view: Box<dyn Fn(usize) -> El>) -> El {
+    parent.each(move || (0..count.get()).collect(), move |n| unsealed(|| view(*n)))
+}
+
+fn each(parent: &Element, items: Box<dyn Fn() -> Items>, view: Box<ItemView>) {
     let place = marker(parent);
     let outer = Owner::current().unwrap_or_default();
-    let mut shown: Vec<(u64, Owner, El)> = Vec::new();
+    let mut shown: Vec<(Box<dyn Item>, Owner, El)> = Vec::new();
     react(Box::new(move || {
-        let keys = keys();
-        if shown.iter().map(|(key, ..)| *key).eq(keys.iter().copied()) {
+        let items = items();
+        if shown.len() == items.len() && shown.iter().zip(&items).all(|((known, ..), item)| known.equals(&**item)) {
             return;
         }
         let mut old = core::mem::take(&mut shown);
-        for key in keys {
-            let kept = old.iter().position(|(known, ..)| *known == key).map(|at| old.remove(at));
+        for item in items {
+            let kept = old.iter().position(|(known, ..)| known.equals(&*item)).map(|at| old.remove(at));
             // A signal in an element must not build the whole list again.
-            let item = kept.unwrap_or_else(|| {
+            shown.push(kept.unwrap_or_else(|| {
                 let owner = outer.with(Owner::new);
-                let element = owner.with(|| untrack(|| view(key)));
-                (key, owner, element)
-            });
-            shown.push(item);
+                let element = owner.with(|| untrack(|| view(&*item)));
+                (item, owner, element)
+            }));
         }
         for (_, owner, El(element)) in old {
             element.remove();

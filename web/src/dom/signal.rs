@@ -5,11 +5,42 @@
 //! its readers know its type.
 
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::marker::PhantomData;
 use std::rc::Rc;
 
 use leptos::prelude::{Get, GetUntracked, GetValue, LocalStorage, Notify, Owner, StoredValue, Track, Trigger};
+
+thread_local! {
+    /// True while the fixed parts of an element of a list are built.
+    static IS_SEALED: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Calls a function that builds the element for an item of a list. The element stays as long as its item, so any other
+/// state that it copied would become outdated. In a debug build, reading such state outside an effect panics.
+pub(super) fn sealed<T>(build: impl FnOnce() -> T) -> T {
+    with_seal(true, build)
+}
+
+/// Calls a function that may read any state, because the caller keeps the result up to date.
+pub fn unsealed<T>(read: impl FnOnce() -> T) -> T {
+    with_seal(false, read)
+}
+
+fn with_seal<T>(is_sealed: bool, run: impl FnOnce() -> T) -> T {
+    if !cfg!(debug_assertions) {
+        return run();
+    }
+    let before = IS_SEALED.replace(is_sealed);
+    let result = run();
+    IS_SEALED.set(before);
+    result
+}
+
+/// Panics in a debug build if the element of a list is about to copy state that is not in its item.
+pub fn assert_unsealed() {
+    debug_assert!(!IS_SEALED.get(), "an element of a list shows only its item, and what it follows with an effect");
+}
 
 /// A value of any type that Leptos drops with its owner.
 #[derive(Clone, Copy)]
@@ -50,7 +81,8 @@ impl<T: 'static> RwSignal<T> {
     /// Creates a signal that lives as long as the page. Features store their own state in such signals, in a
     /// `thread_local`.
     pub fn lasting(value: T) -> RwSignal<T> {
-        let owner = Owner::new_root(None);
+        // `Owner::new_root` would also become the owner of everything that the caller creates next.
+        let owner = Owner::default();
         let signal = owner.with(|| RwSignal::new(value));
         std::mem::forget(owner);
         signal
@@ -64,6 +96,7 @@ impl<T: 'static> RwSignal<T> {
 
     /// Reads the value without subscribing.
     pub fn with_untracked<U>(self, read: impl FnOnce(&T) -> U) -> U {
+        assert_unsealed();
         let cell: Rc<RefCell<T>> = self.place.find().expect("a signal is read while its owner is there");
         let value = cell.borrow();
         read(&value)
@@ -152,6 +185,7 @@ impl<T: 'static> Memo<T> {
         self.read(read)
     }
     fn read<U>(self, read: impl FnOnce(&T) -> U) -> U {
+        assert_unsealed();
         let cell: Rc<RefCell<Option<T>>> = self.place.find().expect("a memo is read while its owner is there");
         let value = cell.borrow();
         read(value.as_ref().expect("its version was asked for, so it is computed"))

@@ -8,6 +8,7 @@ use super::element::{El, html, svg};
 use super::icons::{close_icon, picture};
 use super::signal::{Memo, RwSignal};
 use super::{browser, js, scheduler};
+use crate::text::common;
 use crate::text::language::Say;
 use raft_sim::text::Text;
 
@@ -41,9 +42,15 @@ pub fn text_button(words: impl Say, act: impl FnMut() + 'static) -> El {
     html("button").text(words).click(act)
 }
 
+/// Returns the message that a file of the page did not load, with the button that tries again.
+pub fn not_loaded(file: &str, again: impl FnMut() + 'static) -> El {
+    let words = html("p").text(common::NOT_LOADED).verbatim(" ").child(html("code").verbatim(file));
+    html("div").class("not-loaded").attr("role", "alert").child(words).child(text_button(common::TRY_AGAIN, again))
+}
+
 /// Returns a box to tick. `set` receives its new state.
-pub fn checkbox(on: bool, set: impl Fn(bool) + 'static) -> El {
-    let field = html("input").attr("type", "checkbox").flag("checked", move || on);
+pub fn checkbox(on: Memo<bool>, set: impl Fn(bool) + 'static) -> El {
+    let field = html("input").attr("type", "checkbox").prop("checked", move || on.get().into());
     field.on("change", move |event| set(event_target_checked(&event)))
 }
 
@@ -108,7 +115,7 @@ pub fn table(name: &str, heads: &[&str], rows: impl Fn() -> u64 + 'static, row: 
         name => html("th").attr("scope", "col").text(name),
     };
     let head = html("tr").children(heads.iter().map(head));
-    let body = html("tbody").each(move || (0..rows()).collect(), move |n| row(n as usize));
+    let body = html("tbody").repeat(move || rows() as usize, row);
     let table = html("table").class("grid-table").attr("aria-label", name).child(html("thead").child(head)).child(body);
     html("div").child(html("h3").text(name)).child(table)
 }

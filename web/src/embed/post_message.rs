@@ -123,7 +123,8 @@ pub fn tell(page: &Page, now: bool) {
         return;
     }
     let real = scheduler::clock();
-    let (key, place) = page.read(|playback| ((playback.playing, playback.now().0, playback.version), playback.place()));
+    let (key, place) =
+        page.read(|playback| ((playback.playing, playback.now().0, playback.version()), playback.place()));
     let due = LINE.with_borrow_mut(|line| {
         let changed = line.sent != Some(key);
         let due = changed && (now || real >= line.due);

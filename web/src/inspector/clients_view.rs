@@ -52,7 +52,7 @@ fn client_card(page: Page, chosen: Memo<Option<ClientId>>) -> El {
         Text::sentences(locks.iter().flatten().map(say::lock))
     };
     // The latest request comes first.
-    let keys = move || (0..past.with(|(requests, _)| requests.len()) as u64).collect();
+    let count = move || past.with(|(requests, _)| requests.len());
     let request = Memo::new(move || past.with(|(requests, _)| requests.iter().rev().cloned().collect::<Vec<_>>()));
     html("div")
         .class("of-client")
@@ -64,7 +64,7 @@ fn client_card(page: Page, chosen: Memo<Option<ClientId>>) -> El {
             move || past.with(|(requests, _)| requests.is_empty()),
             || html("p").class("empty").text(say::NOTHING_ASKED),
         )
-        .child(html("ol").class("deeds").each(keys, move |n| request_view(page, chosen, request, n as usize)))
+        .child(html("ol").class("deeds").repeat(count, move |n| request_view(page, chosen, request, n)))
         .when(
             move || past.with(|(_, earlier)| *earlier > 0),
             move || html("p").class("why").say(move || past.with(|(_, earlier)| say::earlier(*earlier))),
@@ -155,15 +155,17 @@ fn question(page: Page) -> El {
         forget();
         begin(page, state);
     };
-    // The result belonged to a later moment or another run.
-    Effect::new(move |_| {
-        let (_, now) = page.moment.get();
-        let later = state.with_untracked(|state| matches!(state, Some(State::Found(proof)) if proof.until > now));
-        if later {
+    // The check belonged to a later moment or another run.
+    Effect::new(move |before: Option<u64>| {
+        let ((_, now), version) = (page.moment.get(), page.version.get());
+        let is_outdated =
+            |state: &State| before != Some(version) || matches!(state, State::Found(proof) if proof.until > now);
+        if state.with_untracked(|state| state.as_ref().is_some_and(is_outdated)) {
             forget();
             state.set(None);
             page.refresh(true);
         }
+        version
     });
     let said = move || {
         state.with(|state| match state {

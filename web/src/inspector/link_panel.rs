@@ -1,23 +1,23 @@
 //! The card of a selected link: the settings of each direction, and the messages on the link.
 
 use raft_sim::text::Text;
-use std::ops::Range;
 
 use leptos::prelude::*;
-use raft_core::{ServerId, Time};
+use raft_core::ServerId;
 use raft_sim::scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 use raft_sim::world::network::{Flight, Place};
 
 use super::link_text as say;
 use crate::dom::element::{El, html};
-use crate::dom::signal::{Memo, RwSignal};
+use crate::dom::signal::Memo;
 use crate::dom::widgets::{number, row, text_button};
 use crate::inspector::text;
 use crate::scene::geometry::{MessagePath, draw};
 use crate::scene::links::Link;
-use crate::state::actions::{message_action, whole_milliseconds};
+use crate::state::actions::message_action;
 use crate::state::app_state::{Chosen, Page};
 use crate::state::keymap::Command;
+use crate::state::settings::range_fields;
 use crate::text::common;
 
 /// The card for a selected link.
@@ -66,23 +66,21 @@ fn pick(page: Page, d: String) {
 // ---- One direction -----------------------------------------------------------------------------------
 
 fn way(page: Page, from: ServerId, to: ServerId) -> El {
-    let (latency, loss, bandwidth) = page.world(|world| {
-        let settings = world.settings();
-        (settings.latency(from, to), settings.loss_percent(from, to), settings.bandwidth(from, to))
-    });
+    let loss = page.setting(move |settings| settings.loss_percent(from, to));
+    let bandwidth = page.setting(move |settings| settings.bandwidth(from, to).div_ceil(1_000));
     let set = move |change: Change| _ = page.act(Action::Set(Set { change, on: Scope::Link { from, to } }));
     let lost = number("100", say::loss(from, to), move |n| set(Change::Loss(n.min(100) as u32)));
     let rate = number("1000000", say::bandwidth(from, to), move |n| {
         set(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000));
     });
-    let lost = lost.attr("value", loss.to_string());
-    let rate = rate.attr("value", bandwidth.div_ceil(1_000).to_string());
+    let lost = lost.prop("value", move || loss.get().into());
+    let rate = rate.prop("value", move || bandwidth.get().into());
     let after = |before: &str, field: El, unit: &str| html("label").text(before).child(field).text(unit);
     html("fieldset")
         .class("way")
         .child(html("legend").text(say::way(from, to)))
         .child(switches(page, from, to))
-        .child(latency_row(latency, from, to, set))
+        .child(latency_row(page, from, to, set))
         .child(row().child(after("Lost ", lost, " %")).child(after("At most ", rate, common::RATE)))
 }
 
@@ -111,20 +109,10 @@ fn switches(page: Page, from: ServerId, to: ServerId) -> El {
         .child(text_button(say::hold(from, to), hold).truth("aria-pressed", move || state.get().1))
 }
 
-fn latency_row(latency: Range<Time>, from: ServerId, to: ServerId, set: impl Fn(Change) + Copy + 'static) -> El {
-    let low = latency.start.0 / 1_000;
-    let high = latency.end.0.saturating_sub(1).div_ceil(1_000).max(low);
-    let (low, high) = (RwSignal::new(low), RwSignal::new(high));
-    let field = move |name: Text, own: RwSignal<u64>| {
-        let change = move |n: u64| {
-            own.set(n.min(10_000));
-            let (low, high) = (low.get_untracked(), high.get_untracked());
-            set(Change::Latency(whole_milliseconds(low.min(high), low.max(high))));
-        };
-        number("10000", name, change).prop("value", move || own.get().to_string().into())
-    };
-    let least = field(say::least(from, to), low);
-    let most = field(say::most(from, to), high);
+fn latency_row(page: Page, from: ServerId, to: ServerId, set: impl Fn(Change) + Copy + 'static) -> El {
+    let latency = page.setting(move |settings| settings.latency(from, to));
+    let names = [say::least(from, to), say::most(from, to)];
+    let [least, most] = range_fields(latency, names, move |range| set(Change::Latency(range)));
     row().child(html("label").text("Latency ").child(least)).child(html("label").text("to ").child(most).text(" ms"))
 }
 
@@ -146,10 +134,10 @@ fn messages(page: Page, link: Link) -> El {
     });
     let all = Memo::new(move || known.with(|(shown, _)| shown.clone()));
     let more = Memo::new(move || known.with(|(shown, count)| count - shown.len()));
-    let keys = move || all.with(|all| all.iter().map(|(id, ..)| *id).collect());
+    let names = move || all.with(|all| all.iter().map(|(id, name, _)| (*id, name.clone())).collect());
     html("div")
         .when(move || all.with(Vec::is_empty), || html("p").class("empty").text(say::NOTHING))
-        .child(html("ul").class("on-link").each(keys, move |id| message(page, all, id)))
+        .child(html("ul").class("on-link").each(names, move |(id, name)| message(page, all, *id, name)))
         .when(move || more.get() > 0, move || html("p").class("why").say(move || text::more(more.get())))
 }
 
@@ -158,10 +146,8 @@ fn is_on(flight: &Flight, (a, b): Link) -> bool {
     (flight.from, flight.to) == (a, b) || (flight.from, flight.to) == (b, a)
 }
 
-fn message(page: Page, all: Memo<Vec<(u64, Text, bool)>>, id: u64) -> El {
+fn message(page: Page, all: Memo<Vec<(u64, Text, bool)>>, id: u64, name: &Text) -> El {
     let held = move || all.with(|all| all.iter().any(|(other, _, held)| *other == id && *held));
-    let name = all.with_untracked(|all| all.iter().find(|(other, ..)| *other == id).map(|(_, name, _)| name.clone()));
-    let name = name.unwrap_or_default();
     let action_button = |words: &'static str, command: Command| {
         text_button(words, move || page.act_on_message(id, message_action(command, page.is_held(id))))
             .attr("aria-label", say::action(words, name.clone()))
@@ -175,7 +161,7 @@ fn message(page: Page, all: Memo<Vec<(u64, Text, bool)>>, id: u64) -> El {
             .say(words)
     };
     html("li")
-        .child(html("span").text(&name))
+        .child(html("span").text(name))
         .child(html("small").say(move || if held() { say::HELD } else { say::MOVES }))
         .child(
             html("div")

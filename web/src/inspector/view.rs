@@ -34,18 +34,20 @@ fn inspector(page: Page) -> El {
 
 /// Returns a list of names and values. The elements stay while the values change, so that selected text stays selected.
 fn facts_list(facts: Memo<Vec<Field>>) -> El {
-    let keys = move || (0..2 * facts.with(Vec::len) as u64).collect();
-    html("dl").class("facts").each(keys, move |key| {
-        let at = (key / 2) as usize;
-        let part = move |of: fn(&Field) -> Text| facts.with(|facts| facts.get(at).map(of).unwrap_or_default());
-        if key % 2 == 0 {
-            return html("dt").say(move || part(|field| field.name.into()));
-        }
-        html("dd").say(move || part(|field| field.value.clone())).when(
-            move || facts.with(|facts| facts.get(at).is_some_and(|field| !field.why.is_empty())),
-            move || html("span").class("why").say(move || part(|field| common::section(field.why))),
-        )
-    })
+    html("dl").class("facts").repeat(
+        move || 2 * facts.with(Vec::len),
+        move |n| {
+            let at = n / 2;
+            let part = move |of: fn(&Field) -> Text| facts.with(|facts| facts.get(at).map(of).unwrap_or_default());
+            if n % 2 == 0 {
+                return html("dt").say(move || part(|field| field.name.into()));
+            }
+            html("dd").say(move || part(|field| field.value.clone())).when(
+                move || facts.with(|facts| facts.get(at).is_some_and(|field| !field.why.is_empty())),
+                move || html("span").class("why").say(move || part(|field| common::section(field.why))),
+            )
+        },
+    )
 }
 
 /// The card for a selected server. The same elements show the next selected server, so that the focus stays.
@@ -98,12 +100,12 @@ fn server_head(scene: Memo<Option<ServerScene>>) -> El {
 fn follower_table(followers: Memo<Vec<[Text; 4]>>) -> El {
     let names = ["server", "nextIndex", "matchIndex", "unanswered"];
     let head = html("tr").children(names.map(|name| html("th").attr("scope", "col").text(name)));
-    let rows = move || (0..followers.with(Vec::len) as u64).collect();
+    let rows = move || followers.with(Vec::len);
     let cell = move |row: usize, column: usize| {
         followers.with(|rows| rows.get(row).map(|row| row[column].clone()).unwrap_or_default())
     };
-    let body = html("tbody").each(rows, move |row| {
-        html("tr").children((0..4).map(move |column| html("td").say(move || cell(row as usize, column))))
+    let body = html("tbody").repeat(rows, move |row| {
+        html("tr").children((0..4).map(move |column| html("td").say(move || cell(row, column))))
     });
     html("table").class("grid-table").child(html("thead").child(head)).child(body)
 }

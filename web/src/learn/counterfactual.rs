@@ -74,9 +74,9 @@ fn look(page: Page, stage: RwSignal<Stage>, what: Counterfactual, event: u64) {
     let world = page.read(|playback| playback.world_at(event));
     let mut advance = search(what.clone(), &world);
     stage.set(Stage::Looks);
-    let version = page.read(|playback| playback.version);
+    let version = page.read(|playback| playback.version());
     SEARCH.start(move || {
-        let gone = page.read(|playback| playback.version) != version || page.waits.with_untracked(Option::is_none);
+        let gone = page.read(|playback| playback.version()) != version || page.waits.with_untracked(Option::is_none);
         if gone {
             return true;
         }
@@ -113,14 +113,14 @@ fn show(page: Page, what: &Counterfactual, event: u64, way: Vec<Step>) {
     page.live.set(Text::sentences([text!("{name}.", name = name.clone()), text.clone()]));
     page.inform(name, text);
     scheduler::soon(|| browser::find(".notice button").iter().for_each(browser::focus_on));
-    let version = page.read(|playback| playback.version);
+    let version = page.read(|playback| playback.version());
     let goes_on = matches!(what, Counterfactual::Never(..));
     scheduler::later(STEP, move || step(page, way, 0, version, goes_on));
 }
 
 /// Executes the steps one after another until the reader does something else.
 fn step(page: Page, way: Vec<Step>, n: usize, version: u64, goes_on: bool) {
-    if page.read(|playback| playback.version != version) {
+    if page.read(|playback| playback.version() != version) {
         return;
     }
     match way.get(n) {
@@ -134,6 +134,6 @@ fn step(page: Page, way: Vec<Step>, n: usize, version: u64, goes_on: bool) {
         None if goes_on => return page.play(),
         None => return page.seek(page.now()),
     }
-    let version = page.read(|playback| playback.version);
+    let version = page.read(|playback| playback.version());
     scheduler::later(STEP, move || step(page, way, n + 1, version, goes_on));
 }

@@ -21,7 +21,6 @@ pub fn standing(page: Page) -> impl Fn() -> Option<El> {
     let asks = move || !page.scenario().goals.is_empty();
     let standing = Memo::new(move || {
         page.moment.track();
-        page.about.track();
         asks().then(|| page.with(look))
     });
     move || {
@@ -71,6 +70,7 @@ fn task(about: &[String]) -> El {
 
 /// Returns the button that copies the link of the exercise, without the reader's own steps.
 fn for_students(page: Page) -> Option<El> {
+    page.study.track();
     let (link, said) = (page.exercise_link()?, RwSignal::new(""));
     // Without a clipboard, the reader copies the link from the share dialog.
     react(Box::new(move || {

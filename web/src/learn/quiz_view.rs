@@ -50,7 +50,7 @@ pub fn card(page: Page) -> El {
 
 /// The answers to choose from, or the field for a written one.
 pub(super) fn answers(page: Page, asked: Memo<Option<Asked>>) -> El {
-    let count = move || (0..asked.with_some(|asked| asked.answers().len()) as u64).collect();
+    let count = move || asked.with_some(|asked| asked.answers().len());
     let way = move || asked.with(|asked| asked.as_ref().map_or("", Asked::way).to_owned());
     html("span")
         .class("answers")
@@ -58,7 +58,7 @@ pub(super) fn answers(page: Page, asked: Memo<Option<Asked>>) -> El {
         .attr("aria-labelledby", "stop-says")
         .attr("aria-describedby", "stop-how")
         .child(html("span").class("how").attr("id", "stop-how").say(way))
-        .each(count, move |place| answer(page, asked, place as usize))
+        .repeat(count, move |place| answer(page, asked, place))
         .slot(writing_view::answer(page, asked))
 }
 

@@ -1,11 +1,11 @@
 //! The fields in which the reader writes texts for the teacher: the answer to a question, and the explanation of a
 //! marked moment. The texts become part of the run, and its link contains them.
 
-use raft_sim::scenario::Action;
+use raft_sim::scenario::{Action, MAX_TEXT, clean_text};
 
 use super::writing_text as words;
 use crate::dom::browser;
-use crate::dom::element::{El, html};
+use crate::dom::element::{El, html, react};
 use crate::dom::signal::{Memo, RwSignal};
 use crate::dom::widgets::text_button;
 use crate::state::app_state::Page;
@@ -17,8 +17,16 @@ use crate::text::language::Say;
 const EXPLANATION: &str = "explanation";
 
 /// Returns a text field with its button, which is active while the text differs from the saved one.
-fn field(area: El, button: &'static str, saved: String, save: impl Fn(&str) + 'static) -> El {
-    let (typed, kept) = (RwSignal::new(saved.clone()), RwSignal::new(saved));
+fn field(area: El, button: &'static str, saved: Memo<String>, save: impl Fn(&str) + 'static) -> El {
+    let (typed, kept) = (RwSignal::new(String::new()), RwSignal::new(String::new()));
+    // Another branch can have another text at the same place.
+    react(Box::new(move || {
+        let saved = saved.get();
+        if kept.with_untracked(|kept| clean_text(kept, MAX_TEXT) != saved) {
+            typed.set(saved.clone());
+            kept.set(saved);
+        }
+    }));
     let too_long = Memo::new(move || typed.with(|typed| words::too_long(typed)));
     let is_saved = move || typed.with(|typed| kept.with(|kept| typed.trim() == kept.trim()));
     let press = move || {
@@ -46,7 +54,7 @@ pub fn answer(page: Page, asked: Memo<Option<Asked>>) -> impl Fn() -> Option<El>
     });
     move || {
         question.get()?;
-        let saved = asked.with_untracked(|asked| Some(asked.as_ref()?.written()?.to_owned()))?;
+        let saved = Memo::new(move || asked.with_some(|asked| asked.written().unwrap_or_default().to_owned()));
         let area = html("textarea").attr("aria-label", words::YOUR_ANSWER);
         Some(field(area, words::ANSWER, saved, move |text| page.change(|playback| playback.write_answer(text))))
     }
@@ -54,11 +62,7 @@ pub fn answer(page: Page, asked: Memo<Option<Asked>>) -> impl Fn() -> Option<El>
 
 /// Returns the button that marks the present moment, or the explanation of the mark.
 pub fn moment(page: Page) -> El {
-    let marked = Memo::new(move || {
-        page.moment.track();
-        page.paint.track();
-        page.read(|playback| Some((playback.marked()?.name, playback.now())))
-    });
+    let marked = Memo::new(move || page.watch(|playback| Some((playback.marked()?.name, playback.now()))));
     html("div").class("moment").slot(move || {
         Some(match marked.get() {
             Some((name, _)) => explanation(page, &name),
@@ -80,7 +84,7 @@ fn mark(page: Page) {
 }
 
 fn explanation(page: Page, name: &str) -> El {
-    let saved = page.read(Playback::marked).map(|marked| marked.explanation).unwrap_or_default();
+    let saved = Memo::new(move || page.watch(Playback::marked).map(|marked| marked.explanation).unwrap_or_default());
     let area = html("textarea")
         .attr("id", EXPLANATION)
         .attr("aria-label", words::explanation(name))

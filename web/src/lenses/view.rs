@@ -52,9 +52,8 @@ pub fn panel(page: Page) -> El {
         page.picture.track();
         page.lens.with_some(|lens| lines(page, lens))
     });
-    let line =
-        move |n: u64| html("li").say(move || lines.with(|lines| lines.get(n as usize).cloned().unwrap_or_default()));
-    let list = html("ul").each(move || (0..lines.with(Vec::len) as u64).collect(), line);
+    let line = move |n: usize| html("li").say(move || lines.with(|lines| lines.get(n).cloned().unwrap_or_default()));
+    let list = html("ul").repeat(move || lines.with(Vec::len), line);
     html("section").class("lens").attr("aria-label", words::LENSES).child(head.child(close)).child(list)
 }
 

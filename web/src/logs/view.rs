@@ -82,7 +82,6 @@ fn turn(page: Page) -> El {
 
 fn matrix(page: Page) -> El {
     let logs = page.logs;
-    let rows = Memo::new(move || page.roster.get().0);
     let size = Memo::new(move || logs.with(|logs| (whole(LEFT + logs.wide * logs.columns as f64), bottom(logs))));
     let grid = Memo::new(move || logs.with(Logs::grid));
     let frontier = move || {
@@ -95,22 +94,19 @@ fn matrix(page: Page) -> El {
     };
     // The columns stay at their places when the logs scroll.
     let columns = Memo::new(move || Grid { first: 0, ..grid.get() });
-    let number = move |n: u64| {
+    let number = move |n: usize| {
+        let n = n as u64;
         let x = move || columns.with(|columns| whole(columns.x(n) + (columns.wide - GAP) / 2.0));
         let text = svg("text").class("col").follow("x", x).attr("y", "11").attr("aria-hidden", "true");
         text.say(move || (grid.get().first + n).to_string())
     };
     let pitch = Memo::new(move || logs.with(|logs| high(logs.rows.len())));
-    let ids = move || rows.with(|rows| rows.iter().map(|id| u64::from(id.0)).collect());
+    let rows = move || page.roster.get().0.into_iter().enumerate().collect();
     let seconds = Memo::new(move || {
         page.moment.track();
         scheduler::clock() / 1_000_000
     });
-    let row = move |id: u64| {
-        let id = ServerId(id as u32);
-        let n = rows.with_untracked(|rows| rows.iter().position(|other| *other == id)).unwrap_or_default();
-        log_row(page, n, id, grid, pitch, seconds)
-    };
+    let row = move |&(n, id): &(usize, ServerId)| log_row(page, n, id, grid, pitch, seconds);
     let empty = || {
         let text = svg("text").class("what").attr("x", whole(LEFT)).attr("y", whole(TOP + 18.0));
         text.text("empty until a leader appends an entry")
@@ -123,8 +119,8 @@ fn matrix(page: Page) -> El {
         .attr("tabindex", "0")
         .attr("aria-label", "Logs, one row per server")
         .flag("data-narrow", move || grid.with(|grid| grid.is_narrow()))
-        .each(move || (0..grid.get().count as u64).collect(), number)
-        .each(ids, row)
+        .repeat(move || grid.get().count, number)
+        .each(rows, row)
         .child(svg("path").class("frontier").follow("d", frontier).attr("aria-hidden", "true"))
         // With a leader, each row shows the next entry that the leader sends.
         .when(move || logs.with(|logs| logs.last == 0) && page.picture.with(|picture| picture.leader.is_none()), empty)

@@ -104,8 +104,7 @@ fn cells(grid: RwSignal<Grid>, answer: Memo<Answer>) -> El {
         let cell = html("th").attr("scope", "col").flag("hidden", move || hidden(column));
         cell.text((column + 1).to_string())
     });
-    let row = move |row: u64| {
-        let row = row as usize;
+    let row = move |row: usize| {
         let server = ServerId(row as u32 + 1);
         let cells = (0..MOST_ENTRIES).map(|column| {
             let cell = html("td").flag("hidden", move || hidden(column));
@@ -113,7 +112,7 @@ fn cells(grid: RwSignal<Grid>, answer: Memo<Answer>) -> El {
         });
         html("tr").child(html("th").attr("scope", "row").verbatim(&server.to_string())).children(cells)
     };
-    let rows = html("tbody").each(move || (0..grid.with(Grid::servers) as u64).collect(), row);
+    let rows = html("tbody").repeat(move || grid.with(Grid::servers), row);
     let head = html("thead").child(html("tr").child(html("td")).children(head));
     let table =
         html("table").class("log-grid").attr("role", "grid").attr("aria-label", says::GRID).child(head).child(rows);

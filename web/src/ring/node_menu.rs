@@ -1,5 +1,7 @@
 //! The menu beside the selected server or message, with its actions.
 
+use std::cell::Cell;
+
 use leptos::prelude::event_target_value;
 use leptos::web_sys::Event;
 use raft_core::{RoleName, ServerId, Time};
@@ -12,9 +14,9 @@ use raft_sim::world::node_host::Condition;
 use super::text;
 use crate::dom::browser;
 use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
+use crate::dom::signal::{Memo, RwSignal};
 use crate::dom::widgets::close_button;
-use crate::scene::VotingRole;
+use crate::scene::{ServerScene, VotingRole};
 use crate::state::actions::message_action;
 use crate::state::app_state::{Chosen, Page};
 use crate::state::keymap;
@@ -25,13 +27,20 @@ use crate::text::common;
 pub fn menu(page: Page) -> Option<El> {
     let chosen = page.chosen.get()?;
     let more = RwSignal::new(false);
-    let title = match chosen {
+    let title = Memo::new(move || match chosen {
         Chosen::Server(id) => id.into(),
         Chosen::Client(id) => id.into(),
         Chosen::Link(a, b) => common::link(a, b),
         Chosen::Message(id) => message_title(page, id),
-    };
+    });
+    let basis = Memo::new(move || Basis::of(page, chosen));
+    let is_built = Cell::new(false);
     let items = move || {
+        basis.with(|_| ());
+        // The focus may have been on one of the old items.
+        if is_built.replace(true) && browser::find(":focus").is_none() {
+            browser::enter(".menu");
+        }
         let items = match chosen {
             Chosen::Server(id) if page.figure.raftscope => raftscope_items(page, id),
             Chosen::Server(id) if more.get() => rare_items(page, id),
@@ -47,9 +56,31 @@ pub fn menu(page: Page) -> Option<El> {
     let menu = html("div")
         .class(if is_low { "menu low" } else { "menu" })
         .attr("role", "dialog")
-        .attr("aria-label", raft_sim::text!("Actions for {title}", title = title.clone()))
+        .follow("aria-label", move || raft_sim::text!("Actions for {title}", title = title.get()))
         .on("keydown", move |event| menu_key(page, &event));
-    Some(menu.child(html("h3").text(&title)).slot(items).child(close))
+    Some(menu.child(html("h3").say(move || title.get())).slot(items).child(close))
+}
+
+/// What the items of a menu depend on. Keys change the run and the moment while the menu is open.
+#[derive(PartialEq)]
+enum Basis {
+    Server { condition: Condition, leads: bool, voting_role: VotingRole, pace: Pace, disk: &'static str },
+    Message { held: bool, lost: bool },
+}
+
+impl Basis {
+    fn of(page: Page, chosen: Chosen) -> Option<Basis> {
+        page.moment.track();
+        match chosen {
+            Chosen::Server(id) => page.picture.with(|picture| {
+                let &ServerScene { condition, role, voting_role, pace, .. } = picture.server(id)?;
+                let leads = role == RoleName::Leader;
+                Some(Basis::Server { condition, leads, voting_role, pace, disk: disk(page, id).0 })
+            }),
+            Chosen::Message(id) => Some(Basis::Message { held: page.is_held(id), lost: is_lost(page, id) }),
+            Chosen::Client(_) | Chosen::Link(..) => None,
+        }
+    }
 }
 
 fn menu_key(page: Page, event: &Event) {
@@ -230,8 +261,7 @@ fn message_items(page: Page, id: u64) -> Vec<El> {
     let action_button = move |words, command: Command| {
         item(page, words, command, move || page.act_on_message(id, message_action(command, held)))
     };
-    let lost = page.with(|model| model.motion.flights.iter().any(|flight| flight.id == id && flight.lost));
-    if lost {
+    if is_lost(page, id) {
         return vec![html("p").class("empty first").attr("tabindex", "-1").text("This message will be lost.")];
     }
     if page.figure.raftscope {
@@ -246,8 +276,12 @@ fn message_items(page: Page, id: u64) -> Vec<El> {
     ]
 }
 
+fn is_lost(page: Page, id: u64) -> bool {
+    page.with(|model| model.motion.flights.iter().any(|flight| flight.id == id && flight.lost))
+}
+
 fn message_title(page: Page, id: u64) -> Text {
-    page.world(|world| {
-        world.flights().into_iter().find(|flight| flight.id == id).map_or("message".into(), common::message)
+    page.watch(|playback| {
+        playback.world().flights().into_iter().find(|flight| flight.id == id).map_or("message".into(), common::message)
     })
 }

@@ -14,7 +14,7 @@ use super::text;
 use crate::dom::element::{El, html, svg};
 use crate::dom::icons::{picture, play_icon};
 use crate::dom::resize::watch_size;
-use crate::dom::signal::Memo;
+use crate::dom::signal::{Memo, unsealed};
 use crate::dom::{browser, scheduler};
 use crate::scene::geometry::{CLIENT, Point, Tenths, draw, tenths, translate};
 use crate::scene::highlight::Fact;
@@ -66,15 +66,9 @@ fn ring(page: Page) -> El {
         .slot(move || sites(page));
     links(page, drawn)
         .slot(move || site_names(page))
-        .each(
-            move || page.roster.with(|(_, clients)| clients.iter().map(|id| u64::from(id.0)).collect()),
-            move |id| client(page, ClientId(id as u32)),
-        )
+        .each(move || page.roster.get().1, move |id| client(page, *id))
         .child(svg("g").attr("aria-hidden", "true").children(Shape::ALL.map(|shape| shape_path("trail", shape))))
-        .each(
-            move || page.roster.with(|(servers, _)| servers.iter().map(|id| u64::from(id.0)).collect()),
-            move |id| server(page, ServerId(id as u32)),
-        )
+        .each(move || page.roster.get().0, move |id| server(page, *id))
         .child(flights())
         .child(targets(page))
         .child(overlay().children((0..TAGS).map(tag)))
@@ -518,15 +512,14 @@ fn client_box(page: Page) -> El {
 fn targets(page: Page) -> El {
     svg("g").each(
         move || page.targets.with(|targets| targets.iter().map(|target| target.id).collect()),
-        move |id| target(page, id),
+        move |id| target(page, *id),
     )
 }
 
 fn target(page: Page, id: u64) -> El {
-    let at = page.whereabouts(Chosen::Message(id)).unwrap_or_default();
-    let name = page.targets.with_untracked(|targets| {
-        targets.iter().find(|target| target.id == id).map(|target| target.name.clone()).unwrap_or_default()
-    });
+    // The painter moves the target from here on.
+    let at = unsealed(|| page.whereabouts(Chosen::Message(id))).unwrap_or_default();
+    let name = move || page.targets.with(|targets| Some(targets.iter().find(|target| target.id == id)?.name.clone()));
     let chosen = move || page.chosen.get() == Some(Chosen::Message(id));
     let first = move || match page.chosen.get() {
         Some(Chosen::Message(chosen)) => chosen == id,
@@ -544,7 +537,7 @@ fn target(page: Page, id: u64) -> El {
         .attr("cy", tenths(at.y))
         .attr("role", "button")
         .follow("tabindex", move || if first() { "0" } else { "-1" })
-        .attr("aria-label", &name)
+        .bind("aria-label", name)
 }
 
 /// Returns the legend of the messages.

@@ -31,6 +31,8 @@ struct Change {
     first: Option<Result<u64, Time>>,
     /// The run before the change.
     before: Arc<Scenario>,
+    /// The run after the change.
+    after: Arc<Scenario>,
 }
 
 thread_local! {
@@ -48,11 +50,11 @@ pub fn compare(page: Page, before: Arc<Scenario>) {
         return;
     }
     let end = page.now().max(LEAST);
-    let mut pair = Pair::new([before.clone(), after]);
+    let mut pair = Pair::new([before.clone(), after.clone()]);
     let mut slice = move || {
         let there = scheduler::work(|| pair.divergence().is_some() || pair.approach(end, EVENTS), |there| !there);
         if there {
-            CHANGE.with(|known| known.set(Some(change(&pair, before.clone(), end))));
+            CHANGE.with(|known| known.set(Some(change(&pair, before.clone(), after.clone(), end))));
         }
         there
     };
@@ -67,22 +69,33 @@ pub fn forget() {
     CHANGE.with(|change| change.set_if_new(None));
 }
 
-fn change(pair: &Pair, before: Arc<Scenario>, end: Time) -> Change {
+fn change(pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -> Change {
     let Some(divergence) = pair.divergence() else {
-        return Change { says: words::no_difference(moment(end)), first: None, before };
+        return Change { says: words::no_difference(moment(end)), first: None, before, after };
     };
     let [old, new] = &divergence.first;
     let said =
         |record: &Option<_>| record.as_ref().map_or_else(|| words::NOTHING_HAPPENS.into(), |record| line(record).text);
     let first = new.as_ref().map(|record| record.event).ok_or(divergence.at);
-    Change { says: words::first_difference(moment(divergence.at), said(old), said(new)), first: Some(first), before }
+    Change {
+        says: words::first_difference(moment(divergence.at), said(old), said(new)),
+        first: Some(first),
+        before,
+        after,
+    }
 }
 
 /// Returns the first difference, with buttons that go there and that show both runs.
 pub fn card(page: Page) -> impl Fn() -> Option<El> {
     let change = CHANGE.with(|change| *change);
     move || {
-        let Change { says, first, before } = change.get()?;
+        let Change { says, first, before, after } = change.get()?;
+        // The numbers of the event and of the branch hold only for this run and for this list of branches.
+        page.version.track();
+        page.branches.track();
+        if page.scenario() != after {
+            return None;
+        }
         let go = move |first: Result<u64, Time>| {
             page.pause();
             match first {

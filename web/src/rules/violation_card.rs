@@ -23,10 +23,10 @@ use raft_sim::world::node_host::Server;
 /// Returns the banner about switched-off rules.
 pub fn rules_off(page: Page) -> impl Fn() -> Option<El> {
     let off = Memo::new(move || page.picture.with(|picture| (picture.bugs.clone(), picture.rules.clone())));
+    // The text has the paper's rule. A reader who must write this rule does not see it.
+    let is_task = Memo::new(move || page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
     move || {
-        // The text has the paper's rule. A reader who must write this rule does not see it.
-        let is_task = || !page.scenario().rules_to_write.is_empty();
-        if page.figure.exam || off.with(|(bugs, _)| bugs.is_empty()) && is_task() {
+        if page.figure.exam || off.with(|(bugs, _)| bugs.is_empty()) && is_task.get() {
             return None;
         }
         let text = off.with(|(bugs, edited)| common::rules_off(bugs).or_else(|| common::rules_edited(edited)));
@@ -100,8 +100,10 @@ fn why(page: Page, what: Stall) {
 
 /// Returns the card about the first violation.
 pub fn violation(page: Page) -> impl Fn() -> Option<El> {
-    let facts =
-        Memo::new(move || page.picture.with(|picture| picture.broken.first().and_then(|_| first_violation(page))));
+    let facts = Memo::new(move || {
+        page.version.track();
+        page.picture.with(|picture| picture.broken.first().and_then(|_| first_violation(page)))
+    });
     move || facts.get().filter(|_| !page.figure.exam).map(|facts| card(page, facts))
 }
 

@@ -208,6 +208,15 @@ impl History {
         self.version += 1;
     }
 
+    /// Removes everything from the first failure of the scenario on. An action replaces a failed step, so it changes
+    /// the past, too.
+    pub fn cut_at_failure(&mut self) {
+        let Some(failure) = self.story.iter().find(|item| matches!(item.record.what, What::Fails(_))) else { return };
+        let at = failure.record.at;
+        let first = self.story.partition_point(|item| item.record.at < at);
+        self.cut(self.story[first].place, at);
+    }
+
     /// Returns the number of lines that belong to the first `place` records.
     pub fn current(&self, place: usize) -> usize {
         self.story.partition_point(|item| item.place < place)

@@ -27,8 +27,10 @@ const ARROWS: usize = 1_000;
 #[derive(Default)]
 struct Shown {
     event: u64,
-    /// The version and the length of the run. After a change, the causes are computed again.
-    of: (u64, usize),
+    /// The version of the run.
+    version: u64,
+    /// The start and the length of the stored records. After a change, the causes are computed again.
+    of: (usize, usize),
     cone: Cone,
     /// Messages that arrived; true if they belong to the causes.
     messages: Vec<(Trip, Time, bool)>,
@@ -115,11 +117,13 @@ pub fn paint(model: &mut Model, page: Page, anew: bool) {
 fn look_up(model: &Model, event: Option<u64>) {
     let playback = &model.playback;
     let records = playback.all_records();
-    let of = (playback.version, records.len());
+    let (version, of) = (playback.version(), (playback.first_record(), records.len()));
     SHOWN.with_borrow_mut(|shown| {
         let Some(event) = event else { return *shown = None };
         // While time runs, new effects appear constantly. They are updated only a few times per second.
-        let known = shown.as_ref().is_some_and(|s| s.event == event && (s.of == of || playback.playing));
+        let known = shown
+            .as_ref()
+            .is_some_and(|s| (s.version, s.event) == (version, event) && (s.of == of || playback.playing));
         if known {
             return;
         }
@@ -133,7 +137,7 @@ fn look_up(model: &Model, event: Option<u64>) {
         let all: Vec<_> = arrivals.collect();
         let middle = all.partition_point(|leg| leg.2);
         let near = middle.saturating_sub(ARROWS)..all.len().min(middle + ARROWS);
-        *shown = Some(Shown { event, of, messages: all[near].to_vec(), cone });
+        *shown = Some(Shown { event, version, of, messages: all[near].to_vec(), cone });
     });
 }
 

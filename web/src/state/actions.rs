@@ -13,11 +13,9 @@ use raft_sim::world::kv_store::{ClientId, Operation};
 use raft_sim::world::node_host::Condition;
 
 use super::app_state::Page;
-use super::arrangement::is_arranged;
 use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
-use crate::dom::scheduler;
 use crate::scene::{Ask, ClientScene};
 use crate::text::common;
 use crate::text::language::Say;
@@ -171,9 +169,6 @@ impl Page {
         if who(&was) != who(&scenario) {
             self.forget_choices();
         }
-        self.title.set(scenario.title.clone());
-        self.about.set(scenario.about.clone());
-        self.fixed_times.set(is_arranged(&scenario));
         let now = self.now();
         let there = self.change(|playback| {
             let pace = |playback: &Playback| Pace::of_scenario(playback.world().settings().speed());
@@ -186,9 +181,6 @@ impl Page {
         });
         self.pace.set(self.read(|playback| playback.pace));
         self.begin_again(now, there);
-        // Other servers have their own elements.
-        let page = *self;
-        scheduler::soon(move || page.repaint());
     }
 
     /// Shows a run that was restarted. `there` is false while it has not reached the present moment.
@@ -196,7 +188,6 @@ impl Page {
         self.update(|model| {
             model.jump = Some(now).filter(|_| !there);
             model.painter.forget();
-            model.story_shown.0 = usize::MAX;
         });
         self.refresh(true);
     }

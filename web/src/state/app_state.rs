@@ -6,6 +6,7 @@
 use leptos::prelude::{LocalStorage, StoredValue, UpdateValue as _, WithValue as _};
 use raft_sim::text::Text;
 use raft_sim::world::World;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
@@ -27,7 +28,7 @@ use super::side_panel;
 use super::side_panel::PanelId;
 use super::tasks::{Hooks, Task};
 use crate::dom::element::El;
-use crate::dom::signal::RwSignal;
+use crate::dom::signal::{RwSignal, assert_unsealed};
 use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
 use crate::scene::geometry::Ring;
@@ -132,7 +133,7 @@ pub struct Told {
 /// A line of the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoryLine {
-    /// The number of its record, which identifies it.
+    /// The number of its record.
     pub place: usize,
     /// The event that it belongs to.
     pub event: u64,
@@ -154,7 +155,7 @@ pub struct StoryLine {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Story {
     /// The lines.
-    pub lines: Vec<StoryLine>,
+    pub lines: Vec<Rc<StoryLine>>,
     /// The number of lines before the present moment.
     pub past: usize,
     /// True if there are earlier lines.
@@ -168,9 +169,13 @@ pub struct Story {
 impl Story {
     /// Returns the latest important line up to the present moment.
     pub fn last_news(&self) -> Option<&StoryLine> {
-        self.lines.iter().take(self.past).rfind(|line| line.big || line.note)
+        self.lines.iter().take(self.past).map(Rc::as_ref).rfind(|line| line.big || line.note)
     }
 }
+
+/// What the lines of the story depend on: the version of the run, the present line, the number of known lines, and for
+/// all events the start and the length of the stored records.
+pub(crate) type StoryBasis = (u64, usize, usize, Option<(usize, usize)>);
 
 /// A message that pointer and keyboard can select.
 #[derive(Clone, PartialEq, Debug)]
@@ -195,7 +200,7 @@ pub struct Model {
     /// The number of values that the write button has written: x=1, x=2, ….
     pub(crate) written: u32,
     pub(crate) turn: super::turns::Turns,
-    pub(crate) story_shown: (usize, usize, bool, u64),
+    pub(crate) story_shown: Option<StoryBasis>,
     pub(crate) story_due: u64,
     pub(crate) story_brief: bool,
     pub(crate) story_pages: usize,
@@ -262,7 +267,9 @@ pub struct Page {
     pub every: RwSignal<bool>,
     /// The version of the scrub bar's marks, and its time span. It changes whenever the bar must be drawn again.
     pub paint: RwSignal<(u64, Time)>,
-    /// The current event and time. It changes at most ten times per second.
+    /// The version of the run on the page: see [`Playback::version`].
+    pub version: RwSignal<u64>,
+    /// The current event and time. It changes at most ten times per second, and with the version of the run.
     pub moment: RwSignal<(u64, Time)>,
     /// The open dialog.
     pub dialog: RwSignal<Option<Dialog>>,
@@ -315,7 +322,7 @@ impl Page {
             lens: false,
             written: 0,
             turn: Default::default(),
-            story_shown: (usize::MAX, 0, false, 0),
+            story_shown: None,
             story_due: 0,
             story_brief: false,
             story_pages: 0,
@@ -352,6 +359,7 @@ impl Page {
             story: RwSignal::default(),
             every: RwSignal::new(false),
             paint: RwSignal::new((0, Time::ZERO)),
+            version: RwSignal::new(0),
             moment: RwSignal::new((0, Time::ZERO)),
             dialog: RwSignal::new(None),
             popover: RwSignal::new(None),
@@ -376,12 +384,13 @@ impl Page {
 
     /// Reads the model.
     pub fn with<T>(&self, read: impl FnOnce(&Model) -> T) -> T {
+        assert_unsealed();
         self.model.with_value(read)
     }
 
     /// Reads the run.
     pub fn read<T>(&self, read: impl FnOnce(&Playback) -> T) -> T {
-        self.model.with_value(|model| read(&model.playback))
+        self.with(|model| read(&model.playback))
     }
 
     /// Reads the run, and subscribes to the present moment.
@@ -426,9 +435,6 @@ impl Page {
 
     /// Opens a scenario at a time.
     pub fn load(&self, scenario: Scenario, at: Time, playing: bool) {
-        self.title.set(scenario.title.clone());
-        self.about.set(scenario.about.clone());
-        self.fixed_times.set(is_arranged(&scenario));
         self.study.set(None);
         self.answer.set(None);
         self.forget_choices();
@@ -437,17 +443,11 @@ impl Page {
             model.playback = Playback::new(scenario);
             model.painter.forget();
             model.written = 0;
-            model.story_shown.0 = usize::MAX;
             model.story_pages = 0;
             model.announced = usize::MAX;
         });
         self.guide_by(self.layout.get_untracked());
         self.pace.set(self.read(|playback| playback.pace));
-        // The new run can have other servers, and the size of the ring stays.
-        let ring = self.ring.get_untracked();
-        if ring.width > 0.0 {
-            self.fit(ring.width, ring.height);
-        }
         if at > Time::ZERO {
             self.seek(at);
         } else {
@@ -457,6 +457,34 @@ impl Page {
         // Readers who ask for less motion start the run themselves.
         if playing && self.with(|model| model.playback.waits.is_none() && !model.reduced_motion) {
             self.play();
+        }
+    }
+
+    /// Updates everything that depends on the run as a whole, if the run has changed. Each picture starts with this, so
+    /// an action cannot forget it.
+    pub(crate) fn follow_run(&self, playback: &Playback) {
+        if self.version.get_untracked() == playback.version() {
+            return;
+        }
+        self.version.set(playback.version());
+        // Another run can have the same numbers of events and marks at the same time.
+        self.moment.update(|_| ());
+        self.paint.update(|_| ());
+        let (world, scenario) = (playback.world(), playback.scenario());
+        self.title.set_if_new(scenario.title.clone());
+        self.about.set_if_new(scenario.about.clone());
+        self.fixed_times.set_if_new(is_arranged(scenario));
+        // The run can have other servers, and the size of the ring stays.
+        let (width, height) = self.ring.with_untracked(|ring| (ring.width, ring.height));
+        if width > 0.0 {
+            self.ring.set_if_new(ring_of(playback, width, height));
+        }
+        let roster: Roster = (world.ids().collect(), world.clients().iter().map(|client| client.id).collect());
+        if self.roster.with_untracked(|known| *known != roster) {
+            self.roster.set(roster);
+            // Other servers have their own elements.
+            let page = *self;
+            scheduler::soon(move || page.repaint());
         }
     }
 
@@ -479,14 +507,7 @@ impl Page {
 
     /// Adapts the ring to a new size of its box.
     pub fn fit(&self, width: f64, height: f64) {
-        let ring = self.read(|playback| {
-            let (world, scenario) = (playback.world(), playback.scenario());
-            let place = |id: &ServerId| world.servers().iter().position(|server| server.id == *id);
-            let places = |site: &Site| (site.name.clone(), site.servers.iter().filter_map(place).collect());
-            let sites: Vec<_> = scenario.sites.iter().map(places).collect();
-            Ring::fit_sites(width, height, world.servers().len(), world.clients().len(), &sites)
-        });
-        self.ring.set_if_new(ring);
+        self.ring.set_if_new(self.read(|playback| ring_of(playback, width, height)));
         self.refresh(true);
     }
 
@@ -556,6 +577,15 @@ impl Page {
         self.dispatch(Task::ReportError(notice.clone()));
         self.notice.set(Some(notice));
     }
+}
+
+/// Returns the positions of the servers and clients of a run in a box.
+fn ring_of(playback: &Playback, width: f64, height: f64) -> Ring {
+    let (world, scenario) = (playback.world(), playback.scenario());
+    let place = |id: &ServerId| world.servers().iter().position(|server| server.id == *id);
+    let places = |site: &Site| (site.name.clone(), site.servers.iter().filter_map(place).collect());
+    let sites: Vec<_> = scenario.sites.iter().map(places).collect();
+    Ring::fit_sites(width, height, world.servers().len(), world.clients().len(), &sites)
 }
 
 /// The part of a link that says that a program ran on the servers. No link contains a program.

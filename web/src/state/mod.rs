@@ -28,6 +28,8 @@ pub(crate) mod rule_failure;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod selection;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod settings;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod tasks;

@@ -6,6 +6,7 @@ mod texts;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_core::Time;
 use raft_sim::checks::safety::Violation;
@@ -49,6 +50,9 @@ const MAX_EVENTS_AHEAD: usize = 100_000;
 /// The longest time between two frames that counts. After a longer one, the tab was inactive, and the run does not
 /// catch up.
 const LONGEST_FRAME: u64 = 100_000;
+
+/// The latest version that a run has got.
+static LAST_VERSION: AtomicU64 = AtomicU64::new(0);
 
 /// The speed of simulated time, as a fraction of real time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -156,10 +160,12 @@ pub struct Playback {
     next: VecDeque<Halt>,
     /// The running search.
     search: Option<Search>,
-    /// The number of changes to the run's link: opened runs and actions of the reader.
-    pub version: u64,
+    /// The version of the run, and the scenario that it stands for.
+    version: (u64, Option<Arc<Scenario>>),
     /// True if the reader's program runs behind the page, and answers when the run needs it.
     pub live: bool,
+    /// True if the run was opened from a file with the answers of a program.
+    pub is_recording: bool,
 }
 
 impl Playback {
@@ -186,8 +192,9 @@ impl Playback {
             answered: None,
             next: VecDeque::new(),
             search: None,
-            version: 0,
+            version: (0, None),
             live: false,
+            is_recording: false,
         };
         playback.pace = Pace::of_scenario(playback.world().settings().speed());
         playback.look();
@@ -209,6 +216,12 @@ impl Playback {
     /// Returns the scenario, which a share link contains.
     pub fn scenario(&self) -> &Arc<Scenario> {
         self.timeline.scenario()
+    }
+
+    /// Returns a number that no other run has. It changes with the scenario, so with each action of the reader. The
+    /// number of an event, a record or a message identifies something only together with this version.
+    pub fn version(&self) -> u64 {
+        self.version.0
     }
 
     /// Returns the current time.
@@ -471,22 +484,32 @@ impl Playback {
         self.live && self.world().question().is_some()
     }
 
+    /// Waits for the reader if the scenario starts with a text or a question.
+    pub fn halt_at_start(&mut self) {
+        self.halt_at_stop(0);
+    }
+
     /// Executes an action now. In the past this starts a new branch, and the old one is kept.
     pub fn act(&mut self, action: Action) -> Result<(), Text> {
         let now = self.now();
         let branches = self.branches().len();
+        let was_halted = self.run().is_halted();
         self.keep_lesson();
         if let Err(error) = self.timeline.act(action) {
             self.timeline.drop_branch(branches);
+            // The remaining events of this time have happened.
+            self.look();
             return Err(error.text());
         }
         // The pending question belongs to the old run.
         self.answered = None;
         self.next.clear();
+        if was_halted {
+            self.history.cut_at_failure();
+        }
         let before = self.records().partition_point(|record| record.at < now);
         self.history.cut(self.timeline.first_record() + before, now);
         self.look();
-        self.version += 1;
         Ok(())
     }
 
@@ -495,7 +518,6 @@ impl Playback {
         let now = self.now();
         self.timeline.begin_anew(scenario);
         self.history = History::default();
-        self.version += 1;
         self.forget_stop();
         let there = self.timeline.approach(now, EVENTS_A_SEEK);
         self.look();
@@ -543,7 +565,6 @@ impl Playback {
         self.history = History::default();
         self.playing = false;
         self.forget_stop();
-        self.version += 1;
         self.look();
         Some(ways)
     }
@@ -596,8 +617,12 @@ impl Playback {
         self.timeline.put_branch(place, branch);
     }
 
-    /// Reads the new records.
+    /// Reads the new records, and gives a changed run a new version.
     fn look(&mut self) {
+        let scenario = self.timeline.scenario();
+        if !self.version.1.as_ref().is_some_and(|known| Arc::ptr_eq(known, scenario)) {
+            self.version = (LAST_VERSION.fetch_add(1, Ordering::Relaxed) + 1, Some(scenario.clone()));
+        }
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
     }
 
@@ -619,7 +644,7 @@ pub fn shared(a: &[Step], b: &[Step]) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_sim::scenario::parse;
+    use raft_sim::scenario::{Who, format, parse};
 
     #[test]
     fn a_frame_of_a_crowded_run_has_no_more_events_than_it_has_time_for() {
@@ -637,6 +662,38 @@ mod tests {
         let (events, passed) = (playback.world().events() - events, playback.now().since(now));
         assert_eq!(events, 20 * EVENTS_A_LOOK as u64);
         assert!(passed > Time::ZERO && passed < Time::micros(1_666_700), "{passed:?}");
+    }
+
+    fn at(text: &str, millis: u64) -> Playback {
+        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+        assert!(playback.seek(Time::millis(millis)));
+        playback
+    }
+
+    #[test]
+    fn each_run_has_its_own_version_at_all_its_moments() {
+        let text = "raft 1\nservers 3\nat 0ms timeout S1\n";
+        let (other, mut playback) = (at(text, 0), at(text, 900));
+        let mut versions = vec![other.version(), playback.version()];
+        playback.seek(Time::millis(100));
+        assert_eq!(playback.version(), versions[1]);
+        playback.act(Action::Crash(Who::Leader)).expect("S1 leads");
+        versions.push(playback.version());
+        playback.seek(Time::ZERO);
+        assert_eq!(playback.version(), versions[2]);
+        playback.take_branch(0).expect("the action was in the past");
+        versions.push(playback.version());
+        assert!(versions.is_sorted_by(|a, b| a < b), "{versions:?}");
+    }
+
+    #[test]
+    fn an_action_after_a_failed_step_removes_the_failure_from_the_history() {
+        let mut playback = at("raft 1\nservers 3\nat 0ms crash leader\n", 600);
+        assert!(playback.run().is_halted());
+        playback.act(Action::Crash(Who::Leader)).expect("a server leads by now");
+        playback.seek(Time::millis(700));
+        let fresh = at(&format(playback.scenario()), 700);
+        assert_eq!((&playback.history.story, &playback.history.marks), (&fresh.history.story, &fresh.history.marks));
     }
 
     #[test]

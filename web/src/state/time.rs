@@ -98,16 +98,18 @@ impl Page {
         if self.embed && AWAY.get() {
             return false;
         }
-        let mut found = None;
+        let (mut found, mut has_arrived) = (None, false);
         let moved = self.try_update(|model| {
             if model.under_way() {
                 found = model.go_on();
+                has_arrived = !model.under_way();
                 return true;
             }
             model.run_on(real)
         });
         if moved == Some(true) {
-            self.refresh(found.is_some());
+            // No frame may follow the end of a jump or a search, so the texts cannot wait for their turn.
+            self.refresh(has_arrived);
         }
         if let Some(found) = found {
             self.dispatch(Task::SearchEnded(found));
@@ -166,12 +168,9 @@ impl Page {
 
     /// Goes to the latest time of a branch that was shown, and then to its start.
     fn go_along(&self, ways: Option<(Time, Time)>) {
-        self.update(|model| {
-            model.story_shown.0 = usize::MAX;
-            if let Some((end, from)) = ways {
-                (model.jump, model.then) = (Some(end), Some(from));
-            }
-        });
+        if let Some((end, from)) = ways {
+            self.update(|model| (model.jump, model.then) = (Some(end), Some(from)));
+        }
     }
 
     /// Adds the other branches of a saved run, and names the current one.

@@ -8,7 +8,7 @@ use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::visible_lines::{ROOM, more_lines};
 use crate::dom::element::{El, html, react};
-use crate::dom::signal::Memo;
+use crate::dom::signal::RwSignal;
 use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
 use crate::scene::highlight::Fact;
@@ -40,24 +40,19 @@ enum Mark {
     Yet,
 }
 
-/// The visible lines by their keys. One effect marks all lines. If each line listened for the present moment, the
-/// time to build all lines would grow with the square of their number.
-type Shown = Rc<RefCell<Vec<(u64, Element, Mark)>>>;
+/// The visible lines with their buttons and marks. One effect marks all lines. If each line listened for the present
+/// moment, the time to build all lines would grow with the square of their number.
+type Shown = Vec<(Rc<StoryLine>, Element, Option<Mark>)>;
 
 /// Returns the lines around the current moment.
 fn story_panel(page: Page) -> El {
-    let keys = Memo::new(move || page.story.with(|story| story.lines.iter().map(key).collect::<Vec<_>>()));
-    let shown = Shown::default();
-    let ours = shown.clone();
-    let view = move |wanted| {
-        page.story.with_untracked(|story| {
-            let n = story.lines.iter().position(|line| key(line) == wanted).expect("a line of the list");
-            let button = line_view(page, &story.lines[n]);
-            let mark = mark_of(n, story.past);
-            mark_as(button.node(), story, n, mark);
-            ours.borrow_mut().push((wanted, button.node().clone(), mark));
-            html("li").child(button)
-        })
+    let shown = Rc::<RefCell<Shown>>::default();
+    let (ours, added) = (shown.clone(), RwSignal::new(()));
+    let view = move |line: &Rc<StoryLine>| {
+        let button = line_view(page, line);
+        ours.borrow_mut().push((line.clone(), button.node().clone(), None));
+        added.set(());
+        html("li").child(button)
     };
     let panel = html("ol")
         .class("story")
@@ -66,18 +61,19 @@ fn story_panel(page: Page) -> El {
             browser::target(&event).filter(|line| line.class_list().contains("line")).iter().for_each(be_stop)
         })
         .when(move || page.story.with(|story| story.earlier), move || more(page, "Earlier lines"))
-        .each(move || keys.get(), view)
+        .each(move || page.story.with(|story| story.lines.clone()), view)
         .when(move || page.story.with(|story| story.later), move || more(page, "Later lines"));
     // The current line stays visible, and the page does not scroll.
     let mut before: Option<(_, _, usize)> = None;
     react(Box::new(move || {
+        added.track();
         let now = page.story.with(|story| {
             mark_all(story, &mut shown.borrow_mut());
             let current = story.past.checked_sub(1).and_then(|n| story.lines.get(n));
-            (story.lines.first().map(key), current.map(key), story.pages)
+            (story.lines.first().cloned(), current.cloned(), story.pages)
         });
         // After a click on "more", the reader is reading the new lines.
-        if before != Some(now) && before.is_none_or(|before| before.2 >= now.2) {
+        if before.as_ref() != Some(&now) && before.as_ref().is_none_or(|before| before.2 >= now.2) {
             scheduler::soon(keep_in_sight);
         }
         before = Some(now);
@@ -114,12 +110,6 @@ fn more(page: Page, words: &str) -> El {
     html("li").class("more").child(text_button(words, move || more_lines(page)).class("small"))
 }
 
-/// Returns the key of a line: the numbers of its record and its event. After a change of the run, the same record has
-/// another event.
-fn key(line: &StoryLine) -> u64 {
-    ((line.place as u64) << 40) ^ line.event
-}
-
 fn mark_of(n: usize, past: usize) -> Mark {
     match n + 1 {
         next if next < past => Mark::Past,
@@ -129,13 +119,12 @@ fn mark_of(n: usize, past: usize) -> Mark {
 }
 
 /// Marks the current lines and removes the old ones.
-fn mark_all(story: &Story, shown: &mut Vec<(u64, Element, Mark)>) {
+fn mark_all(story: &Story, shown: &mut Shown) {
     shown.retain_mut(|(shown, button, old)| {
-        let found = story.lines.iter().position(|line| key(line) == *shown);
+        let found = story.lines.iter().position(|line| line == shown);
         if let Some(n) = found {
             let mark = mark_of(n, story.past);
-            if mark != *old {
-                *old = mark;
+            if old.replace(mark) != Some(mark) {
                 mark_as(button, story, n, mark);
             }
         }

@@ -2,6 +2,7 @@
 
 use std::borrow::Borrow;
 use std::cell::Cell;
+use std::rc::Rc;
 
 use raft_sim::explain::narration::{Weight, line_at, own_rule};
 use raft_sim::scenario::Scenario;
@@ -31,7 +32,9 @@ const STORY: u64 = 120_000;
 pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     let (playback, every) = (&model.playback, page.every.get_untracked());
     let place = if every { playback.place() } else { playback.history.current(playback.place()) };
-    let key = (place, playback.history.story.len(), every, playback.version);
+    // Small steps have lines only as far as their records are stored.
+    let stored = every.then(|| (playback.first_record(), playback.all_records().len()));
+    let key = Some((playback.version(), place, playback.history.story.len(), stored));
     if key == model.story_shown || !now && real < model.story_due {
         return;
     }
@@ -84,12 +87,12 @@ fn around(
     after: impl Iterator<Item = StoryLine>,
     (most, least): (usize, usize),
 ) -> Story {
-    let mut lines: Vec<_> = before.take(most + 1).collect();
+    let mut lines: Vec<_> = before.take(most + 1).map(Rc::new).collect();
     let earlier = lines.len() > most;
     lines.truncate(most);
     lines.reverse();
     let past = lines.len();
-    lines.extend(after.take(least + 1));
+    lines.extend(after.take(least + 1).map(Rc::new));
     let later = lines.len() > past + least;
     lines.truncate(past + least);
     Story { lines, past, earlier, later, pages: 0 }
@@ -137,5 +140,5 @@ pub fn more_lines(page: Page) {
 
 /// Requests all lines with the next picture.
 fn tell_anew(model: &mut Model) {
-    (model.story_shown.0, model.story_due) = (usize::MAX, 0);
+    (model.story_shown, model.story_due) = (None, 0);
 }

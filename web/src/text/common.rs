@@ -14,6 +14,11 @@ use raft_sim::world::kv_store::{ClientId, Outcome};
 use raft_sim::world::network::Flight;
 use raft_sim::world::node_host::Condition;
 
+/// The message about a file of the page that did not arrive. `boot.js` has the same words.
+pub const NOT_LOADED: &str = "A part of the page could not be loaded. Check the connection and try again.";
+/// The button that loads this file again.
+pub const TRY_AGAIN: &str = "Try again";
+
 /// The name of the page.
 pub const NAME: &str = "Raft Playground";
 /// The name of the dialog that says if logs are possible.

@@ -43,6 +43,7 @@ pub fn branches_card(page: Page) -> El {
     let forgotten = RwSignal::new(None);
     let list = move || {
         page.branches.track();
+        page.version.track();
         page.read(|playback| {
             let others: Vec<&Scenario> = playback.branches().iter().map(|branch| &*branch.scenario).collect();
             let root = tree(playback.scenario(), &others);

@@ -80,20 +80,16 @@ impl Landmarks {
 
 /// Returns the elements of the landmarks.
 pub fn view(all: Memo<Landmarks>) -> El {
-    let places = move |count: fn(&Landmarks) -> usize| {
-        let count = Memo::new(move || all.with(count) as u64);
-        move || (0..count.get()).collect()
-    };
-    let tick = move |n: u64| {
-        let of = move |read: fn(&(f64, String)) -> String| move || all.with(|all| all.ticks.get(n as usize).map(read));
+    let tick = move |n: usize| {
+        let of = move |read: fn(&(f64, String)) -> String| move || all.with(|all| all.ticks.get(n).map(read));
         let words = of(|(_, words)| words.clone());
         let number = svg("text").class("tick").attr("y", whole(NUMBERS));
         let number = number.bind("transform", of(|(x, _)| moved(*x)));
         number.say(move || words().unwrap_or_default())
     };
-    let band = move |n: u64| {
-        let of = move |read: fn(&Band) -> String| move || all.with(|all| all.bands.get(n as usize).map(read));
-        let name = move || all.with(|all| all.bands.get(n as usize).map(|band| band.name.clone())).unwrap_or_default();
+    let band = move |n: usize| {
+        let of = move |read: fn(&Band) -> String| move || all.with(|all| all.bands.get(n).map(read));
+        let name = move || all.with(|all| all.bands.get(n).map(|band| band.name.clone())).unwrap_or_default();
         let plate = rect(TRACK.0, TRACK.1).bind("class", of(|band| band.class.clone()));
         svg("g")
             .bind("transform", of(|band| moved(band.from)))
@@ -103,7 +99,10 @@ pub fn view(all: Memo<Landmarks>) -> El {
     let marks = MARKS.into_iter().enumerate();
     let marks =
         marks.map(|(n, class)| svg("path").class(class).follow("d", move || all.with(|all| all.marks[n].clone())));
-    svg("g").each(places(|all| all.ticks.len()), tick).each(places(|all| all.bands.len()), band).children(marks)
+    svg("g")
+        .repeat(move || all.with(|all| all.ticks.len()), tick)
+        .repeat(move || all.with(|all| all.bands.len()), band)
+        .children(marks)
 }
 
 fn moved(x: f64) -> String {

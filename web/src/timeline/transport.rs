@@ -85,8 +85,8 @@ pub fn speed_choice(page: Page) -> El {
             page.set_pace(pace);
         }
     };
-    let option = move |n: u64| {
-        let pace = move || paces().get(n as usize).copied();
+    let option = move |n: usize| {
+        let pace = move || paces().get(n).copied();
         let name = move || pace().map(Pace::name).unwrap_or_default();
         let option = html("option").follow("value", name);
         option.flag("selected", move || pace() == Some(page.pace.get())).say(name)
@@ -94,7 +94,7 @@ pub fn speed_choice(page: Page) -> El {
     let select = html("select")
         .attr("aria-label", "Speed: simulated time per real time")
         .on("change", pick)
-        .each(move || (0..paces().len() as u64).collect(), option)
+        .repeat(move || paces().len(), option)
         // This comes after the options, because only an existing option can be selected.
         .prop("value", move || page.pace.get().name().into());
     html("label").class("speed").child(html("span").class("speed-word").text("Speed")).child(select)

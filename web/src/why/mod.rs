@@ -65,13 +65,13 @@ impl Reply {
             others.insert(0, question);
         }
         let (at, events) = (world.now(), world.events());
-        Reply { question, at, events, version: playback.version, so: answer.so, lines, others }
+        Reply { question, at, events, version: playback.version(), so: answer.so, lines, others }
     }
 
     /// Returns true if the answer is about the present moment.
     pub fn is_of(&self, playback: &Playback) -> bool {
         let world = playback.world();
-        (self.version, self.at, self.events) == (playback.version, world.now(), world.events())
+        (self.version, self.at, self.events) == (playback.version(), world.now(), world.events())
     }
 }
 

@@ -135,8 +135,10 @@ fn set_way(way: Solution) {
 fn go_back(page: Page) {
     let Some(reply) = reply() else { return };
     page.pause();
-    if page.read(|playback| playback.version) != reply.version {
+    if page.read(|playback| playback.version()) != reply.version {
         let reply = page.read(|playback| Reply::to(reply.question, None, playback));
+        // The steps were found in the other run.
+        forget();
         return asked().set(Some(Why { reply, way: Solution::Unasked }));
     }
     if !page.read(|playback| reply.is_of(playback)) {
@@ -210,7 +212,7 @@ fn step(page: Page, n: usize) {
     if !done || n + 1 == all {
         return scheduler::soon(move || finish(page, done));
     }
-    let version = page.read(|playback| playback.version);
+    let version = page.read(|playback| playback.version());
     asked().update(|why| {
         if let Some(Why { way: Solution::Steps { orders, done, goes, .. }, .. }) = why {
             (*done, *goes) = (n + 1, true);
@@ -219,7 +221,7 @@ fn step(page: Page, n: usize) {
     });
     scheduler::later(STEP, move || {
         // The reader has done something else, or closed the panel.
-        let same = page.read(|playback| playback.version == version);
+        let same = page.read(|playback| playback.version() == version);
         let goes = asked().with_untracked(
             |why| matches!(why, Some(Why { way: Solution::Steps { done, goes: true, .. }, .. }) if *done == n + 1),
         );
@@ -304,7 +306,7 @@ fn moved(page: Page, panel: El) -> El {
         page.picture.track();
         asked().with(|why| {
             let Why { reply, way } = why.as_ref()?;
-            let (is_of, version) = page.read(|playback| (reply.is_of(playback), playback.version));
+            let (is_of, version) = page.read(|playback| (reply.is_of(playback), playback.version()));
             let goes = matches!(way, Solution::Steps { goes: true, .. });
             (!is_of && !goes).then_some((reply.question, reply.at, reply.version == version))
         })

@@ -43,7 +43,11 @@ impl Playback {
     pub fn mark(&mut self, name: &str) -> Result<(), Text> {
         self.playing = false;
         let mark = Action::Mark(name.into());
+        let was_halted = self.run().is_halted();
         let end = self.write_texts(|this| this.timeline.annotate(mark)).map_err(|error| error.text())?;
+        if was_halted {
+            self.history.cut_at_failure();
+        }
         self.simulate_again(end);
         Ok(())
     }
@@ -114,7 +118,6 @@ impl Playback {
         self.look();
         self.timeline.seek_event(event);
         self.look();
-        self.version += 1;
     }
 }
 

@@ -1,0 +1,34 @@
+// What a page shows of its run, as lines that two pages can compare.
+
+/** Returns a line for each element: its name, attributes, value and text. */
+export const shown = (page) =>
+  page.evaluate(() => {
+    // These parts are about the reader: the other branches, what to try next, why play has paused, and the form of the search.
+    const OF_THE_READER = "#open-branches, .hint, .stop-card, .fall > button, .hunt-form";
+    const isBlank = (element) =>
+      element.getAttribute("visibility") === "hidden" ||
+      (element.localName === "path" && !element.getAttribute("d")) ||
+      (element.localName === "rect" && element.getAttribute("width") === "0") ||
+      (element.localName === "text" && !element.textContent);
+    function describe(element) {
+      const values = Object.fromEntries([...element.attributes].map(({ name, value }) => [name, value]));
+      // A cell is used again for another entry, and its row moves the other way.
+      if (element.matches(".row g:not([class]), .row .cell")) delete values.transform;
+      if (element.matches(".row .cell")) values.left = Math.round(element.getCTM().e);
+      if (element.matches("input, select, textarea")) values.value = element.type === "checkbox" ? element.checked : element.value;
+      // The last focus determines which element of a group Tab reaches.
+      delete values.tabindex;
+      const attributes = Object.entries(values).filter(([, value]) => value !== "");
+      const text = [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data);
+      return [element.localName, ...attributes.map(([name, value]) => `${name}="${value}"`).sort(), text.join("")].join(" ");
+    }
+    function lines(element) {
+      if (element.matches(OF_THE_READER) || isBlank(element)) return [];
+      const children = [...element.children].map(lines).filter((child) => child.length > 0);
+      if (element.matches(".row g:not([class])") && children.length === 0) return [];
+      // A picture adds its layers when it first needs them.
+      if (element instanceof SVGElement) children.sort();
+      return [describe(element), ...children.flat()];
+    }
+    return lines(document.querySelector(".app"));
+  });
