@@ -34,12 +34,17 @@ function chosen(what) {
   }
 }
 
-/** The tables of another language, of the page and of its scenarios; without the first it speaks English. */
+/**
+ * The tables of another language, of the page and of its scenarios; without the first it speaks English. Returns the
+ * name of a table that did not load.
+ */
 async function fetchWords() {
   if (html.lang === "en" || html.lang === "ar-XB") return;
-  const part = (name) => load(`lang/${html.lang}${name}.txt`).then((answer) => (answer.ok ? answer.text() : ""), () => "");
-  const [page, scenarios] = await Promise.all(["", ".scenarios"].map(part));
-  if (page) globalThis.raftWords = `${page}\n${scenarios}`;
+  const files = ["", ".scenarios"].map((name) => `lang/${html.lang}${name}.txt`);
+  const table = (file) => load(file).then((answer) => (answer.ok ? answer.text() : null)).catch(() => null);
+  const tables = await Promise.all(files.map(table));
+  if (tables[0]) globalThis.raftWords = tables.join("\n");
+  return files[tables.indexOf(null)];
 }
 
 /** A text in the language of the page, if its table is here. */
@@ -93,7 +98,8 @@ async function start() {
   // A build for work is in one piece.
   if (onRest) await prepareRest(onRest);
   else await dress().then(complete);
-  await words;
+  // The page names a missing table in a notice, which needs its styles.
+  if ((globalThis.raftMissingTable = await words)) await dress();
   await initialise({ module_or_path: load(script.dataset.wasm) });
 }
 
@@ -164,9 +170,24 @@ function dress() {
   return (dressed ??= new Promise((onload) => {
     const link = document.createElement("link");
     const href = script.dataset.later ?? "later.css";
-    Object.assign(link, { rel: "stylesheet", href, onload, onerror: onload });
+    Object.assign(link, { rel: "stylesheet", href, onload, onerror: () => onload(void sayUndressed(link)) });
     document.head.append(link);
   }));
+}
+
+/** Says that these styles did not load. The page works meanwhile. */
+async function sayUndressed(link) {
+  link.remove();
+  await words;
+  const layer = Object.assign(document.createElement("div"), { className: "boot-stopped" });
+  const again = () => {
+    layer.remove();
+    dressed = undefined;
+    dress();
+  };
+  const text = "A part of the page could not be loaded. Check the connection and try again.";
+  layer.append(card("Some styles are missing", text, null, { "Try again": again, Dismiss: () => layer.remove() }));
+  document.body.append(layer);
 }
 
 /** From here on everything can be done without waiting: what a pointer is at may be asked of all of it. */
@@ -201,7 +222,7 @@ function fetchWaiting() {
 class Missing extends Error {}
 
 /** A card with a heading, what happened, what the machine said, and a way to try again. */
-function card(heading, text, error) {
+function card(heading, text, error, buttons = { "Try again": () => location.reload() }) {
   const make = (tag, words, parent) => {
     const element = document.createElement(tag);
     element.append(said(words));
@@ -218,7 +239,7 @@ function card(heading, text, error) {
     make("summary", "Message of the browser", details);
     make("pre", String(error), details);
   }
-  make("button", "Try again", box).addEventListener("click", () => location.reload());
+  for (const [name, act] of Object.entries(buttons)) make("button", name, box).addEventListener("click", act);
   return box;
 }
 

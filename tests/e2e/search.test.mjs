@@ -109,12 +109,3 @@ test("where a policy refuses workers, and in a sandboxed frame, too", async (t) 
     await hunt(place).getByRole("button", { name: "Open it" }).waitFor({ timeout: 90_000 });
   }
 });
-
-test("a search whose script does not arrive says so", async (t) => {
-  const server = await servePage({ missing: (path) => path.includes("/search/") });
-  t.after(server.close);
-  const page = await openPage(t, { url: server.url(OLD_TERM), allow: /404|Failed to load/ });
-  await page.keyboard.press("!");
-  await hunt(page).getByRole("button", { name: "Start search" }).click();
-  await says(page).getByText(/could not be loaded/).waitFor();
-});

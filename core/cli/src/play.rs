@@ -11,6 +11,7 @@ use std::sync::Mutex;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
+use raft_sim::formats::share_link::{self, View};
 use raft_sim::programs::refused;
 use raft_sim::programs::run::Until;
 use raft_sim::scenario::{Scenario, format, parse};
@@ -55,11 +56,11 @@ impl Play {
             }
             None => Scenario { title: self.program.name(), servers: Scenario::first_servers(3), ..Scenario::default() },
         };
-        let first = format(&scenario);
         // A program that cannot start is a mistake of the command line.
         play_until(&self.program, &scenario, &mut Until(Time::ZERO))?;
         let key = format!("{:016x}{:016x}", random(), random());
-        let element = format!("<script data-play=\"{key}\"></script>");
+        let (first, link) = (format(&scenario), share_link::encode(&scenario, &View::default()));
+        let element = format!("<script data-play=\"{key}\" data-scenario=\"{link}\"></script>");
         let page = with_element(&self.page.read()?, &element)?;
         // The page may ask this command, and nobody else.
         let page = String::from_utf8_lossy(&page).replace("connect-src ", "connect-src 'self' ").into_bytes();
@@ -78,6 +79,7 @@ impl Play {
             }
             match &*request.what {
                 "POST /run" => {
+                    // The page of an earlier version, which `--page` can name, starts without a text.
                     let text = if request.body.is_empty() { &first } else { &request.body };
                     let until = Time(request.query.parse().ok()?);
                     let _turn = turn.lock();

@@ -59,6 +59,27 @@ export async function crashAndBranch(page) {
   await button(page, /branch/i).waitFor();
 }
 
+/** Waits until the leader has so many entries after a second: a Raft without the empty entry has one less than the page's. */
+export async function expectEntries(page, count, what) {
+  const end = Date.now() + 60_000;
+  for (;;) {
+    await command(page, "pause");
+    await command(page, "seek", { t: 1_000_000 });
+    const now = await state(page);
+    const found = now.t === 1_000_000 ? leader(now)?.log.length : undefined;
+    if (found === count || Date.now() > end) return assert.equal(found, count, what);
+    await page.waitForTimeout(50);
+  }
+}
+
+/** Opens a scenario of the library by its title. */
+export async function openShipped(page, title) {
+  await button(page, /^Course and scenarios/).click();
+  // Its topic can be closed.
+  await page.locator("#library button.row").filter({ has: page.getByText(title, { exact: true }) }).last().dispatchEvent("click");
+  await button(page, new RegExp(`^Course and scenarios.*${title}`)).waitFor();
+}
+
 /** Copies the correct program of a language into a folder. Returns the path of its main file. */
 export function copyProgram(language, ending, folder) {
   const copy = (from, name) => {

@@ -1,6 +1,6 @@
 //! The dialogs for sharing, scenarios and help. They are the browser's own dialogs, so focus and Escape work as usual.
 
-use crate::dom::widgets::{DialogContent, close_button, labelled, option, outer_link, text_button};
+use crate::dom::widgets::{DialogContent, close_button, labelled, not_loaded, option, outer_link, text_button};
 use crate::{editor, exam, grade, possible_logs, saved, search, share, trace};
 use leptos::prelude::*;
 use leptos::web_sys::{Event, HtmlDialogElement};
@@ -210,7 +210,7 @@ fn help(page: Page) -> DialogContent {
         title: "Legend and keys",
         fields: false,
         body: vec![
-            html("div").class("tastes").child(language(page)).child(theme(page)),
+            html("div").class("tastes").child(language(page)).child(theme(page)).maybe(missing_table(page)),
             html("div").class("with").child(page.dialog_button(Dialog::Model, about_simulation_text::TITLE)).children(reference()).children(presentation::buttons(page)),
             html("h3").text("Legend"),
             signs,
@@ -224,10 +224,11 @@ fn help(page: Page) -> DialogContent {
     }
 }
 
-/// Returns a link to the reference pages if they exist: a release has them, a development build does not.
-fn reference() -> Option<El> {
-    let pages = browser::root().get_attribute("data-docs")?;
-    Some(outer_link(&pages).class("button").text("Reference pages"))
+/// Returns links to the reference pages and the licences if they exist: a release has them, a development build does not.
+fn reference() -> impl Iterator<Item = El> {
+    let link = |attribute| Some(outer_link(&browser::root().get_attribute(attribute)?).class("button"));
+    let pages = link("data-docs").map(|link| link.text("Reference pages"));
+    pages.into_iter().chain(link("data-licences").map(|link| link.text("Licences")))
 }
 
 /// The choice of the page's language. Each language has its own name for itself, so that a reader finds it on a page
@@ -239,17 +240,38 @@ fn language(page: Page) -> El {
         html("option").attr("value", tag).attr("lang", tag).flag("selected", move || here).verbatim(name)
     });
     let pick = move |event| {
-        let tag = event_target_value(&event);
-        // The typed text and the run stay.
-        leptos::task::spawn_local(async move {
-            language::choose(&tag).await;
-            page.language.update(|count| *count += 1);
-            scheduler::soon(move || page.repaint());
-        });
+        speak(page, event_target_value(&event));
         scheduler::later(300, || browser::focus("language"));
     };
     let select = html("select").attr("id", "language").on("change", pick).children(options);
     labelled("Language", select)
+}
+
+/// Changes the language of the page. The typed text and the run stay.
+fn speak(page: Page, tag: String) {
+    leptos::task::spawn_local(async move {
+        language::choose(&tag).await;
+        page.language.update(|count| *count += 1);
+        scheduler::soon(move || page.repaint());
+    });
+}
+
+/// Returns the message about a table of the wanted language that did not load, if there is one.
+fn missing_table(page: Page) -> Option<El> {
+    let (tag, file) = language::missing()?;
+    Some(not_loaded(&file, move || speak(page, tag.clone())))
+}
+
+/// Returns the same as a notice.
+// Apart from its caller: a first visit does not load this code.
+#[inline(never)]
+pub fn language_notice(page: Page) -> Option<El> {
+    let close = move || {
+        language::forget_missing();
+        page.language.update(|count| *count += 1);
+        scheduler::soon(move || page.repaint());
+    };
+    Some(html("div").class("notice").child(missing_table(page)?).child(close_button("Dismiss", close)))
 }
 
 /// The colour themes and sizes; `boot.js` and `later.css` use the same names.

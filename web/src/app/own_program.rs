@@ -1,5 +1,8 @@
 //! The reader's own program as the servers of the page. `raftlab play` runs it, or the interpreter of the panel "Code".
 //! Both answer when the run needs it.
+//!
+//! The features that open or change a run know nothing of programs. Before each frame, [`follow`] gives a new run the
+//! servers that it must have, and tells the reader if these are not the program.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -17,12 +20,15 @@ use raft_sim::text::Text;
 use raft_sim::timeline::compare::Pair;
 use wasm_bindgen_futures::JsFuture;
 
+use super::url;
 use crate::dom::{browser, js, scheduler};
 use crate::program::text as says;
 use crate::program::view as editor;
+use crate::program::{Servers, Setting, for_program};
 use crate::rules::text::first_difference;
 use crate::state::app_state::{Notice, Page};
-use crate::text::common::moment;
+use crate::state::playback::Playback;
+use crate::text::common::{NOT_LOADED, moment};
 
 /// The time that the program plays ahead of the reader.
 const AHEAD: Time = Time::seconds(5);
@@ -45,26 +51,138 @@ thread_local! {
     static IS_OF_TEST: Cell<bool> = const { Cell::new(false) };
     /// The number of edited texts. Only the last one is played.
     static EDITS: Cell<u32> = const { Cell::new(0) };
+    /// True once the reader has started a program.
+    static HAS_PROGRAM: Cell<bool> = const { Cell::new(false) };
+    /// The run whose servers were chosen last.
+    static SEEN: RefCell<Option<(Arc<Scenario>, Setting)>> = const { RefCell::new(None) };
+    /// The run that waits for the first answers of the program, and the time at which it opens then.
+    static STARTS: RefCell<Option<(Arc<Scenario>, Time)>> = const { RefCell::new(None) };
 }
 
 /// Starts the program if `raftlab play` serves this page.
 pub fn start(page: Page) {
     let Some(key) = editor::key() else { return };
     KEY.set(key);
-    page.show_tools();
-    // Until then, the page has a run of its own.
-    page.pause();
-    play(page, String::new(), AHEAD, begin);
+    HAS_PROGRAM.set(true);
+    // A link in the address has priority, also after a reload.
+    if browser::window().location().hash().is_ok_and(|hash| hash.len() <= 1) {
+        open_first(page);
+    }
     watch(page, String::new());
 }
 
+/// Lets the program of `raftlab play` play the scenario of the command line.
+fn open_first(page: Page) {
+    let link = browser::find("script[data-play]").and_then(|script| script.get_attribute("data-scenario"));
+    page.show_tools();
+    url::open(page, &link.unwrap_or_default());
+    hand_over(page);
+}
+
+/// Chooses the servers of the run, if the reader has a program.
+pub fn follow(page: Page) {
+    if HAS_PROGRAM.get() {
+        choose_servers(page);
+    }
+}
+
+fn setting(page: Page) -> Setting {
+    let study = page.study.get_untracked();
+    Setting {
+        is_played: !is_here(),
+        is_recording: page.read(|playback| playback.is_recording),
+        is_explained: study.is_some_and(|study| study.lesson.is_some()) || page.answer.with_untracked(Option::is_some),
+        is_shipped: study.is_some(),
+    }
+}
+
+// Apart from its caller: the first visit of the page loads no code for programs.
+#[inline(never)]
+fn choose_servers(page: Page) {
+    let (scenario, setting) = (page.scenario(), setting(page));
+    let seen = SEEN.replace(Some((scenario.clone(), setting)));
+    if seen.as_ref().is_some_and(|seen| Arc::ptr_eq(&seen.0, &scenario) && seen.1 == setting) {
+        return;
+    }
+    let servers = Servers::of(&scenario, setting);
+    let (has_programs, is_live) = (scenario.programs.are_needed(), page.read(|playback| playback.live));
+    match servers {
+        Servers::Program if !has_programs || !is_live => hand_over(page),
+        Servers::BuiltIn(_) if has_programs => take_back(page, Scenario::clone(&scenario)),
+        Servers::BuiltIn(_) => page.update(|model| model.playback.live = false),
+        Servers::Program | Servers::Recording => {}
+    }
+    // Lessons follow each other, and one notice is enough for all of them.
+    let is_other = seen.is_some_and(|seen| seen.0.title != scenario.title) && !setting.is_explained;
+    announce(page, servers, is_other);
+}
+
+/// Lets the program play the run, at the same time. [`ask`] gets its answers.
+fn hand_over(page: Page) {
+    let at = page.with(|model| model.then.or(model.jump)).unwrap_or(page.now());
+    let scenario = Scenario { programs: Answers::none(), ..for_program(&page.scenario(), setting(page)) };
+    page.update(|model| (model.playback.live, model.playback.is_recording) = (true, false));
+    replace(page, scenario);
+    STARTS.set(Some((page.scenario(), at)));
+    IS_OF_TEST.set(false);
+    editor::say(says::STARTS);
+}
+
+/// Returns the time at which the run opens, if it waits for the first answers of the program.
+fn start_time(page: Page) -> Option<Time> {
+    STARTS.with_borrow(|starts| starts.as_ref().filter(|(run, _)| Arc::ptr_eq(run, &page.scenario())).map(|run| run.1))
+}
+
+/// Lets the Raft of the page play a scenario in place of the run.
+fn take_back(page: Page, scenario: Scenario) {
+    page.update(|model| model.playback.live = false);
+    page.rewrite(Scenario { programs: Answers::default(), ..scenario });
+    editor::forget();
+}
+
+/// Names the servers in the panel, and in a notice if the reader expects others. `is_other` is true for another scenario.
+fn announce(page: Page, servers: Servers, is_other: bool) {
+    let before = editor::show_servers(servers.clone());
+    let is_news = match is_here() {
+        // The notice of a link says more.
+        true => before == Some(Servers::Program) && !has_notice(page, &[says::MISSING]),
+        false => before.as_ref() != Some(&servers) || is_other,
+    };
+    match servers {
+        Servers::Program if is_here() => withdraw(page, &[says::BUILT_IN, says::RECORDING, says::MISSING]),
+        Servers::Program if before.is_none_or(|before| before == Servers::Program) => {}
+        Servers::Program => page.inform(says::BACK, Text::default()),
+        _ if !is_news => {}
+        Servers::Recording => page.inform(says::RECORDING, says::NOT_ASKED),
+        Servers::BuiltIn(why) => {
+            editor::forget();
+            page.inform(says::BUILT_IN, why);
+        }
+    }
+}
+
+/// Removes the notice if it has one of these heads, because it is no longer true.
+fn withdraw(page: Page, heads: &[&str]) {
+    if has_notice(page, heads) {
+        page.notice.set(None);
+    }
+}
+
+fn has_notice(page: Page, heads: &[&str]) -> bool {
+    page.notice.get_untracked().is_some_and(|notice| heads.contains(&notice.head.as_str()))
+}
+
 /// Lets the program of the editor play the current scenario from its start. A new cluster replaces the run of a test.
+/// The program of `raftlab play` returns to its first scenario.
 pub fn run(page: Page) {
+    if !is_here() {
+        return open_first(page);
+    }
     if ASKS.get() {
         return scheduler::later(SOON, move || run(page));
     }
     editor::say(says::STARTS);
-    let here = Scenario::clone(&page.scenario());
+    let here = for_program(&page.scenario(), setting(page));
     let new = || Scenario { servers: Scenario::first_servers(3), ..Scenario::default() };
     let is_of_test = IS_OF_TEST.get() && here.programs.are_needed();
     let scenario = if is_of_test || refused(&here).is_some() { new() } else { here };
@@ -89,6 +207,7 @@ fn begin(page: Page, played: Played) {
 fn open(page: Page, scenario: Scenario, at: Time) {
     page.load(scenario, at, true);
     page.change(|playback| playback.live = true);
+    HAS_PROGRAM.set(true);
     editor::say(says::PLAYS);
 }
 
@@ -110,11 +229,23 @@ fn is_here() -> bool {
 
 /// Asks the program how the run goes on.
 pub fn ask(page: Page) {
-    let (text, now) = page.read(|playback| (format(playback.scenario()), playback.now()));
-    play(page, text.clone(), now + AHEAD, move |page, played| {
+    if ASKS.get() {
+        return;
+    }
+    let (asked, start) = (page.scenario(), start_time(page));
+    play(page, format(&asked), start.unwrap_or(page.now()) + AHEAD, move |page, played| {
         // The reader may have done something while the program played. Then it is asked again.
-        if page.read(|playback| playback.live && format(playback.scenario()) == text) {
-            replace(page, played);
+        if !page.read(|playback| playback.live && Arc::ptr_eq(playback.scenario(), &asked)) {
+            return;
+        }
+        replace(page, played.scenario);
+        if STARTS.take().is_some() {
+            editor::say(says::PLAYS);
+        }
+        match start {
+            Some(Time::ZERO) => page.change(Playback::halt_at_start),
+            Some(start) => page.seek(start),
+            None => {}
         }
     });
 }
@@ -129,11 +260,9 @@ pub fn rewrite(page: Page, scenario: Scenario) {
     let why = match refused(&scenario) {
         None if page.read(|playback| playback.live) => return play_edited(page, format(&scenario), EDITS.get()),
         None => Text::from(says::ONLY_RECORDED),
-        Some(refusal) => Text::verbatim(refusal.reason),
+        Some(refusal) => says::cannot_play(&refusal.reason),
     };
-    page.change(|playback| playback.live = false);
-    page.rewrite(Scenario { programs: Answers::default(), ..scenario });
-    editor::forget();
+    take_back(page, scenario);
     page.inform(says::BUILT_IN, why);
 }
 
@@ -154,14 +283,15 @@ fn play_edited(page: Page, text: String, edit: u32) {
 }
 
 /// Takes the new answers. The steps after a mistake of the program stay: the corrected program needs them.
-fn replace(page: Page, played: Played) {
-    let now = page.now();
-    if !page.change(|playback| playback.replace(played.scenario)) {
+fn replace(page: Page, scenario: Scenario) {
+    let (now, name) = page.read(|playback| (playback.now(), playback.name().to_owned()));
+    if !page.change(|playback| playback.replace(scenario)) {
         page.seek(now);
     }
+    page.rename(None, &name);
 }
 
-/// Plays a scenario with the program. Without a text, this is the scenario of the command line.
+/// Plays a scenario with the program.
 fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) + 'static) {
     if ASKS.replace(true) {
         return;
@@ -174,11 +304,14 @@ fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) +
         if let Some(played) = answer.as_ref().and_then(|answer| recording::read(answer)) {
             ASKS.set(false);
             editor::explain("");
+            withdraw(page, &[says::CANNOT_GO_ON]);
             return then(page, played);
         }
-        let why = answer.unwrap_or_else(|| "raftlab play has ended.".to_owned());
-        if !is_here() || !editor::explain(&why) {
-            page.tell("Your program cannot go on.", Text::default(), why);
+        if !is_here() || !editor::explain(answer.as_deref().unwrap_or_default()) {
+            match answer {
+                None if is_here() => page.tell(says::CANNOT_GO_ON, NOT_LOADED, ""),
+                why => page.tell(says::CANNOT_GO_ON, Text::default(), why.unwrap_or("raftlab play has ended.".into())),
+            }
         }
         scheduler::later(PAUSE, || ASKS.set(false));
     });
@@ -202,6 +335,10 @@ pub fn again(page: Page) {
     if ASKS.get() {
         return scheduler::later(SOON, move || again(page));
     }
+    // The run has nothing to compare yet, and asks by itself.
+    if start_time(page).is_some() {
+        return;
+    }
     let (before, end) = page.read(|playback| (playback.scenario().clone(), playback.end()));
     play(page, format(&before), end.max(AHEAD), move |page, played| {
         // The reader may have done something while the program played, or opened another run.
@@ -211,7 +348,7 @@ pub fn again(page: Page) {
             (true, true) => {}
         }
         let now = page.now();
-        replace(page, played);
+        replace(page, played.scenario);
         // The run keeps its length, also if the reader has gone back in time.
         if now < end {
             page.change(|playback| playback.seek(end));

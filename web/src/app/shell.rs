@@ -7,7 +7,7 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::bars::{control_bar, time_bar};
-use super::dialogs::dialogs;
+use super::dialogs::{dialogs, language_notice};
 use super::header::header;
 use super::side_panel::side_panel;
 use super::stage::stage;
@@ -26,7 +26,7 @@ use crate::state::keymap;
 use crate::state::layout::Layout;
 use crate::state::side_panel::{DETAILS, STORY};
 use crate::state::tasks::Hooks;
-use crate::text::common;
+use crate::text::{common, language};
 
 /// Builds the page and adds it to the document.
 pub fn app() {
@@ -34,7 +34,10 @@ pub fn app() {
     let page = Page::new(Hooks { render: render::render, dispatch: tasks::dispatch });
     url::follow(page);
     post_message::listen(page);
-    scheduler::every_frame(move |real| page.frame(real));
+    scheduler::every_frame(move |real| {
+        own_program::follow(page);
+        page.frame(real)
+    });
     if page.embed {
         figure::begin(page);
     } else {
@@ -159,6 +162,7 @@ fn notices(page: Page) -> El {
         .slot(move || saved::view::offered().get().map(|offer| saved::view::card(page, offer)))
         .slot(move || page.notice.get().map(|notice| notice_card(page, &notice)))
         .slot(move || answer_view::notice(page))
+        .maybe(language::missing().and_then(|_| language_notice(page)))
         .child(live.say(move || page.live.get()))
 }
 

@@ -25,6 +25,7 @@ use crate::exam;
 use crate::learn::course::in_link;
 use crate::learn::course_view;
 use crate::possible_logs;
+use crate::program;
 use crate::state::app_state::{Chosen, OF_PROGRAM, Page};
 use crate::state::playback::Pace;
 use crate::state::progress::Study;
@@ -75,8 +76,9 @@ pub fn open(page: Page, text: &str) -> bool {
     editor::view::came_by(text);
     match share_link::decode(text).and_then(|link| take(page, link)) {
         Ok(()) => {
-            if text.contains(OF_PROGRAM) {
-                page.inform("The program is missing.", "A program ran on the servers of this run, and a link contains only the scenario. The Raft of this page runs it instead.");
+            // The program of `raftlab play` takes the run.
+            if text.contains(OF_PROGRAM) && program::view::key().is_none() {
+                page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The Raft of this page runs it instead.");
             }
             true
         }

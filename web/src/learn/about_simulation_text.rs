@@ -4,7 +4,5 @@
 pub const TITLE: &str = "What is simulated";
 /// The message while the text is loading.
 pub const COMING: &str = "Loading the text …";
-/// The message if the text could not be loaded.
-pub const MISSING: &str = "The text could not be loaded. It is docs/model.md in the repository.";
 /// The words after the name and the version of the core.
 pub const VERSION: &str = " runs in this page, compiled to WebAssembly.";

@@ -5,6 +5,10 @@ use super::about_simulation_text as words;
 use crate::dom::browser;
 use crate::dom::element::{El, html};
 use crate::dom::signal::RwSignal;
+use crate::dom::widgets::not_loaded;
+
+/// The file with the text.
+const FILE: &str = "model.md";
 
 /// The state of the text.
 #[derive(Clone, PartialEq)]
@@ -17,13 +21,12 @@ enum Text {
 /// Returns the content of the dialog.
 pub fn parts() -> Vec<El> {
     let text = RwSignal::new(Text::Coming);
-    leptos::task::spawn_local(async move {
-        text.set(browser::fetch("model.md").await.map_or(Text::Missing, Text::Here));
-    });
+    load(text);
     let body = move || {
+        let again = move || load(text);
         text.with(|text| match text {
             Text::Coming => html("p").attr("role", "status").text(words::COMING),
-            Text::Missing => html("p").attr("role", "alert").text(words::MISSING),
+            Text::Missing => not_loaded(FILE, again),
             // The text is available only in English.
             Text::Here(text) => html("div").class("model").attr("lang", "en").children(read(text).iter().map(block)),
         })
@@ -32,6 +35,13 @@ pub fn parts() -> Vec<El> {
         html("p").child(html("b").verbatim(concat!("raft-core ", env!("CARGO_PKG_VERSION")))).text(words::VERSION),
         html("div").slot(move || Some(body())),
     ]
+}
+
+fn load(text: RwSignal<Text>) {
+    text.set_if_new(Text::Coming);
+    leptos::task::spawn_local(async move {
+        text.set(browser::fetch(FILE).await.map_or(Text::Missing, Text::Here));
+    });
 }
 
 fn block(block: &Block) -> El {

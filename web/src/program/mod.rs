@@ -2,9 +2,13 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod view;
+#[cfg(target_arch = "wasm32")]
+mod stored;
 pub mod text;
 
-use raft_sim::programs::stages;
+use raft_sim::programs::{refused, stages};
+use raft_sim::scenario::{Action, Scenario};
+use raft_sim::text::Text;
 
 /// The name of each stage, and the part of Raft that it tests. The scenarios of the stages stay out of the page.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
@@ -16,6 +20,58 @@ pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
     }
     all
 };
+
+/// What the servers of the open run are, once the reader has started a program.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Servers {
+    /// The reader's program.
+    Program,
+    /// The answers in a file.
+    Recording,
+    /// The Raft of the page, with the reason.
+    BuiltIn(Text),
+}
+
+/// The facts beside its scenario that decide about the servers of a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Setting {
+    /// True if `raftlab play` serves the page. Its program takes every run that it can, and the program of the editor
+    /// only the runs that come from its own.
+    pub is_played: bool,
+    /// True if the run was opened from a file with answers.
+    pub is_recording: bool,
+    /// True for a lesson or an answer. Its texts describe what the Raft of the page does.
+    pub is_explained: bool,
+    /// True for a scenario of the library.
+    pub is_shipped: bool,
+}
+
+/// Returns the scenario that a program gets. The expectations of the library test the Raft of the page: they name its commit
+/// indexes and its empty entries, so a correct program could not meet them.
+pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
+    let mut scenario = scenario.clone();
+    if setting.is_shipped && !scenario.programs.are_needed() {
+        for step in &mut scenario.steps {
+            step.actions.retain(|action| !matches!(action, Action::Expect { .. }));
+        }
+    }
+    scenario
+}
+
+impl Servers {
+    /// Returns the servers that a run must have.
+    pub fn of(scenario: &Scenario, setting: Setting) -> Servers {
+        let has_programs = scenario.programs.are_needed();
+        let is_exercise = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
+        match refused(&for_program(scenario, setting)) {
+            _ if has_programs && setting.is_recording => Servers::Recording,
+            _ if !has_programs && (setting.is_explained || is_exercise) => Servers::BuiltIn(text::EXPLAINED.into()),
+            Some(refusal) => Servers::BuiltIn(text::cannot_play(&refusal.reason)),
+            None if has_programs || setting.is_played => Servers::Program,
+            None => Servers::BuiltIn(text::NOT_STARTED.into()),
+        }
+    }
+}
 
 /// A test that is over.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -48,6 +104,32 @@ pub fn result(tests: &[Test]) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_program_gets_each_run_that_it_can_play() {
+        let editor = Setting { is_played: false, is_recording: false, is_explained: false, is_shipped: false };
+        let played = Setting { is_played: true, ..editor };
+        let built_in = |why: &'static str| Servers::BuiltIn(why.into());
+        let has_bug = text::cannot_play("`bug double-vote` changes only the simulated servers: remove this line");
+        let cases = [
+            ("servers 3", false, played, Servers::Program),
+            ("servers 3", false, editor, built_in(text::NOT_STARTED)),
+            ("servers 3", true, editor, Servers::Program),
+            ("servers 3", true, Setting { is_recording: true, ..played }, Servers::Recording),
+            ("servers 3", false, Setting { is_recording: true, ..played }, Servers::Program),
+            ("servers 3", false, Setting { is_explained: true, ..played }, built_in(text::EXPLAINED)),
+            ("at 0ms expect S1 commit = 0", false, Setting { is_shipped: true, ..played }, Servers::Program),
+            ("bug double-vote", false, played, Servers::BuiltIn(has_bug.clone())),
+            ("bug double-vote", true, editor, Servers::BuiltIn(has_bug)),
+        ];
+        for (line, has_programs, setting, servers) in cases {
+            let mut scenario = raft_sim::scenario::parse(&format!("raft 1\n{line}\n")).expect("a scenario").scenario;
+            if has_programs {
+                scenario.programs = raft_sim::programs::answers::Answers::none();
+            }
+            assert_eq!(Servers::of(&scenario, setting), servers, "{line}, {has_programs}, {setting:?}");
+        }
+    }
 
     #[test]
     fn a_stage_passes_with_its_last_test_although_a_test_was_not_possible() {

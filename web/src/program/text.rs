@@ -23,8 +23,17 @@ pub const OPEN: &str = "Open a file";
 pub const ANEW: &str = "Use the template";
 /// The state while the editor loads.
 pub const LOADS: &str = "The editor loads …";
-/// The message if the editor does not load.
-pub const NO_SCRIPT: &str = "The editor could not be loaded. The page in one file does not contain it: open the page on a web server, or use raftlab play.";
+/// The panel of the page in one file.
+pub const NOT_CONTAINED: &str =
+    "The page in one file does not contain the editor: open the page on a web server, or use raftlab play.";
+/// The panel of a page that was built without Node.js.
+pub const NEEDS_NODE: &str = "This tab needs Node.js 20 or later.";
+/// The words before the command that installs Node.js.
+pub const INSTALL: &str = "Install it with this command:";
+/// The words before the address of Node.js.
+pub const DOWNLOAD: &str = "Install it from this site:";
+/// The step after the installation.
+pub const SERVE_AGAIN: &str = "Then start `trunk serve` again.";
 /// The explanation of the panel.
 pub const ABOUT: &str = "Write the function step, and test it: each stage is a part of Raft. The browser keeps your code. It runs without access to the network, to files and to this page.";
 /// The label of the results.
@@ -55,13 +64,39 @@ pub const NOT_YET: &str = "The servers in the picture do not run your code yet."
 
 /// The message if a change of the program has no effect.
 pub const SAME_RUN: &str = "Your program has changed, and makes the same run as before.";
-/// The notice if an edited text needs the Raft of the page.
+/// The notice if a run does not have the reader's program.
 pub const BUILT_IN: &str = "The servers now run the Raft of this page.";
 /// Its reason for a recording.
 pub const ONLY_RECORDED: &str = "A recording has only the answers to its own run.";
 
+/// The note about a stored code that this tab does not edit.
+pub const STORED: &str = "This browser has another version of your code:";
+/// The note after the editor has taken the code of another tab.
+pub const FOLLOWS: &str = "Another tab has changed the code. This tab now shows it.";
+/// The button that takes the code before this change.
+pub const EARLIER: &str = "Restore the earlier code";
+/// Its reason for a lesson, an answer or an exercise.
+pub const EXPLAINED: &str = "Lessons, answers and exercises are written for this Raft.";
+/// Its reason for a run that the program of the editor has not started.
+pub const NOT_STARTED: &str = "Your program plays this run after “Run on the servers” in the tab Code.";
+/// The notice if a link leads to the run of a program.
+pub const MISSING: &str = "The program is missing.";
+/// The notice if the program comes back.
+pub const BACK: &str = "The servers run your program again.";
+/// The notice if the run comes from a file with answers.
+pub const RECORDING: &str = "The servers repeat a recording.";
+/// Its consequence.
+pub const NOT_ASKED: &str = "Their answers come from the file, and your program does not run.";
+/// The notice if the program does not answer.
+pub const CANNOT_GO_ON: &str = "Your program cannot go on.";
+
 /// The title of a run that the reader starts with the program.
 pub const FIRST_RUN: &str = "Your Raft";
+
+/// Returns the reason why a scenario needs the Raft of the page.
+pub fn cannot_play(why: &str) -> Text {
+    text!("A program cannot play this scenario: {why}", why = Text::verbatim(why))
+}
 
 /// Returns the state after a failure.
 pub fn failed(stage: &str) -> Text {

@@ -15,10 +15,10 @@ use raft_core::Time;
 use raft_sim::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
-use super::{STAGES, Test, result, text as says};
+use super::{STAGES, Servers, Test, result, stored, text as says};
 use crate::dom::element::{El, html};
 use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{file_field, outer_link, save_file, text_button};
+use crate::dom::widgets::{file_field, not_loaded, outer_link, save_file, text_button};
 use crate::dom::{browser, js, lazy_script, scheduler};
 use crate::state::app_state::Page;
 use crate::state::keymap::Command;
@@ -26,8 +26,8 @@ use crate::state::side_panel::{PROGRAM, Panel, from_the_top};
 use crate::state::tasks::Task;
 use crate::text::language::Say as _;
 
-/// The key under which the code is stored.
-const STORED: &str = "program";
+/// The script with the editor and the worker.
+const SCRIPT: &str = "program/program.js";
 
 /// The time without typing before the program plays again, in milliseconds.
 const REST: u64 = 400;
@@ -38,7 +38,30 @@ const MOST_BYTES: f64 = 1_000_000.0;
 /// The function that receives the news of the tests.
 type News = Closure<dyn FnMut(JsValue)>;
 
+/// The state of the editor's files.
+#[derive(Clone, PartialEq, Eq)]
+enum Editor {
+    Loads,
+    Here,
+    /// This file did not load.
+    NotLoaded(String),
+    /// The page was built without Node.js. The value is the command that installs it, or empty.
+    NeedsNode(String),
+}
+
+/// What the worker was about to do.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Order {
+    Play,
+    Test,
+}
+
 thread_local! {
+    static EDITOR: RwSignal<Editor> = RwSignal::lasting(Editor::Loads);
+    /// The file of the worker that did not load.
+    static MISSING: RwSignal<Option<(String, Order)>> = RwSignal::lasting(None);
+    /// The servers of the run; `None` until the reader has started a program.
+    static SERVERS: RwSignal<Option<Servers>> = RwSignal::lasting(None);
     static CODE: RefCell<String> = const { RefCell::new(String::new()) };
     /// The number of changes of the code.
     static TURN: Cell<u64> = const { Cell::new(0) };
@@ -86,12 +109,32 @@ pub fn forget() {
     }
 }
 
-/// Plays a scenario with the program and returns the recording, or the reason why there is none.
+/// Names the servers of the run. Returns the previous ones.
+pub fn show_servers(servers: Servers) -> Option<Servers> {
+    SERVERS.with(|shown| {
+        let before = shown.get_untracked();
+        shown.set_if_new(Some(servers));
+        before
+    })
+}
+
+/// Plays a scenario with the program and returns the recording, or the reason why there is none. Returns `None` if the
+/// worker does not load.
 pub async fn play(text: &str, until: Time) -> Option<String> {
     let order = js::object(&[("code", code()), ("text", text.into()), ("until", (until.0 as f64).into())]);
     let mut begin = |done: Function, _| call("run", vec![order.clone(), done.into()], |_| ());
     let news = JsFuture::from(Promise::new(&mut begin)).await.ok()?;
+    note_missing(&news, Order::Play);
     ["recording", "what"].into_iter().find_map(|name| js::get(&news, name).as_string())
+}
+
+/// Shows the file that the worker lacks. Any other news of the worker removes this message.
+fn note_missing(news: &JsValue, order: Order) {
+    let file = js::get(news, "file").as_string();
+    if file.is_some() {
+        forget();
+    }
+    MISSING.with(|missing| missing.set_if_new(file.map(|file| (file, order))));
 }
 
 /// Returns the code of the editor, for the script.
@@ -101,12 +144,12 @@ fn code() -> JsValue {
 
 /// Calls a function of the script, which loads first.
 fn call(what: &'static str, given: Vec<JsValue>, then: impl FnOnce(JsValue) + 'static) {
-    lazy_script::with("program/program.js", "raftProgram", move |script| match script {
+    lazy_script::with(SCRIPT, "raftProgram", move |script| match script {
         Some(script) => {
             let given: Array = [what.into()].into_iter().chain(given).collect();
             then(script.apply(&JsValue::NULL, &given).unwrap_or_default());
         }
-        None => say(says::NO_SCRIPT),
+        None => EDITOR.with(|editor| editor.set(Editor::NotLoaded(SCRIPT.into()))),
     });
 }
 
@@ -117,22 +160,79 @@ pub fn key() -> Option<String> {
 
 fn panel(page: Page) -> El {
     if key().is_some() {
-        return html("div")
-            .child(html("p").text(says::OUTSIDE))
-            .child(html("div").class("actions").child(compare(page)));
+        let starts = || SAID.with(|said| said.with(|said| said.as_str() == says::STARTS));
+        let status = || html("p").attr("role", "status").class("program-says").text(says::STARTS);
+        return html("div").class("program-note").when(starts, status).slot(move || Some(played(page)));
     }
+    // The page in one file has its module at such an address.
+    if browser::find("script[data-wasm^='blob:']").is_some() {
+        return html("div").class("program-note").child(html("p").text(says::NOT_CONTAINED));
+    }
+    let editor = EDITOR.with(|editor| *editor);
+    let load = move || {
+        if editor.get_untracked() != Editor::Here {
+            editor.set_if_new(Editor::Loads);
+        }
+    };
+    load();
+    let can_load = move || matches!(editor.get(), Editor::Loads | Editor::Here);
+    let why_not = move || match editor.get() {
+        Editor::Loads | Editor::Here => None,
+        Editor::NotLoaded(file) => Some(not_loaded(&file, load)),
+        Editor::NeedsNode(command) => Some(needs_node(&command)),
+    };
+    html("div")
+        .class("program")
+        .slot(why_not)
+        .when(can_load, move || buttons(page))
+        .when(move || editor.get() == Editor::Here, || untrack(|| stored::cards(replace)))
+        .when(can_load, move || untrack(|| code_and_results(page)))
+}
+
+/// Returns the panel of `raftlab play`.
+fn played(page: Page) -> El {
+    let (words, button) = match other_servers() {
+        None => (html("p").text(says::OUTSIDE), compare(page)),
+        Some(words) => (words, text_button(says::RUN, move || run(page)).class("primary")),
+    };
+    html("div").child(words).child(html("div").class("actions").child(button))
+}
+
+/// Returns the sentences about the servers, if the reader has started a program and they do not run it.
+fn other_servers() -> Option<El> {
+    let (what, why) = match SERVERS.with(|servers| servers.get())? {
+        Servers::Program => return None,
+        Servers::Recording => (says::RECORDING, says::NOT_ASKED.into()),
+        Servers::BuiltIn(why) => (says::BUILT_IN, why),
+    };
+    Some(html("p").child(html("b").text(what)).verbatim(" ").prose(why))
+}
+
+fn needs_node(command: &str) -> El {
+    let (words, way) = match command {
+        "" => (says::DOWNLOAD, outer_link("https://nodejs.org").verbatim("nodejs.org")),
+        command => (says::INSTALL, html("code").verbatim(command)),
+    };
+    html("div")
+        .class("program-note")
+        .attr("role", "alert")
+        .child(html("p").child(html("b").text(says::NEEDS_NODE)).verbatim(" ").text(words))
+        .child(html("p").child(way))
+        .child(html("p").prose(says::SERVE_AGAIN))
+}
+
+fn code_and_results(page: Page) -> El {
     let host = html("div").class("program-code").attr("id", "program-code");
-    let code = browser::stored(STORED).filter(|code| !code.trim().is_empty());
+    let code = stored::first();
     show(page, &host, code);
     let status = html("p").attr("role", "status").class("program-says");
     let wrong = html("p").attr("role", "alert").class("program-wrong");
     let is_tested = || TESTS.with(|tests| tests.with(|tests| !tests.is_empty()));
     let is_outdated = move || is_tested() && OUTDATED.with(|outdated| outdated.get());
-    let is_built_in = move || {
-        // Each run that opens sets the title.
-        page.title.track();
-        SAID.with(|said| said.track());
-        !page.read(|playback| playback.live)
+    let never_ran = || SERVERS.with(|servers| servers.with(Option::is_none));
+    let missing = move || {
+        let (file, order) = MISSING.with(|missing| missing.get())?;
+        Some(not_loaded(&file, move || try_again(page, order)))
     };
     // A stage is built again only with a new test of its own, so its button keeps the focus.
     let stages = STAGES.iter().fold(html("ol"), |list, stage| {
@@ -145,14 +245,26 @@ fn panel(page: Page) -> El {
     let side = html("div")
         .class("program-results")
         .attr("tabindex", "0")
+        .slot(missing)
         .child(wrong.say(|| Text::verbatim(WRONG.with(|wrong| wrong.get()))))
         .child(status.say(|| SAID.with(|said| said.get())))
         .when(move || !is_tested(), || html("p").class("program-about").text(says::ABOUT))
-        .when(is_built_in, || html("p").class("program-about").text(says::NOT_YET))
+        .when(never_ran, || html("p").class("program-about").text(says::NOT_YET))
+        .slot(|| Some(other_servers()?.class("program-about")))
         .maybe(links())
         .when(is_outdated, || html("p").class("program-about").text(says::OUTDATED))
         .child(stages.class("program-stages").attr("aria-label", says::RESULTS));
-    html("div").class("program").child(buttons(page)).child(html("div").class("program-both").child(host).child(side))
+    html("div").class("program-both").child(host).child(side)
+}
+
+/// Repeats the order for which the worker did not load.
+fn try_again(page: Page, order: Order) {
+    MISSING.with(|missing| missing.set(None));
+    match order {
+        Order::Test => test(),
+        Order::Play if page.read(|playback| playback.live) => _ = page.dispatch(Task::ProgramChanged),
+        Order::Play => run(page),
+    }
 }
 
 /// Returns links to the docs if they exist: a release has them, a development build does not.
@@ -171,15 +283,23 @@ fn show(page: Page, host: &El, code: Option<String>) {
     let typed = Closure::new(move |text: JsValue| {
         let text = text.as_string().unwrap_or_default();
         CODE.set(text.clone());
+        stored::report(&text, !is_first);
         if core::mem::take(&mut is_first) {
+            EDITOR.with(|editor| editor.set_if_new(Editor::Here));
             return forget();
         }
-        browser::store(STORED, &text);
         changed(page);
     });
     let given: Vec<JsValue> = vec![host.node().into(), code.into(), says::CODE.said().into(), typed.as_ref().clone()];
     TYPED.set(Some(typed));
-    call("edit", given, |_| ());
+    call("edit", [given, vec![Closure::once_into_js(failed)]].concat(), |_| ());
+}
+
+/// Shows why the editor does not load.
+fn failed(news: JsValue) {
+    let text = |name: &str| js::get(&news, name).as_string();
+    let file = || Editor::NotLoaded(text("file").unwrap_or_default());
+    EDITOR.with(|editor| editor.set(text("command").map_or_else(file, Editor::NeedsNode)));
 }
 
 /// Ends the tests of the old code. Lets the program play again after a pause in typing, if the servers run it.
@@ -209,8 +329,9 @@ fn buttons(page: Page) -> El {
     let begin_or_end = move || if untrack(runs) { stop() } else { test() };
     let file = file_field(".mjs,.js,text/javascript", open);
     let save = |_| call("whole", vec![code(), saver()], |_| ());
-    html("div")
+    html("fieldset")
         .class("actions editor-bar")
+        .flag("disabled", || EDITOR.with(|editor| editor.get() != Editor::Here))
         .child(button(says::RUN, run).class("primary"))
         .child(html("button").click(begin_or_end).say(move || if runs() { says::STOP } else { says::TEST }))
         .child(compare(page))
@@ -270,7 +391,9 @@ fn hear(news: &JsValue) {
         TESTS_RUN.with(|run| run.set(false));
         say(words);
     };
+    note_missing(news, Order::Test);
     match text("type").as_deref() {
+        Some("missing") => TESTS_RUN.with(|run| run.set(false)),
         Some("test") => {
             let of = |name: &str| text(name).unwrap_or_default();
             let test = Test {

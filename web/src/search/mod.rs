@@ -41,6 +41,8 @@ pub enum Stage {
     None,
     /// The reader has ended it.
     Cancelled,
+    /// This file of the search did not load.
+    NotLoaded(String),
     /// The search failed.
     Failed(String),
 }
@@ -96,7 +98,7 @@ impl Search {
     pub fn says(&self) -> Text {
         let tried = words::tried(&self.tally);
         match &self.stage {
-            Stage::Idle => Text::default(),
+            Stage::Idle | Stage::NotLoaded(_) => Text::default(),
             Stage::Begins => words::BEGINS.into(),
             Stage::Looks => words::looks(tried),
             Stage::Shortens => words::shortens(tried),

@@ -29,8 +29,6 @@ pub const BEGINS: &str = "The search starts.";
 /// The error for a run that already has a violation.
 pub const ALREADY_VIOLATED: &str =
     "A safety property was violated before this time. Step back to an earlier time, or search from any small cluster.";
-/// The error if the script could not be loaded.
-pub const NO_SCRIPT: &str = "The search could not be loaded. Check the connection and try again.";
 
 /// The heading of the random runs.
 pub const LOOK_AGAIN: &str = "Repeat in this browser";

@@ -16,11 +16,14 @@ use super::text as words;
 use super::{BUDGET, Finding, Search, Stage, Tally, Target, wrong_budget};
 use crate::dom::element::{El, html};
 use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{labelled, option, text_button};
+use crate::dom::widgets::{labelled, not_loaded, option, text_button};
 use crate::dom::{browser, js, lazy_script};
 use crate::state::app_state::Page;
 use crate::state::side_panel::STORY;
 use crate::state::tasks::Task;
+
+/// The script that runs a search.
+const SCRIPT: &str = "search/search.js";
 
 /// The time limits to choose from, in seconds.
 const TIMES: [u64; 3] = [10, 60, 600];
@@ -31,6 +34,8 @@ type News = Closure<dyn FnMut(JsValue)>;
 thread_local! {
     /// The current search.
     static SEARCH: RwSignal<Search> = RwSignal::lasting(Search::default());
+    /// The parameters of the current search, for another attempt.
+    static ORDER: RefCell<JsValue> = const { RefCell::new(JsValue::UNDEFINED) };
     /// The function that ends the running search.
     static END: RefCell<Option<Function>> = const { RefCell::new(None) };
     /// The receiver of the messages of the running search.
@@ -100,10 +105,19 @@ pub fn outcome(page: Page, target: Target) -> El {
             _ => None,
         })
     });
+    let missing = move || {
+        search().with(|search| match &search.stage {
+            Stage::NotLoaded(file) if search.target == target => {
+                Some(not_loaded(file, move || begin(target, ORDER.with_borrow(JsValue::clone))))
+            }
+            _ => None,
+        })
+    };
     html("div")
         .class("why-row")
         .child(html("p").attr("role", "status").class("hunt-says").say(says))
         .slot(move || found.get().map(|found| open_button(page, found)))
+        .slot(missing)
 }
 
 fn open_button(page: Page, found: Finding) -> El {
@@ -169,9 +183,10 @@ fn end() {
 fn begin(target: Target, order: JsValue) {
     end();
     search().update(|search| *search = Search { target, stage: Stage::Begins, tally: Tally::default() });
-    lazy_script::with("search/search.js", "raftSearch", move |script| match script {
+    ORDER.set(order.clone());
+    lazy_script::with(SCRIPT, "raftSearch", move |script| match script {
         Some(script) => start(&script, &order),
-        None => search().update(|search| search.stage = Stage::Failed(words::NO_SCRIPT.into())),
+        None => search().update(|search| search.stage = Stage::NotLoaded(SCRIPT.into())),
     });
 }
 
@@ -209,6 +224,7 @@ fn hear(news: &JsValue) {
             }),
             None => Stage::None,
         },
+        Some("missing") => Stage::NotLoaded(text("file").unwrap_or_default()),
         _ => Stage::Failed(text("what").unwrap_or_default()),
     };
     search().update(|search| {

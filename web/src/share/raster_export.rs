@@ -16,8 +16,11 @@ use super::export::{MOST_EVENTS, SLOWER};
 use super::text as says;
 use crate::dom::element::{El, html};
 use crate::dom::signal::RwSignal;
-use crate::dom::widgets::text_button;
+use crate::dom::widgets::{not_loaded, text_button};
 use crate::dom::{js, lazy_script};
+
+/// The script that makes the pixels.
+const SCRIPT: &str = "film.js";
 
 /// The number of PNG pixels per pixel of the picture, in each direction.
 const SCALE: u32 = 2;
@@ -29,6 +32,7 @@ enum Stage {
     Goes { frames: u64 },
     Done { url: String, frames: u64, kilobytes: u64 },
     Cancelled,
+    NotLoaded,
     Failed(Text),
 }
 
@@ -52,12 +56,13 @@ pub fn pixels(svg: String, name: &str) -> El {
     let make = move || begin(stage, js::object(&[("svg", svg.as_str().into()), ("scale", SCALE.into())]), None);
     html("div")
         .class("with")
-        .child(text_button(says::PNG, make))
+        .child(text_button(says::PNG, make.clone()))
         .slot(move || link(&stage.get(), &name, says::SAVE_PNG))
         .child(html("span").attr("role", "status").say(move || match stage.get() {
             Stage::Failed(why) => why,
             _ => Text::default(),
         }))
+        .when(move || stage.get() == Stage::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
 }
 
 /// Returns the controls that create an animation of the ring, show its progress, and save it.
@@ -75,7 +80,7 @@ pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) 
     };
     let goes = move || matches!(stage.get(), Stage::Goes { .. });
     let says = move || match stage.get() {
-        Stage::Idle => Text::default(),
+        Stage::Idle | Stage::NotLoaded => Text::default(),
         Stage::Goes { frames: so_far } => says::so_far(so_far, frames),
         Stage::Done { frames: made, kilobytes, .. } if made == frames => says::film(made, kilobytes),
         Stage::Done { frames: made, kilobytes, .. } => says::ended_early(made, kilobytes),
@@ -100,10 +105,11 @@ pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) 
         .child(
             html("div")
                 .class("with")
-                .child(text_button(says::MAKE, make).flag("disabled", goes))
+                .child(text_button(says::MAKE, make.clone()).flag("disabled", goes))
                 .slot(move || link(&stage.get(), name, says::SAVE)),
         )
         .when(goes, progress)
+        .when(move || stage.get() == Stage::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
         .child(html("small").attr("role", "status").say(says))
 }
 
@@ -115,8 +121,8 @@ fn link(stage: &Stage, name: &str, words: &str) -> Option<El> {
 fn begin(stage: RwSignal<Stage>, order: JsValue, next: Option<Next>) {
     end();
     stage.set(Stage::Goes { frames: 0 });
-    lazy_script::with("film.js", "raftFilm", move |script| {
-        let Some(script) = script else { return stage.set(Stage::Failed(says::NO_SCRIPT.into())) };
+    lazy_script::with(SCRIPT, "raftFilm", move |script| {
+        let Some(script) = script else { return stage.set(Stage::NotLoaded) };
         // The dialog may be closed, or the export cancelled.
         let mut wanted = false;
         stage.update(|stage| wanted = matches!(stage, Stage::Goes { .. }));

@@ -71,8 +71,6 @@ pub const CANCELLED: &str = "Cancelled.";
 pub const TOO_LONG: &str = "This run is too long to export in the browser. Use the command raftlab export.";
 /// The error for an invalid time range.
 pub const NO_STRETCH: &str = "Write both times in milliseconds. The end must be after the start.";
-/// The error if the script could not be loaded.
-pub const NO_SCRIPT: &str = "A part of the page could not be loaded. Check the connection and try again.";
 
 /// Returns the progress of an animation.
 pub fn so_far(frames: u64, all: u64) -> Text {

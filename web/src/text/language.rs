@@ -22,6 +22,8 @@ const KEPT: usize = 4_000;
 thread_local! {
     static FOREIGN: Cell<bool> = const { Cell::new(false) };
     static SPOKEN: RefCell<Spoken> = RefCell::default();
+    /// The tag of the wanted language and its table that did not load.
+    static MISSING: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
 }
 
 #[derive(Default)]
@@ -131,12 +133,24 @@ pub fn begin() {
     if tag != "en" {
         let table = js::get(&browser::window(), "raftWords").as_string();
         speak(&tag, table.as_deref());
+        MISSING.set(js::get(&browser::window(), "raftMissingTable").as_string().map(|file| (tag, file)));
     }
+}
+
+/// Returns the tag of the wanted language and the name of a file, if this table of the language did not load.
+pub fn missing() -> Option<(String, String)> {
+    MISSING.with_borrow(Clone::clone)
+}
+
+/// Forgets the table that did not load, because the reader does without it.
+pub fn forget_missing() {
+    MISSING.set(None);
 }
 
 /// Changes the language. The existing texts of the page must then be written again.
 pub async fn choose(tag: &str) {
     browser::store("language", tag);
+    forget_missing();
     let table = match tag {
         "en" | MIRRORED => None,
         tag => tables(tag).await,
@@ -146,8 +160,15 @@ pub async fn choose(tag: &str) {
 
 /// Loads the tables of the page and of its scenarios. Without the second table, only the scenarios stay in English.
 async fn tables(tag: &str) -> Option<String> {
-    let page = browser::fetch(&format!("lang/{tag}.txt")).await?;
-    let scenarios = browser::fetch(&format!("lang/{tag}.scenarios.txt")).await.unwrap_or_default();
+    let load = async |file: String| {
+        let table = browser::fetch(&file).await;
+        if table.is_none() {
+            MISSING.set(Some((tag.to_owned(), file)));
+        }
+        table
+    };
+    let page = load(format!("lang/{tag}.txt")).await?;
+    let scenarios = load(format!("lang/{tag}.scenarios.txt")).await.unwrap_or_default();
     Some([page, scenarios].join("\n"))
 }
 

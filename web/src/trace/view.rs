@@ -86,6 +86,7 @@ fn open_run(page: Page, scenario: Scenario, at: Time) {
     page.leave_dialog(move || {
         page.show_tools();
         page.load(scenario, at, true);
+        page.update(|model| model.playback.is_recording = true);
     });
 }
 
