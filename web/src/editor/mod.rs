@@ -100,7 +100,7 @@ fn read_for(run: &Scenario, text: &str) -> Result<Parsed, Vec<ParseError>> {
 
 /// Returns true if a text describes this run.
 fn says(text: &str, run: &Scenario) -> bool {
-    scenario::parse(text).is_ok_and(|parsed| parsed.scenario == *run)
+    scenario::parse(text).is_ok_and(|parsed| Scenario { programs: run.programs.clone(), ..parsed.scenario } == *run)
 }
 
 /// Returns the text of a scenario: the original text with its comments, or the canonical one.
@@ -132,7 +132,7 @@ pub fn merged(text: &str, was: &Parsed, now: &Scenario) -> String {
     let kept = joined(&lines[line_of(0)..line_of(same)]);
     let new = after[same..].iter().map(format_step);
     let merged: String = [head, kept].into_iter().chain(new).collect();
-    match scenario::read(&merged) {
+    match read_for(now, &merged) {
         Ok(parsed) if parsed.scenario == *now => merged,
         _ => scenario::format(now),
     }

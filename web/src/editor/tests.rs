@@ -27,6 +27,15 @@ fn an_action_on_the_page_adds_a_line_to_the_text() {
 }
 
 #[test]
+fn the_text_keeps_its_comments_while_programs_are_the_servers() {
+    let run = Scenario { programs: raft_sim::programs::answers::Answers::none(), ..read(TEXT).scenario };
+    assert_eq!(text_of(&run, Some(TEXT)), TEXT);
+    let longer = [TEXT, "at 1s restart S1\n"].concat();
+    let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
+    assert_eq!(merged(TEXT, &read_for(&run, TEXT).expect("a scenario"), &now), longer);
+}
+
+#[test]
 fn another_header_leaves_the_steps_as_they_were_written() {
     let parsed = read(TEXT);
     let now = Scenario { seed: 9, ..parsed.scenario.clone() };

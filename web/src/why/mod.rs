@@ -124,8 +124,10 @@ fn is_up(world: &World, id: ServerId) -> bool {
 /// Returns a note about the meant entry if the logs differ at its index.
 fn other_entry(question: Question, entry: Position, world: &World) -> Option<Said> {
     let goal = Goal::of(question, world);
+    // In Multi-Paxos, an entry gets new terms, so its goal has none.
+    let is_other = |meant: Position| meant.index == entry.index && meant.term != entry.term && meant.term.0 > 0;
     match goal {
-        Goal::Committed(meant) | Goal::Known(_, meant) if meant.index == entry.index && meant.term != entry.term => {
+        Goal::Committed(meant) | Goal::Known(_, meant) if is_other(meant) => {
             Some(words::other_entry(meant, entry, Goal::Committed(meant).is_reached(world)))
         }
         _ => None,

@@ -96,3 +96,10 @@ fn steps_are_instructions_and_a_wait_counts_from_the_previous_one() {
     let told = steps(&waits, playback.world());
     assert!(told[0].contains("2.0 ms") && told[1].contains("3.0 ms"), "{told:?}");
 }
+
+#[test]
+fn in_paxos_a_selected_entry_is_not_replaced_by_itself() {
+    let playback = at_time(&STORY.replace("servers 3", "protocol multi-paxos\nservers 3"), 300);
+    let last = playback.world().server(ServerId(1)).expect("a server").log().last();
+    assert_eq!(other_entry(Question::NotCommitted(last.index), last, playback.world()), None);
+}
