@@ -40,9 +40,7 @@ fn every_link_leads_to_a_file_and_a_heading() {
     for (path, page) in &pages {
         let folder = Path::new(path).parent().expect("a folder");
         for (number, line) in prose(page) {
-            // The releases are beside the files of a repository on GitHub.
-            let is_file = |link: &&str| !["https://", "../../releases/"].iter().any(|start| link.starts_with(start));
-            for link in links(line).filter(is_file) {
+            for link in links(line).filter(|link| !link.starts_with("https://")) {
                 let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
                 let target = if file.is_empty() { path.clone() } else { resolved(folder, file) };
                 let heading = || pages.iter().any(|(path, page)| *path == target && anchors(page).contains(anchor));
