@@ -43,7 +43,7 @@ onmessage = async ({ data: { code, text, until, tests } }) => {
     if (!tests) return postMessage({ type: "played", recording: play(text, until, cluster) });
     const all = new Tests();
     for (let test = all.next(cluster, SHORTENING); test; test = all.next(cluster, SHORTENING)) {
-      const fields = ["stage", "last", "title", "passed", "says", "recording"].map((name) => [name, test[name]()]);
+      const fields = ["stage", "last", "title", "passed", "says", "recording"].map((name) => [name, test[name]]);
       postMessage({ type: "test", ...Object.fromEntries(fields) });
     }
     postMessage({ type: "done" });

@@ -6,7 +6,7 @@ use raft_core::{ServerId, Time};
 use raft_sim::programs::Fault;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::suite::{self, Lines, Suite, Verdict};
+use crate::suite::{self, Lines, Suite, Tested};
 
 #[wasm_bindgen]
 extern "C" {
@@ -31,33 +31,29 @@ extern "C" {
 /// The kinds of faults that are repeated in the same way: see `interpreter.js`.
 const KINDS: [&str; 4] = ["no answer", "too much memory", "too much output", "second answer"];
 
-impl Lines for &Cluster {
-    fn ask(&mut self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault> {
+impl Lines for Cluster {
+    fn ask(&self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault> {
         self.step(server.0, line, starts).map_err(|thrown| {
             let kind = thrown.kind().and_then(|kind| KINDS.into_iter().find(|known| *known == kind));
             Fault { kind: kind.unwrap_or("ended"), text: thrown.message() }
         })
     }
 
-    fn end(&mut self, server: ServerId) {
+    fn end(&self, server: ServerId) {
         self.stop(server.0);
     }
 }
 
 /// Plays a scenario with a program up to a time in microseconds. Returns the recording.
 #[wasm_bindgen]
-pub fn play(text: &str, until: f64, mut cluster: &Cluster) -> Result<String, String> {
-    suite::play(text, Time(until as u64), &mut cluster)
+pub fn play(text: &str, until: f64, cluster: &Cluster) -> Result<String, String> {
+    suite::play(text, Time(until as u64), cluster)
 }
 
 /// The tests of a program.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct Tests(Suite);
-
-/// A test that is over.
-#[wasm_bindgen]
-pub struct Tested(suite::Test);
 
 #[wasm_bindgen]
 impl Tests {
@@ -68,52 +64,8 @@ impl Tests {
     }
 
     /// Runs the next test. A failed run is made shorter for about this many milliseconds.
-    pub fn next(&mut self, mut cluster: &Cluster, milliseconds: f64) -> Option<Tested> {
+    pub fn next(&mut self, cluster: &Cluster, milliseconds: f64) -> Option<Tested> {
         let end = LazyCell::new(|| now() + milliseconds);
-        self.0.next(&mut cluster, &|| now() < *end).map(Tested)
-    }
-}
-
-#[wasm_bindgen]
-impl Tested {
-    /// The name of its stage.
-    pub fn stage(&self) -> String {
-        self.0.stage.name.to_owned()
-    }
-
-    /// True if no test of its stage follows.
-    pub fn last(&self) -> bool {
-        self.0.is_last
-    }
-
-    /// Its title.
-    pub fn title(&self) -> String {
-        self.0.title.clone()
-    }
-
-    /// True if the program passed; nothing if the test was skipped.
-    pub fn passed(&self) -> Option<bool> {
-        match self.0.verdict {
-            Verdict::Passed => Some(true),
-            Verdict::Skipped(_) => None,
-            Verdict::Failed { .. } => Some(false),
-        }
-    }
-
-    /// The problem, or the reason why the test was skipped.
-    pub fn says(&self) -> String {
-        match &self.0.verdict {
-            Verdict::Passed => String::new(),
-            Verdict::Skipped(why) => why.clone(),
-            Verdict::Failed { problem, .. } => problem.clone(),
-        }
-    }
-
-    /// The recording of a failed run.
-    pub fn recording(&self) -> Option<String> {
-        match &self.0.verdict {
-            Verdict::Failed { recording, .. } => Some(recording.clone()).filter(|recording| !recording.is_empty()),
-            _ => None,
-        }
+        self.0.next(cluster, &|| now() < *end)
     }
 }

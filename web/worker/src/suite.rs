@@ -2,30 +2,32 @@
 //! same as those of `raftlab test`.
 
 use std::collections::VecDeque;
+use std::ops::Range;
 
 use raft_core::{ServerId, Time};
+use raft_sim::programs::checks::Problem;
 use raft_sim::programs::expected::expected;
 use raft_sim::programs::failure::Answered;
 use raft_sim::programs::run::{Director, Until, play_on};
-use raft_sim::programs::schedule::Schedule;
-use raft_sim::programs::stages::{STAGES, Stage};
+use raft_sim::programs::runner::{Test, Verdict, reason_to_skip};
+use raft_sim::programs::stages::STAGES;
 use raft_sim::programs::{Answer, Fault, Feature, Input, Programs, protocol, refused};
 use raft_sim::scenario::{Scenario, parse};
 
 /// The seeds of each search. `raftlab test` tries more.
-const SEEDS: u64 = 10;
+const SEEDS: Range<u64> = 1..11;
 
 /// The connection to the programs of a cluster: lines of JSON.
 pub trait Lines {
     /// Gives a line to the program of a server, and returns its answer. A start ends the program before.
-    fn ask(&mut self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault>;
+    fn ask(&self, server: ServerId, line: &str, starts: bool) -> Result<String, Fault>;
     /// Ends the program of a server.
-    fn end(&mut self, server: ServerId);
+    fn end(&self, server: ServerId);
 }
 
 /// The programs of one run, with the lines of their answers.
 struct Cluster<'a> {
-    lines: &'a mut dyn Lines,
+    lines: &'a dyn Lines,
     answers: Vec<String>,
 }
 
@@ -46,14 +48,14 @@ impl Programs for Cluster<'_> {
     }
 }
 
-fn run(scenario: &Scenario, director: &mut dyn Director, lines: &mut dyn Lines) -> Answered {
+fn run(scenario: &Scenario, director: &mut dyn Director, lines: &dyn Lines) -> Answered {
     let mut cluster = Cluster { lines, answers: Vec::new() };
     let played = play_on(scenario, director, &mut cluster);
     Answered { played, answers: cluster.answers }
 }
 
 /// Plays a scenario up to a time and returns the recording.
-pub fn play(text: &str, until: Time, lines: &mut dyn Lines) -> Result<String, String> {
+pub fn play(text: &str, until: Time, lines: &dyn Lines) -> Result<String, String> {
     let scenario = parse(text).map_err(|mistake| mistake.to_string())?.scenario;
     if let Some(refusal) = refused(&scenario) {
         return Err(refusal.reason);
@@ -66,41 +68,25 @@ pub fn play(text: &str, until: Time, lines: &mut dyn Lines) -> Result<String, St
     }
 }
 
-/// The result of a test.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Verdict {
-    /// The program passed.
-    Passed,
-    /// The test was not possible, for this reason.
-    Skipped(String),
-    /// The program made a mistake.
-    Failed {
-        /// The problem, and what Raft does instead.
-        problem: String,
-        /// The shortest run that shows it. It is empty if the program never answered.
-        recording: String,
-    },
-}
-
-/// A test that is over.
-pub struct Test {
-    /// The stage.
-    pub stage: &'static Stage,
+/// A test that is over, as `worker.js` reads it.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen::prelude::wasm_bindgen(getter_with_clone))]
+pub struct Tested {
+    /// The name of its stage.
+    pub stage: String,
+    /// True if no test of this stage follows.
+    pub last: bool,
     /// The title. It is empty if the whole stage is skipped.
     pub title: String,
-    /// The result.
-    pub verdict: Verdict,
-    /// True if no test of this stage follows.
-    pub is_last: bool,
+    /// True if the program passed; nothing if the test was skipped.
+    pub passed: Option<bool>,
+    /// The problem and what Raft does instead, or the reason why the test was skipped.
+    pub says: String,
+    /// The shortest run that shows the problem, unless the program never answered.
+    pub recording: Option<String>,
 }
 
-/// A test that waits.
-enum Task {
-    Fixed(Box<Scenario>),
-    Search,
-    /// The stage needs this optional input.
-    Skip(Feature),
-}
+/// A test that waits, or the reason to skip its stage.
+type Task = Result<Test, String>;
 
 /// The test suite.
 ///
@@ -114,25 +100,27 @@ pub struct Suite {
 
 impl Suite {
     /// Runs the next test. `has_time` ends the search for a shorter run, and is first called when this search begins.
-    pub fn next(&mut self, lines: &mut dyn Lines, has_time: &dyn Fn() -> bool) -> Option<Test> {
+    pub fn next(&mut self, lines: &dyn Lines, has_time: &dyn Fn() -> bool) -> Option<Tested> {
         let first = || tasks(&run(&Scenario::default(), &mut Until(Time::ZERO), lines).played.supports);
         let tasks = self.tasks.get_or_insert_with(first);
         let (place, task) = tasks.pop_front()?;
-        let stage = &STAGES[place];
         let (title, verdict) = match task {
-            Task::Fixed(scenario) => {
-                let run = run(&scenario, &mut Until(Time::ZERO), lines);
-                (scenario.title, judge(&run, false, lines, has_time))
+            Ok(test) => {
+                let play = |number| test.play(number, |scenario, director| run(scenario, director, lines));
+                test.judge(test.runs().map(play), |run, problem, _| failure(&test, run, problem, lines, has_time))
             }
-            Task::Search => search(stage, lines, has_time),
-            Task::Skip(feature) => {
-                (String::new(), Verdict::Skipped(format!("the program does not support \"{}\"", feature.name())))
-            }
+            Err(reason) => (String::new(), Verdict::Skipped { reason }),
         };
-        if matches!(verdict, Verdict::Failed { .. }) {
+        let (passed, says, recording) = match verdict {
+            Verdict::Failed((problem, recording)) => (Some(false), problem, recording),
+            Verdict::Skipped { reason } => (None, reason, None),
+            _ => (Some(true), String::new(), None),
+        };
+        if passed == Some(false) {
             tasks.retain(|(of, _)| *of < place);
         }
-        Some(Test { stage, title, verdict, is_last: tasks.iter().all(|(of, _)| *of != place) })
+        let last = tasks.iter().all(|(of, _)| *of != place);
+        Some(Tested { stage: STAGES[place].name.to_owned(), last, title, passed, says, recording })
     }
 }
 
@@ -140,11 +128,11 @@ impl Suite {
 fn tasks(supports: &[Feature]) -> VecDeque<(usize, Task)> {
     let (mut fixed, mut searches) = (VecDeque::new(), Vec::new());
     for (place, stage) in STAGES.iter().enumerate() {
-        match stage.needs.iter().find(|feature| !supports.contains(feature)) {
-            Some(feature) => fixed.push_back((place, Task::Skip(*feature))),
+        match reason_to_skip(stage, supports) {
+            Some(reason) => fixed.push_back((place, Err(reason))),
             None => {
-                fixed.extend(stage.scenarios().map(|scenario| (place, Task::Fixed(Box::new(scenario)))));
-                searches.push((place, Task::Search));
+                fixed.extend(Test::fixed(stage).map(|test| (place, Ok(test))));
+                searches.push((place, Ok(Test::search(stage, SEEDS))));
             }
         }
     }
@@ -152,30 +140,20 @@ fn tasks(supports: &[Feature]) -> VecDeque<(usize, Task)> {
     fixed
 }
 
-/// Searches for a failure with random faults. Returns the title of the test and its result.
-fn search(stage: &Stage, lines: &mut dyn Lines, has_time: &dyn Fn() -> bool) -> (String, Verdict) {
-    for seed in 1..=SEEDS {
-        let title = format!("random faults, seed {seed}");
-        let (scenario, mut schedule) = Schedule::new(&title, seed, stage.faults);
-        let run = run(&scenario, &mut schedule, lines);
-        if run.fails() {
-            return (title, judge(&run, true, lines, has_time));
-        }
-    }
-    (format!("random faults, seeds 1 to {SEEDS}"), Verdict::Passed)
-}
-
-fn judge(first: &Answered, is_search: bool, lines: &mut dyn Lines, has_time: &dyn Fn() -> bool) -> Verdict {
-    let Some(problem) = &first.played.problem else { return Verdict::Passed };
-    if problem.is_of_scenario() {
-        return Verdict::Skipped(problem.to_string());
-    }
+/// Shortens a failed run. Returns its problem and its recording.
+fn failure(
+    test: &Test,
+    first: &Answered,
+    problem: &Problem,
+    lines: &dyn Lines,
+    has_time: &dyn Fn() -> bool,
+) -> (String, Option<String>) {
     if first.is_silent() {
-        return Verdict::Failed { problem: problem.to_string(), recording: String::new() };
+        return (problem.to_string(), None);
     }
     let mut play = |scenario: &Scenario| run(scenario, &mut Until(Time::ZERO), lines);
-    let found = first.shortened(problem, is_search, &mut play, has_time);
+    let found = first.shortened(problem, test.is_search(), &mut play, has_time);
     let raft = expected(&found.problem).map(|raft| format!("\nRaft does this instead: {}", String::from(raft)));
     let problem = found.difference.unwrap_or_else(|| format!("{}{}", found.problem, raft.unwrap_or_default()));
-    Verdict::Failed { problem, recording: found.run.recording() }
+    (problem, Some(found.run.recording()))
 }

@@ -19,7 +19,7 @@ use std::ffi::OsString;
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -32,7 +32,7 @@ use raft_sim::programs::checks::Problem;
 use raft_sim::programs::expected::expected;
 use raft_sim::programs::failure::{Answered, difference};
 use raft_sim::programs::run::{Director, Until, play_on};
-use raft_sim::programs::schedule::Schedule;
+use raft_sim::programs::runner::{Test, Verdict, reason_to_skip};
 use raft_sim::programs::stages::{STAGES, Stage};
 use raft_sim::programs::{Feature, Played, refused};
 use raft_sim::scenario::{Scenario, format};
@@ -42,7 +42,7 @@ use crate::input::load;
 use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
 use process::{Cluster, Limits, Pool};
-use report::{Failure, Report, Test, Verdict};
+use report::{Failure, Report, Tested};
 
 /// The longest real time to shorten a failure.
 const SHORTENING: Duration = Duration::from_secs(20);
@@ -130,19 +130,7 @@ fn stages() -> impl TypedValueParser<Value = &'static Stage> {
 }
 
 /// A run of a stage that is over, with its real time.
-struct Done {
-    task: Task,
-    run: Answered,
-    time: Range<Instant>,
-}
-
-/// One run of a stage.
-enum Task {
-    /// A fixed scenario, by its place.
-    Fixed(usize, Box<Scenario>),
-    /// Random faults.
-    Search(u64),
-}
+type Done = (Answered, Range<Instant>);
 
 impl TestSuite {
     /// Runs the stages, or one scenario, and prints the results.
@@ -167,12 +155,6 @@ impl TestSuite {
         self.program.play(scenario, &mut Until(Time::ZERO), None)
     }
 
-    fn search(&self, stage: &Stage, seed: u64, pool: Option<&Pool>) -> Answered {
-        let title = format!("{} with random faults, seed {seed}", stage.name);
-        let (scenario, mut schedule) = Schedule::new(&title, seed, stage.faults);
-        self.program.play(&scenario, &mut schedule, pool)
-    }
-
     /// Runs one scenario of a file.
     fn replay(&self, file: &str, out: &mut Output) -> Result<Report, Box<dyn std::error::Error>> {
         let parsed = load(file)?.parsed;
@@ -191,15 +173,10 @@ impl TestSuite {
             "" => file.to_owned(),
             title => title.to_owned(),
         };
-        let result = match &run.played.problem {
-            None => Verdict::Passed,
-            Some(problem) if problem.is_of_scenario() => Verdict::Skipped { reason: problem.to_string() },
-            Some(problem) => {
-                let difference = difference(&run, &self.play(&parsed.scenario));
-                Verdict::Failed(self.failure(&run, problem, difference, None))
-            }
-        };
-        let test = Test { title, ms: began.elapsed().as_millis(), result };
+        let result = Verdict::of(&run, |problem| {
+            self.failure(&run, problem, difference(&run, &self.play(&parsed.scenario)), None)
+        });
+        let test = Tested { title, ms: began.elapsed().as_millis(), result };
         if !self.json {
             test.print(out)?;
         }
@@ -223,9 +200,8 @@ impl TestSuite {
                 writeln!(out, "{}: {} ({})", stage.name, stage.about, stage.section)?;
             }
             let began = Instant::now();
-            let missing = stage.needs.iter().find(|feature| !first.supports.contains(feature));
             let mut tests = Vec::new();
-            let mut add = |test: Test| {
+            let mut add = |test: Tested| {
                 if !self.json {
                     test.print(out)?;
                     out.flush()?;
@@ -233,8 +209,8 @@ impl TestSuite {
                 tests.push(test);
                 Ok(())
             };
-            match missing {
-                Some(feature) => skipped(stage, *feature).into_iter().try_for_each(add)?,
+            match reason_to_skip(stage, &first.supports) {
+                Some(reason) => stage.scenarios().map(|scenario| skipped(scenario.title, &reason)).try_for_each(add)?,
                 None => self.stage(stage, &pools, &mut add)?,
             }
             let ms = began.elapsed().as_millis();
@@ -257,102 +233,68 @@ impl TestSuite {
     /// There is one job for each place in `pools`.
     fn stage(
         &self,
-        stage: &Stage,
+        stage: &'static Stage,
         pools: &[Option<Pool>],
-        add: &mut dyn FnMut(Test) -> io::Result<()>,
+        add: &mut dyn FnMut(Tested) -> io::Result<()>,
     ) -> io::Result<()> {
-        let seeds = self.seeds.clone().unwrap_or(SEEDS);
-        let fixed = stage.scenarios().map(Box::new).enumerate().map(|(place, scenario)| Task::Fixed(place, scenario));
-        let fixed = fixed.filter(|_| !self.random);
-        let tasks = Mutex::new(fixed.chain(seeds.clone().map(Task::Search)));
-        let (lowest, finished) = (AtomicU64::new(u64::MAX), AtomicUsize::new(0));
+        let search = Test::search(stage, self.seeds.clone().unwrap_or(SEEDS));
+        let tests: Vec<Test> = Test::fixed(stage).filter(|_| !self.random).chain([search]).collect();
+        let runs = Mutex::new(tests.iter().flat_map(|test| test.runs().map(move |number| (test, number))).enumerate());
+        let (last_needed, finished) = (AtomicUsize::new(usize::MAX), AtomicUsize::new(0));
         let shows_progress = stderr().is_terminal();
-        let work = |job: usize, results: Sender<Done>| {
+        let work = |job: usize, results: Sender<(usize, Done)>| {
             process::stay_on_a_core(job, pools.len());
             process::relax_timers();
             loop {
-                let next = tasks.lock().unwrap_or_else(PoisonError::into_inner).next();
-                let Some(task) = next else { return };
-                let began = Instant::now();
-                let run = match &task {
-                    Task::Fixed(_, scenario) => self.play(scenario),
-                    // The lowest seed that fails counts, so the result does not depend on the number of jobs.
-                    Task::Search(seed) if *seed > lowest.load(Ordering::Relaxed) => return,
-                    Task::Search(seed) => self.search(stage, *seed, pools[job].as_ref()),
-                };
-                if let (Task::Search(seed), true) = (&task, run.fails()) {
-                    lowest.fetch_min(*seed, Ordering::Relaxed);
+                let next = runs.lock().unwrap_or_else(PoisonError::into_inner).next();
+                let next = next.filter(|(place, _)| *place <= last_needed.load(Ordering::Relaxed));
+                let Some((place, (test, number))) = next else { return };
+                let (began, pool) = (Instant::now(), pools[job].as_ref().filter(|_| test.is_search()));
+                let run = test.play(number, |scenario, director| self.program.play(scenario, director, pool));
+                // The lowest seed that fails counts, so the result does not depend on the number of jobs.
+                if test.is_search() && run.fails() {
+                    last_needed.fetch_min(place, Ordering::Relaxed);
                 }
                 let count = finished.fetch_add(1, Ordering::Relaxed) + 1;
                 if shows_progress {
                     let _ = write!(stderr(), "\r  {count} runs \r");
                 }
                 let run = if run.played.problem.is_none() { without_records(run) } else { run };
-                if results.send(Done { task, run, time: began..Instant::now() }).is_err() {
+                if results.send((place, (run, began..Instant::now()))).is_err() {
                     return;
                 }
             }
         };
-        let (sender, results) = channel();
         std::thread::scope(|scope| {
+            let (sender, results) = channel();
             for job in 0..pools.len() {
                 let sender = sender.clone();
                 scope.spawn(move || work(job, sender));
             }
             drop(sender);
-            // The tests keep their order.
-            let (mut early, mut searches, mut next) = (BTreeMap::new(), Vec::new(), 0);
-            for done in results {
-                let Task::Fixed(place, _) = done.task else {
-                    searches.push(done);
-                    continue;
-                };
-                early.insert(place, done);
-                while let Some(Done { task: Task::Fixed(_, scenario), run, time }) = early.remove(&next) {
-                    next += 1;
-                    add(self.test(stage, scenario.title.clone(), &run, time.end - time.start, None))?;
-                }
-            }
-            add(self.judge(stage, &seeds, searches))
+            let mut done = in_order(results.into_iter());
+            tests.iter().try_for_each(|test| add(self.judge(stage, test, &mut done)))
         })
     }
 
-    /// Turns the runs of a search into a test.
-    fn judge(&self, stage: &Stage, seeds: &Range<u64>, results: Vec<Done>) -> Test {
-        // Several clusters run at the same time.
-        let start = results.iter().map(|done| done.time.start).min();
-        let end = results.iter().map(|done| done.time.end).max();
-        let time = start.zip(end).map_or(Duration::ZERO, |(start, end)| end - start);
-        let seed = |task: &Task| if let Task::Search(seed) = task { *seed } else { u64::MAX };
-        let failed = results.into_iter().filter(|done| done.run.fails());
-        match failed.min_by_key(|done| seed(&done.task)) {
-            None => {
-                let title = format!("random faults, seeds {} to {}", seeds.start, seeds.end - 1);
-                Test { title, ms: time.as_millis(), result: Verdict::Passed }
-            }
-            Some(Done { task, run, .. }) => {
-                let seed = seed(&task);
-                self.test(stage, format!("random faults, seed {seed}"), &run, time, Some(seed))
-            }
-        }
-    }
-
-    fn test(&self, stage: &Stage, title: String, run: &Answered, time: Duration, seed: Option<u64>) -> Test {
-        let began = Instant::now();
-        let played = &run.played;
-        let problem = match &played.problem {
-            None => return Test { title, ms: time.as_millis(), result: Verdict::Passed },
-            Some(problem) if problem.is_of_scenario() => {
-                return Test { title, ms: time.as_millis(), result: Verdict::Skipped { reason: problem.to_string() } };
-            }
-            Some(problem) => problem,
-        };
-        let has_time = || began.elapsed() < SHORTENING;
-        let found = run.shortened(problem, seed.is_some(), &mut |scenario| self.play(scenario), &has_time);
-        let name = seed.map_or_else(|| title.clone(), |seed| format!("seed {seed}"));
-        let name = format!("{} {name}", stage.name);
-        let failure = self.failure(&found.run, &found.problem, found.difference, Some(&name));
-        Test { title, ms: (time + began.elapsed()).as_millis(), result: Verdict::Failed(failure) }
+    /// Judges a test by the next runs, and shortens its failure.
+    fn judge(&self, stage: &Stage, test: &Test, done: impl Iterator<Item = Done>) -> Tested {
+        let (mut span, mut shortening) = (None::<Range<Instant>>, Duration::ZERO);
+        let runs = done.map(|(run, time)| {
+            // Several clusters run at the same time.
+            let before = span.take().unwrap_or(time.clone());
+            span = Some(before.start.min(time.start)..before.end.max(time.end));
+            run
+        });
+        let (title, result) = test.judge(runs, |run, problem, name| {
+            let began = Instant::now();
+            let has_time = || began.elapsed() < SHORTENING;
+            let found = run.shortened(problem, test.is_search(), &mut |scenario| self.play(scenario), &has_time);
+            shortening = began.elapsed();
+            self.failure(&found.run, &found.problem, found.difference, Some(&format!("{} {name}", stage.name)))
+        });
+        let time = span.map_or(Duration::ZERO, |span| span.end - span.start) + shortening;
+        Tested { title, ms: time.as_millis(), result }
     }
 
     fn failure(&self, run: &Answered, problem: &Problem, difference: Option<String>, name: Option<&str>) -> Failure {
@@ -400,10 +342,19 @@ fn check_start(run: &Answered) -> Result<(), String> {
     }
 }
 
-fn skipped(stage: &Stage, feature: Feature) -> Vec<Test> {
-    let reason = format!("the program does not support \"{}\"", feature.name());
-    let result = |_| Verdict::Skipped { reason: reason.clone() };
-    stage.scenarios().map(|scenario| Test { title: scenario.title, ms: 0, result: result(()) }).collect()
+fn skipped(title: String, reason: &str) -> Tested {
+    Tested { title, ms: 0, result: Verdict::Skipped { reason: reason.to_owned() } }
+}
+
+/// Returns the runs in the order of their places, each as soon as it is there.
+fn in_order(mut arriving: impl Iterator<Item = (usize, Done)>) -> impl Iterator<Item = Done> {
+    let mut early = BTreeMap::new();
+    (0..).map_while(move |place| {
+        while !early.contains_key(&place) {
+            early.extend([arriving.next()?]);
+        }
+        early.remove(&place)
+    })
 }
 
 /// Frees the memory of a run that passed.

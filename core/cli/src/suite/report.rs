@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::io;
 use std::io::Write;
 
+use raft_sim::programs::runner::Verdict;
 use serde::Serialize;
 
 use crate::output::Output;
@@ -32,34 +33,19 @@ pub struct Stage {
     /// The real time in milliseconds. Its tests can run at the same time.
     pub ms: u128,
     /// Its tests, in their order.
-    pub tests: Vec<Test>,
+    pub tests: Vec<Tested>,
 }
 
 /// The result of one test.
 #[derive(Serialize)]
-pub struct Test {
+pub struct Tested {
     /// The title.
     pub title: String,
     /// The real time in milliseconds, from the start of its first run to the end of the last one.
     pub ms: u128,
     /// The result.
     #[serde(flatten)]
-    pub result: Verdict,
-}
-
-/// The result of a test.
-#[derive(Serialize)]
-#[serde(tag = "result", rename_all = "lowercase")]
-pub enum Verdict {
-    /// No problem was found.
-    Passed,
-    /// The program does not handle an optional input.
-    Skipped {
-        /// The input.
-        reason: String,
-    },
-    /// A run failed.
-    Failed(Failure),
+    pub result: Verdict<Failure>,
 }
 
 /// A failed run.
@@ -88,7 +74,7 @@ pub struct Failure {
 impl Report {
     /// Counts the results.
     pub fn new(stages: Vec<Stage>) -> Report {
-        let count = |fits: fn(&Verdict) -> bool| {
+        let count = |fits: fn(&Verdict<Failure>) -> bool| {
             stages.iter().flat_map(|stage| &stage.tests).filter(|test| fits(&test.result)).count()
         };
         Report {
@@ -104,7 +90,8 @@ impl Report {
         let mut xml = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"raftlab test\">\n");
         let seconds = |ms: u128| format!("{}.{:03}", ms / 1_000, ms % 1_000);
         for stage in &self.stages {
-            let count = |fits: fn(&Verdict) -> bool| stage.tests.iter().filter(|test| fits(&test.result)).count();
+            let count =
+                |fits: fn(&Verdict<Failure>) -> bool| stage.tests.iter().filter(|test| fits(&test.result)).count();
             let _ = writeln!(
                 xml,
                 "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" skipped=\"{}\" time=\"{}\">",
@@ -114,11 +101,10 @@ impl Report {
                 count(|result| matches!(result, Verdict::Skipped { .. })),
                 seconds(stage.ms)
             );
-            for Test { title, ms, result } in &stage.tests {
+            for Tested { title, ms, result } in &stage.tests {
                 let (title, time) = (escaped(title), seconds(*ms));
                 let _ = write!(xml, "    <testcase classname=\"{}\" name=\"{title}\" time=\"{time}\"", stage.name);
                 let _ = match result {
-                    Verdict::Passed => writeln!(xml, "/>"),
                     Verdict::Skipped { reason } => {
                         writeln!(xml, ">\n      <skipped message=\"{}\"/>\n    </testcase>", escaped(reason))
                     }
@@ -128,6 +114,7 @@ impl Report {
                         escaped(failure.problem.lines().next().unwrap_or_default()),
                         escaped(&failure.text())
                     ),
+                    _ => writeln!(xml, "/>"),
                 };
             }
             xml.push_str("  </testsuite>\n");
@@ -154,11 +141,10 @@ fn escaped(text: &str) -> String {
     out
 }
 
-impl Test {
+impl Tested {
     /// Prints the line of the test.
     pub fn print(&self, out: &mut Output) -> io::Result<()> {
         match &self.result {
-            Verdict::Passed => writeln!(out, "  ok       {} ({} ms)", self.title, self.ms),
             Verdict::Skipped { reason } => writeln!(out, "  skipped  {}: {reason}", self.title),
             Verdict::Failed(failure) => {
                 writeln!(out, "  FAILED   {}\n", self.title)?;
@@ -167,6 +153,7 @@ impl Test {
                 }
                 writeln!(out)
             }
+            _ => writeln!(out, "  ok       {} ({} ms)", self.title, self.ms),
         }
     }
 }
@@ -211,7 +198,7 @@ mod tests {
             replay: None,
             recording: None,
         };
-        let test = |title: &str, result| Test { title: title.into(), ms: 1_500, result };
+        let test = |title: &str, result| Tested { title: title.into(), ms: 1_500, result };
         let tests = vec![test("one", Verdict::Passed), test("two", Verdict::Failed(failure))];
         let xml = Report::new(vec![Stage { name: "election", about: "", ms: 2_000, tests }]).junit();
         assert!(xml.contains("tests=\"2\" failures=\"1\" skipped=\"0\" time=\"2.000\""), "{xml}");

@@ -14,6 +14,7 @@
 //! - `refused`: the statements that need the Raft of this project.
 //! - [`stages`]: the test suite; [`schedule`]: random faults for its searches.
 //! - [`shorten`](mod@shorten): the shortest scenario that still fails; `failure`: a failed run (feature `programs`).
+//! - `runner`: the tests of a stage, and their verdicts (feature `programs`).
 
 pub mod contract;
 pub mod answers;
@@ -35,6 +36,8 @@ pub mod stages;
 pub mod shorten;
 #[cfg(feature = "programs")]
 pub mod failure;
+#[cfg(feature = "programs")]
+pub mod runner;
 
 #[cfg(test)]
 mod tests;
