@@ -149,19 +149,7 @@ fn rest(run: &Run) -> String {
 
 /// Returns a text that is escaped for an attribute. Braces are escaped, too, because they start an expression in MDX.
 fn escaped(text: &str) -> String {
-    let mut out = String::new();
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '"' => out.push_str("&quot;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '{' => out.push_str("&#123;"),
-            '}' => out.push_str("&#125;"),
-            c => out.push(c),
-        }
-    }
-    out
+    html_escape::encode_double_quoted_attribute(text).replace('{', "&#123;").replace('}', "&#125;")
 }
 
 /// Returns a text in which Markdown has no special characters.
