@@ -1,5 +1,6 @@
 // Bundles the editor and the interpreter for a reader's program into a folder, with the licences of their packages.
-// Usage: node program.mjs FOLDER
+// Usage: node program.mjs INSTALLED FOLDER
+// INSTALLED is the folder in which the packages of web/program/package.json are installed.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,10 +9,9 @@ import { fileURLToPath } from "node:url";
 
 const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
-// Packages are those of the browser tests.
-const require = createRequire(at("tests/e2e/package.json"));
-const packages = at("tests/e2e/node_modules");
-const out = resolve(process.argv[2]);
+const [installed, out] = process.argv.slice(2).map((path) => resolve(path));
+const require = createRequire(join(installed, "package.json"));
+const packages = join(installed, "node_modules");
 
 const { metafile, outputFiles } = await require("esbuild").build({
   entryPoints: ["editor", "files", "worker"].map((name) => at(`web/program/${name}.js`)),

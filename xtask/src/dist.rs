@@ -43,7 +43,7 @@ pub fn dist() -> Outcome {
     trunk.env("CARGO_ENCODED_RUSTFLAGS", flags).env("CARGO_ALIAS_PAGE_PARTS", "version");
     run(trunk.args(["build", "--release", "--dist", "dist"]))?;
     parts::write_simulator(Build::Release, &bindgen, &folder)?;
-    parts::write_editor(node::script()?, &folder)?;
+    parts::write_editor(&folder)?;
     licences::write_for_page(&folder)?;
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
     run(split.arg(linked).arg(target_dir().join("first-visit.txt")))?;

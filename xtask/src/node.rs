@@ -1,4 +1,4 @@
-//! Node.js, its packages and Chromium: what the browser tests and the release need besides Rust.
+//! Node.js, its packages and Chromium: what the tab *Code*, the browser tests and the release need besides Rust.
 
 use std::env;
 use std::fs;
@@ -9,7 +9,7 @@ use crate::run::{Outcome, command, find, output_of, root, run, target_dir, with_
 use crate::system::{Commands, apt_install, command_to_type, is_root_with_apt};
 use crate::tools::version;
 
-/// The oldest major version that runs the scripts. `tests/e2e/package.json` has the npm packages and their versions.
+/// The oldest major version that runs the scripts. `web/program` and `tests/e2e` list their npm packages.
 const OLDEST: u32 = 20;
 
 /// The package of the npm registry that replaces an older Node.js.
@@ -29,16 +29,11 @@ const CHROMIUM: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "g
 
 const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-/// A Node.js command with the npm packages. Installs what is missing.
-pub fn script() -> Outcome<Command> {
+/// A Node.js command with the npm packages of a folder. Installs what is missing.
+pub fn script(folder: &Path) -> Outcome<Command> {
     install_node()?;
-    install_packages()?;
+    install_packages(folder)?;
     Ok(program("node"))
-}
-
-/// A Node.js command with the npm packages, if Node.js is installed.
-pub fn script_if_installed() -> Option<Outcome<Command>> {
-    is_new_enough().then(script)
 }
 
 /// The command that installs Node.js on this machine.
@@ -46,9 +41,9 @@ pub fn install_command() -> Option<&'static str> {
     command_to_type(COMMANDS)
 }
 
-/// A Node.js command that also finds Chromium.
+/// A Node.js command with the packages of the browser tests, which also finds Chromium.
 pub fn node() -> Outcome<Command> {
-    let mut node = script()?;
+    let mut node = script(&e2e())?;
     node.env("CHROMIUM", chromium()?);
     Ok(node)
 }
@@ -107,7 +102,7 @@ fn install_node() -> Outcome {
 }
 
 /// True if npm and a Node.js that runs the scripts are installed.
-fn is_new_enough() -> bool {
+pub fn is_new_enough() -> bool {
     find(NPM).is_some() && major_version().is_some_and(|major| major >= OLDEST)
 }
 
@@ -120,16 +115,16 @@ pub fn with_web_sockets() -> Option<&'static str> {
     major_version().is_some_and(|major| major < 22).then_some("--experimental-websocket")
 }
 
-/// Installs the packages of the lock file, unless they are installed.
-fn install_packages() -> Outcome {
-    let lock = e2e().join("package-lock.json");
-    let stamp = e2e().join("node_modules").join(".installed-lock.json");
+/// Installs the packages of a folder's lock file, unless they are installed.
+fn install_packages(folder: &Path) -> Outcome {
+    let lock = folder.join("package-lock.json");
+    let stamp = folder.join("node_modules").join(".installed-lock.json");
     let wanted = fs::read(&lock).map_err(|error| format!("{}: {error}", lock.display()))?;
     if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
     let quiet = ["--ignore-scripts", "--no-audit", "--no-fund"];
-    run(program(NPM).current_dir(e2e()).arg("ci").args(quiet))?;
+    run(program(NPM).current_dir(folder).arg("ci").args(quiet))?;
     fs::write(&stamp, wanted).map_err(|error| format!("{}: {error}", stamp.display()))
 }
 

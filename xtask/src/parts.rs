@@ -6,9 +6,8 @@
 
 use std::env;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use crate::run::{Outcome, beside, cargo, run, target_dir};
+use crate::run::{Outcome, beside, cargo, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
 use crate::{bindgen, dist, files, node};
 
@@ -52,8 +51,10 @@ pub fn hook() -> Outcome {
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let build = if is_release { Build::Release } else { Build::Draft };
     let editor = || {
-        let Some(node) = node::script_if_installed() else { return write_missing_node(&page) };
-        if let Err(error) = node.and_then(|node| write_editor(node, &page)) {
+        if !node::is_new_enough() {
+            return write_missing_node(&page);
+        }
+        if let Err(error) = write_editor(&page) {
             eprintln!("The tab Code will not load: {error}");
         }
         Ok(())
@@ -88,8 +89,13 @@ pub fn write_simulator(build: Build, bindgen: &Path, page: &Path) -> Outcome {
 }
 
 /// Bundles the editor and the interpreter from their npm packages into a page.
-pub fn write_editor(mut node: Command, page: &Path) -> Outcome {
-    run(node.arg("xtask/program.mjs").arg(page.join(EDITOR)))
+pub fn write_editor(page: &Path) -> Outcome {
+    // Trunk and the build script of `raftlab` watch the folder `web`, so the packages are installed outside it.
+    let installed = target_dir().join("tools/editor");
+    for name in ["package.json", "package-lock.json"] {
+        files::copy(&root().join("web/program").join(name), &installed.join(name))?;
+    }
+    run(node::script(&installed)?.arg("xtask/program.mjs").arg(installed).arg(page.join(EDITOR)))
 }
 
 /// Writes scripts in the editor's place that tell the tab *Code* how to install Node.js.
