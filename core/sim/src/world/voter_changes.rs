@@ -1,6 +1,8 @@
 //! The operator who changes the voters of a cluster of programs: one request after another, each repeated until a leader
-//! has committed it. The programs of a cluster know nothing of an operator, so the world does what `operator` does for
-//! its own servers.
+//! has committed it.
+//!
+//! This operator knows only the answers of the servers, so it waits for a timeout and then asks the next one. The one in
+//! `operator` serves the built-in servers: it sees the state of each leader, and needs no timer.
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
