@@ -28,6 +28,21 @@ struct Model {
     no_op: bool,
 }
 
+/// Returns the logs after a leader has sent any part of its log `own` to each server that acts.
+fn replicated(logs: &[Log], leader: usize, own: &Log, acts: &dyn Fn(usize) -> bool) -> Vec<Vec<Log>> {
+    let mut states = vec![Vec::new()];
+    for (server, log) in logs.iter().enumerate() {
+        let mut after = vec![if server == leader { own.clone() } else { log.clone() }];
+        if server != leader && acts(server) {
+            let same = log.iter().zip(own).take_while(|(a, b)| a == b).count();
+            after.extend((same + 1..=own.len()).map(|end| own[..end].to_vec()));
+        }
+        let with = |state: &Vec<Log>, log: &Log| [state.as_slice(), core::slice::from_ref(log)].concat();
+        states = states.iter().flat_map(|state| after.iter().map(move |log| with(state, log))).collect();
+    }
+    states
+}
+
 impl Model {
     /// Returns all states after some terms.
     fn states(&self, start: State, terms: core::ops::RangeInclusive<u8>) -> BTreeSet<State> {
@@ -53,17 +68,7 @@ impl Model {
             own.push(term);
         }
         while own.len() <= self.length {
-            let mut states = vec![Vec::new()];
-            for (place, log) in logs.iter().enumerate() {
-                let mut after = vec![if place == leader { own.clone() } else { log.clone() }];
-                if place != leader {
-                    let same = log.iter().zip(&own).take_while(|(a, b)| a == b).count();
-                    after.extend((same + 1..=own.len()).map(|end| own[..end].to_vec()));
-                }
-                let with = |state: &Vec<Log>, log: &Log| [state.as_slice(), core::slice::from_ref(log)].concat();
-                states = states.iter().flat_map(|state| after.iter().map(move |log| with(state, log))).collect();
-            }
-            for mut state in states {
+            for mut state in replicated(logs, leader, &own, &|_| true) {
                 let stored =
                     |end: &usize| 2 * state.iter().filter(|log| log.starts_with(&own[..*end])).count() > logs.len();
                 let commits = (1..=own.len()).rev().find(|end| own[end - 1] == term && stored(end));

@@ -5,7 +5,7 @@ use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 
-use super::{Log, all_logs, check_run, newness};
+use super::{Log, all_logs, check_run, newness, replicated};
 use crate::possible_logs::Logs;
 
 /// The last term of each server, and its vote in this term.
@@ -50,17 +50,7 @@ fn led(logs: &[Log], leader: usize, term: u8, acts: &dyn Fn(usize) -> bool) -> V
     let mut all = Vec::new();
     let mut own = logs[leader].clone();
     while own.len() <= LENGTH {
-        let mut states = vec![Vec::new()];
-        for (server, log) in logs.iter().enumerate() {
-            let mut after = vec![if server == leader { own.clone() } else { log.clone() }];
-            if server != leader && acts(server) {
-                let same = log.iter().zip(&own).take_while(|(a, b)| a == b).count();
-                after.extend((same + 1..=own.len()).map(|end| own[..end].to_vec()));
-            }
-            let with = |state: &Vec<Log>, log: &Log| [state.as_slice(), core::slice::from_ref(log)].concat();
-            states = states.iter().flat_map(|state| after.iter().map(move |log| with(state, log))).collect();
-        }
-        all.extend(states);
+        all.extend(replicated(logs, leader, &own, acts));
         own.push(term);
     }
     all
