@@ -22,8 +22,10 @@ pub struct Token(pub u64);
 
 /// The current term and the vote given in it: one record, so that no crash can tear them apart.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct HardState {
     /// The latest term that this server has seen.
+    #[cfg_attr(feature = "serde", serde(deserialize_with = "crate::serialization::term"))]
     pub term: Term,
     /// The candidate that got this server's vote in that term.
     pub voted_for: Option<ServerId>,
@@ -31,6 +33,7 @@ pub struct HardState {
 
 /// One write.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum Write {
     /// Term and vote.
     State(HardState),
@@ -53,6 +56,7 @@ pub enum Write {
 
 /// The data that survives a crash.
 #[derive(PartialEq, Eq, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Durable {
     /// Term and vote.
     pub state: HardState,

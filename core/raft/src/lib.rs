@@ -25,6 +25,8 @@
 //! 13. `read`: linearizable reads without a log entry (§8, thesis §6.4).
 //! 14. [`note`]: the decisions of servers with their reasons.
 //!
+//! The feature `serde` serialises messages ([`Envelope`]) and stored state ([`Write`], [`Durable`]).
+//!
 //! ```
 //! use raft_core::*;
 //!
@@ -71,6 +73,8 @@ pub mod reconfiguration;
 mod read;
 pub mod note;
 mod view;
+#[cfg(feature = "serde")]
+mod serialization;
 
 pub use chunked::Chunked;
 pub use durable::{Durable, HardState, Token, Write};
@@ -87,3 +91,7 @@ pub use rules::{RuleSet, Rules};
 pub use snapshot::{Image, Snapshot};
 pub use step::{Answer, Effect, Input, Outbox, ProposalId, ReadAnswer, ReadId, Sink, Timer};
 pub use view::{Brief, RoleName, View};
+
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

@@ -119,6 +119,7 @@ impl fmt::Debug for Command {
 
 /// The content of an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Payload {
     /// Nothing: a leader opens its term with it, so that it can commit what came before (§8).
     Noop,
@@ -145,6 +146,7 @@ impl Payload {
 
 /// One entry of the log. Its index is its place.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Entry {
     /// The term in which a leader created it.
     pub term: Term,
@@ -440,7 +442,7 @@ mod tests {
         assert_eq!(terms(1, 9), [1, 1, 2, 3]);
         assert_eq!(terms(3, 1), [2]);
         assert_eq!(terms(1, 3), [1, 1, 2]);
-        assert_eq!(terms(5, 9), []);
+        assert!(terms(5, 9).is_empty());
     }
 
     #[test]

@@ -11,6 +11,7 @@ use crate::log::{Log, Payload};
 
 /// A configuration: the servers of a cluster and their roles in it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Membership {
     /// The voters, in ascending order; in joint consensus those of the new configuration.
     pub voters: Vec<ServerId>,

@@ -11,12 +11,14 @@ use crate::step::ReadId;
 
 /// A message with its sender, its receiver and its sender's term.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Envelope {
     /// The sender.
     pub from: ServerId,
     /// The receiver.
     pub to: ServerId,
     /// The sender's current term (§5.1).
+    #[cfg_attr(feature = "serde", serde(deserialize_with = "crate::serialization::term"))]
     pub term: Term,
     /// The content.
     pub message: Message,
@@ -24,6 +26,7 @@ pub struct Envelope {
 
 /// The RPCs of Figure 2, requests and replies.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Message {
     /// Asks for a pre-vote in the next term. No state changes (thesis §9.6).
     RequestPreVote {
@@ -74,6 +77,7 @@ pub enum Message {
         /// The index that did not match.
         previous: Index,
         /// The end of the follower's log.
+        #[cfg_attr(feature = "serde", serde(deserialize_with = "crate::serialization::index"))]
         last: Index,
         /// The last position at which the follower's log can match. Its entry there is not newer than the leader's
         /// previous one (§5.3, one step per term).
@@ -84,6 +88,7 @@ pub enum Message {
     /// A leader sends a chunk of its snapshot (§7, InstallSnapshot RPC).
     InstallSnapshot {
         /// The last entry that the snapshot includes.
+        #[cfg_attr(feature = "serde", serde(deserialize_with = "crate::serialization::position"))]
         last: Position,
         /// The configuration at that entry.
         membership: Arc<Membership>,

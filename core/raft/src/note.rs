@@ -460,6 +460,7 @@ pub enum Cause {
 
 /// The reason why a vote request is rejected.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum VoteRefusal {
     /// The request is of an older term (§5.1).
     StaleTerm {

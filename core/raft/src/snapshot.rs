@@ -18,8 +18,10 @@ use crate::step::{Effect, Sink};
 /// The state of a state machine at one point of the log, with everything that Raft needs of the entries that it
 /// replaces (§7).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot {
     /// The last entry that it includes.
+    #[cfg_attr(feature = "serde", serde(deserialize_with = "crate::serialization::position"))]
     pub last: Position,
     /// The configuration at that entry.
     pub membership: Arc<Membership>,

@@ -18,6 +18,7 @@ pub struct ProposalId(pub u64);
 /// The number of a read, chosen by the host. The core returns it with the answer. A server must never use a number
 /// twice, also not after a restart, because an old reply can still be in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReadId(pub u64);
 
 /// The timers that a server asks its host for.

@@ -5,6 +5,7 @@ mod classes;
 mod command_lines;
 mod exams;
 mod json;
+mod kv_store;
 mod seeds;
 mod own_raft;
 mod page;
