@@ -13,7 +13,7 @@ pub const HOLE: Entry = Entry { term: Term(0), payload: Payload::Noop };
 
 impl Node {
     /// Accepts the entries of the leader of this term, and returns the reply.
-    pub(crate) fn accept(
+    pub(crate) fn accept_entries(
         &mut self,
         leader: ServerId,
         (previous, entries): (Position, &[Entry]),
@@ -24,7 +24,7 @@ impl Node {
         let known = self.follow(leader, out)?;
         let mut matched = self.matches_until(known);
         let continues = (rules.continues)(previous, self.log().term(previous.index), matched);
-        self.store(previous.index, entries, rules, out);
+        self.store_entries(previous.index, entries, rules, out);
         if continues {
             matched = self.matches_until(matched.max(Index(previous.index.0 + entries.len() as u64)));
         }
@@ -60,7 +60,7 @@ impl Node {
     }
 
     /// Writes entries over those with the same indexes.
-    fn store(&mut self, previous: Index, entries: &[Entry], rules: &Rules, out: &mut Outbox) {
+    fn store_entries(&mut self, previous: Index, entries: &[Entry], rules: &Rules, out: &mut Outbox) {
         let (log, last) = (self.log(), Index(previous.0 + entries.len() as u64));
         let sent = |index: Index| entries.get(index.0.checked_sub(previous.next().0)? as usize);
         let start = previous.max(log.base().index).next();

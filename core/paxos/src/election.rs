@@ -14,14 +14,14 @@ use raft_core::{
 use crate::accept::HOLE;
 use crate::node::Node;
 use crate::note::Note;
-use crate::role::{Candidate, Incomplete, Leader, Role};
+use crate::role::{Candidate, Leader, PartialVote, Role};
 use crate::rules::Rules;
 use crate::step::{self, Outbox, Vote};
 use crate::term;
 
 /// The heartbeat intervals after which a part of a vote counts as lost. Earlier requests would fill a slow link with
 /// copies.
-const OVERDUE: u32 = 5;
+const OVERDUE_HEARTBEATS: u32 = 5;
 
 /// The candidate asks.
 impl Node {
@@ -37,7 +37,7 @@ impl Node {
         }
         let term = term::next(self.term(), self.id, (rules.owners)(self.members.voters.len()));
         self.storage.set_state(HardState { term, voted_for: Some(self.id) });
-        self.role = Role::Candidate(Candidate { waits_for: Some(self.storage.flush(out)), ..Candidate::default() });
+        self.role = Role::Candidate(Candidate { term_write: Some(self.storage.flush(out)), ..Candidate::default() });
         out.note(|| Common::Campaigns { term, cause: Cause::Timeout });
         self.arm_election(out);
     }
@@ -45,15 +45,15 @@ impl Node {
     /// Sends the vote requests and counts its own vote, as soon as the new term is on disk.
     pub(crate) fn ask_for_votes(&mut self, rules: &Rules, out: &mut Outbox) {
         let Role::Candidate(candidate) = &mut self.role else { return };
-        if candidate.waits_for.take_if(|write| (rules.may_ask)(self.storage.has_persisted(*write))).is_some() {
+        if candidate.term_write.take_if(|write| (rules.may_ask)(self.storage.has_persisted(*write))).is_some() {
             out.decide(Note::Prepares { term: self.term(), commit: self.commit });
-            self.others().into_iter().for_each(|voter| self.ask(voter, self.commit, out));
+            self.other_voters().into_iter().for_each(|voter| self.request_vote(voter, self.commit, out));
             self.count_vote(self.id, rules, out);
         }
     }
 
     /// Asks a voter for its entries after an index.
-    fn ask(&self, voter: ServerId, after: Index, out: &mut Outbox) {
+    fn request_vote(&self, voter: ServerId, after: Index, out: &mut Outbox) {
         let last = Position { index: after.max(self.commit), ..Position::default() };
         self.send(voter, Message::RequestVote { last, transfer: false }, out);
     }
@@ -65,14 +65,14 @@ impl Node {
         if incomplete.is_empty() {
             return;
         }
-        incomplete.values_mut().for_each(|vote| vote.silent += 1);
+        incomplete.values_mut().for_each(|vote| vote.silent_beats += 1);
         let incomplete = incomplete.clone();
-        if incomplete.values().any(|vote| vote.silent < 2 * OVERDUE) {
+        if incomplete.values().any(|vote| vote.silent_beats < 2 * OVERDUE_HEARTBEATS) {
             self.arm_election(out);
         }
-        for voter in self.others() {
-            match incomplete.get(&voter).filter(|vote| vote.silent % OVERDUE == 0) {
-                Some(vote) => self.ask(voter, vote.received, out),
+        for voter in self.other_voters() {
+            match incomplete.get(&voter).filter(|vote| vote.silent_beats % OVERDUE_HEARTBEATS == 0) {
+                Some(vote) => self.request_vote(voter, vote.received, out),
                 None => self.send(voter, Message::Heartbeat { commit: Index(0), sent: None, round: 0 }, out),
             }
         }
@@ -128,16 +128,16 @@ impl Node {
             return;
         }
         let asks_already = !candidate.incomplete.is_empty();
-        candidate.incomplete.insert(from, Incomplete { received, silent: 0 });
+        candidate.incomplete.insert(from, PartialVote { received, silent_beats: 0 });
         if let Some(snapshot) = &vote.snapshot {
-            self.install(snapshot, out);
+            self.install_snapshot(snapshot, out);
         }
-        self.merge(vote, rules, out);
+        self.merge_vote(vote, rules, out);
         if (rules.counts_vote)(vote.is_last) {
             return self.count_vote(from, rules, out);
         }
         out.decide(Note::AsksForRest { from, received });
-        self.ask(from, received, out);
+        self.request_vote(from, received, out);
         self.arm_election(out);
         if !asks_already {
             self.arm_heartbeat(out);
@@ -145,18 +145,18 @@ impl Node {
     }
 
     /// Keeps the entry with the highest term for each index.
-    fn merge(&mut self, vote: &Vote, rules: &Rules, out: &mut Outbox) {
-        let Role::Candidate(Candidate { best, .. }) = &mut self.role else { return };
+    fn merge_vote(&mut self, vote: &Vote, rules: &Rules, out: &mut Outbox) {
+        let Role::Candidate(Candidate { preferred, .. }) = &mut self.role else { return };
         let entries = Index::all(vote.first..=vote.last()).zip(vote.entries.iter());
         for (index, new) in entries.filter(|(index, new)| *index > self.commit && **new != HOLE) {
-            let seen = best.get(&index).or(self.storage.log().entry(index)).filter(|seen| **seen != HOLE);
+            let seen = preferred.get(&index).or(self.storage.log().entry(index)).filter(|seen| **seen != HOLE);
             let is_better = seen.is_none_or(|seen| (rules.prefers)(new.term, seen.term));
             if let Some(seen) = seen.filter(|seen| seen.payload != new.payload) {
                 let (term, other) = if is_better { (new.term, seen.term) } else { (seen.term, new.term) };
                 out.decide(Note::Chooses { taken: Position { term, index }, other });
             }
             if is_better {
-                best.insert(index, new.clone());
+                preferred.insert(index, new.clone());
             }
         }
     }
@@ -176,13 +176,13 @@ impl Node {
     }
 
     /// Becomes the leader, and proposes all entries after its commit index again, in its own term.
-    fn lead(&mut self, Candidate { votes, best, .. }: Candidate, rules: &Rules, out: &mut Outbox) {
+    fn lead(&mut self, Candidate { votes, preferred, .. }: Candidate, rules: &Rules, out: &mut Outbox) {
         let (term, first, own) = (self.term(), self.commit.next(), self.log().last_index());
-        let last = best.last_key_value().map_or(own, |(index, _)| own.max(*index));
+        let last = preferred.last_key_value().map_or(own, |(index, _)| own.max(*index));
         out.note(|| Common::Leads { term, votes });
         let mut entries = Vec::new();
         for index in Index::all(first..=last) {
-            let old = best.get(&index).or(self.log().entry(index)).cloned().unwrap_or(HOLE);
+            let old = preferred.get(&index).or(self.log().entry(index)).cloned().unwrap_or(HOLE);
             let new = Entry { term: (rules.new_term)(old.term, term), payload: old.payload.clone() };
             if old == HOLE && new != HOLE {
                 out.decide(Note::FillsHole { index });
@@ -199,7 +199,7 @@ impl Node {
         if !entries.is_empty() {
             self.storage.replace_from(first, entries.into_iter().collect(), out);
         }
-        let followers = self.others().into_iter().map(|server| Progress::new(server, self.commit)).collect();
+        let followers = self.other_voters().into_iter().map(|server| Progress::new(server, self.commit)).collect();
         self.role = Role::Leader(Leader { followers, taken: self.log().last_index(), ..Leader::default() });
         out.push(Effect::Disarm(Timer::Election));
         self.heartbeat(out);

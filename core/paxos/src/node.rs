@@ -85,12 +85,12 @@ impl Node {
             return self.receive_stale(from, term, &message, out);
         }
         if term > self.term() {
-            self.adopt(term, from, out);
+            self.adopt_term(term, from, out);
         }
         match message {
             Message::RequestVote { last, .. } => self.vote(from, last.index, rules, out),
             Message::AppendEntries { previous, entries, commit, round } => {
-                if let Some(reply) = self.accept(from, (previous, &entries), (commit, round), rules, out) {
+                if let Some(reply) = self.accept_entries(from, (previous, &entries), (commit, round), rules, out) {
                     self.send_when_durable(from, reply, out);
                 }
             }
@@ -127,7 +127,7 @@ impl Node {
     }
 
     /// Adopts a newer term as a follower.
-    fn adopt(&mut self, term: Term, from: ServerId, out: &mut Outbox) {
+    fn adopt_term(&mut self, term: Term, from: ServerId, out: &mut Outbox) {
         self.storage.set_state(HardState { term, voted_for: None });
         let before = core::mem::replace(&mut self.role, Role::Follower { leader: None, matched: Index(0) });
         if let Role::Follower { .. } = before {
@@ -167,7 +167,7 @@ impl Node {
         self.storage.send_when_durable(Envelope { from: self.id, to, term: self.term(), message }, out);
     }
 
-    pub(crate) fn others(&self) -> Vec<ServerId> {
+    pub(crate) fn other_voters(&self) -> Vec<ServerId> {
         self.members.voters.iter().copied().filter(|id| *id != self.id).collect()
     }
 

@@ -6,7 +6,7 @@ use raft_core::{Confirmed, Effect, Index, Message, Note as Common, ReadAnswer, R
 
 use crate::node::Node;
 use crate::note::Note;
-use crate::role::{Leader, Read, Role};
+use crate::role::{Leader, PendingRead, Role};
 use crate::rules::Rules;
 use crate::step::Outbox;
 
@@ -18,7 +18,7 @@ impl Node {
                 if !(rules.may_read)(self.commit, leader.taken) {
                     out.decide(Note::DelaysRead { until: leader.taken });
                 }
-                leader.reads.push(Read { at, id, round: leader.round + 1 });
+                leader.reads.push(PendingRead { at, id, round: leader.round + 1 });
                 self.next_round();
                 self.for_each_follower(|node, follower, round| node.send_heartbeat(follower, round, out));
             }
@@ -38,7 +38,7 @@ impl Node {
         }
         let replies = |round: u64| followers.iter().filter(|follower| follower.answered >= round).count();
         let confirmed = reads.iter().take_while(|read| 2 * replies(read.round) >= followers.len()).count();
-        for Read { at, id, round } in reads.drain(..confirmed).collect::<Vec<_>>() {
+        for PendingRead { at, id, round } in reads.drain(..confirmed).collect::<Vec<_>>() {
             out.note(|| Common::AnswersRead { index: self.commit, by: Confirmed::Round(round) });
             self.answer_read(at, id, Some(self.commit), out);
         }

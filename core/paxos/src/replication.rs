@@ -93,7 +93,7 @@ impl Node {
     pub(crate) fn receive_accepted(&mut self, from: ServerId, matched: Index, round: u64, out: &mut Outbox) {
         let matched = matched.min(self.log().last_index());
         let is_pipelined = matches!(self.config.replication, Replication::Pipelined(_));
-        let Some(follower) = self.follower(from) else { return };
+        let Some(follower) = self.follower_mut(from) else { return };
         if follower.acknowledge(matched) {
             out.note(|| Note::Matches { follower: from, matched });
         }
@@ -108,7 +108,7 @@ impl Node {
     /// Goes back for a follower whose log is known to match only up to `matched`, and not up to `previous`. After a
     /// restart, this can be less than it has acknowledged.
     pub(crate) fn receive_gap(&mut self, from: ServerId, previous: Index, matched: Index, round: u64) {
-        let Some(follower) = self.follower(from) else { return };
+        let Some(follower) = self.follower_mut(from) else { return };
         // Like any reply, it can show that earlier messages are lost.
         follower.answered(round, round);
         let is_news = match follower.state {
@@ -123,7 +123,7 @@ impl Node {
         }
     }
 
-    fn follower(&mut self, id: ServerId) -> Option<&mut Progress> {
+    fn follower_mut(&mut self, id: ServerId) -> Option<&mut Progress> {
         let Role::Leader(leader) = &mut self.role else { return None };
         leader.followers.iter_mut().find(|follower| follower.server == id)
     }

@@ -20,13 +20,13 @@ pub(crate) enum Role {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Candidate {
     /// The disk write of its term, until it has asked for votes.
-    pub(crate) waits_for: Option<Token>,
+    pub(crate) term_write: Option<Token>,
     /// The voters whose votes are complete.
     pub(crate) votes: Vec<ServerId>,
     /// The votes of which a part has arrived.
-    pub(crate) incomplete: BTreeMap<ServerId, Incomplete>,
+    pub(crate) incomplete: BTreeMap<ServerId, PartialVote>,
     /// The entries of votes that it prefers to those of its own log.
-    pub(crate) best: BTreeMap<Index, Entry>,
+    pub(crate) preferred: BTreeMap<Index, Entry>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -36,21 +36,21 @@ pub(crate) struct Leader {
     pub(crate) taken: Index,
     /// The number of its rounds of heartbeats.
     pub(crate) round: u64,
-    pub(crate) reads: Vec<Read>,
+    pub(crate) reads: Vec<PendingRead>,
 }
 
 /// A vote whose later entries have not arrived.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Incomplete {
+pub(crate) struct PartialVote {
     /// The last entry that has arrived.
     pub(crate) received: Index,
     /// The heartbeat intervals since then.
-    pub(crate) silent: u32,
+    pub(crate) silent_beats: u32,
 }
 
 /// A read that waits at a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Read {
+pub(crate) struct PendingRead {
     /// The server that the client asked.
     pub(crate) at: ServerId,
     pub(crate) id: ReadId,

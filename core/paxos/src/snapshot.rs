@@ -27,12 +27,12 @@ impl Node {
 
     pub(crate) fn receive_snapshot(&mut self, leader: ServerId, snapshot: &Snapshot, out: &mut Outbox) {
         if self.follow(leader, out).is_some() {
-            self.install(snapshot, out);
+            self.install_snapshot(snapshot, out);
             self.send_when_durable(leader, Message::AppendAccepted { matched: self.commit, round: 0 }, out);
         }
     }
 
-    pub(crate) fn install(&mut self, snapshot: &Snapshot, out: &mut Outbox) {
+    pub(crate) fn install_snapshot(&mut self, snapshot: &Snapshot, out: &mut Outbox) {
         let last = snapshot.last;
         if last.index <= self.commit {
             return out.note(|| Note::IgnoresSnapshot { last, commit: self.commit });

@@ -6,14 +6,14 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 use core::ops::{Range, RangeInclusive};
 
-use crate::grouped::Grouped;
+use crate::grouped::GroupedList;
 
 /// The number of items that share one allocation in [`Chunked`] when they came one by one. Such a run ends at a
 /// multiple of it, so that equal lists have equal runs, whatever came before.
-const CHUNK: usize = 64;
+const CHUNK_LEN: usize = 64;
 
 /// A run of at least so many items that come together stays together, and is not copied.
-const RUN: usize = 16;
+const MIN_SHARED_RUN: usize = 16;
 
 /// A growing list whose clones share all but their last few items, so that a snapshot of a
 /// long run costs little; runs of items are shared with whoever brought them. Items keep their
@@ -22,10 +22,10 @@ const RUN: usize = 16;
 pub struct Chunked<T> {
     /// In order. A chunk ends where the next one begins, or the tail: what it holds beyond that
     /// was cut off.
-    chunks: Grouped<Chunk<T>>,
+    chunks: GroupedList<Chunk<T>>,
     /// The place of the first item of the tail.
     tail_at: usize,
-    /// The last items; fewer than [`CHUNK`].
+    /// The last items; fewer than [`CHUNK_LEN`].
     tail: Arc<Vec<T>>,
     /// The place of the first item that is not forgotten.
     start: usize,
@@ -72,7 +72,7 @@ impl<T> Default for Chunked<T> {
 impl<T> Chunked<T> {
     /// An empty list whose first item will have this place.
     pub fn starting_at(place: usize) -> Self {
-        Chunked { chunks: Grouped::default(), tail_at: place, tail: Arc::default(), start: place }
+        Chunked { chunks: GroupedList::default(), tail_at: place, tail: Arc::default(), start: place }
     }
 
     /// The place of the first item.
@@ -230,7 +230,7 @@ impl<T: Clone> Chunked<T> {
     pub fn push(&mut self, item: T) {
         let tail = Arc::make_mut(&mut self.tail);
         tail.push(item);
-        if (self.tail_at + tail.len()).is_multiple_of(CHUNK) {
+        if (self.tail_at + tail.len()).is_multiple_of(CHUNK_LEN) {
             self.close_tail();
         }
     }
@@ -240,9 +240,9 @@ impl<T: Clone> Chunked<T> {
         while !items.is_empty() {
             let tail = Arc::make_mut(&mut self.tail);
             let end = self.tail_at + tail.len();
-            let (fit, rest) = items.split_at(items.len().min(CHUNK - end % CHUNK));
+            let (fit, rest) = items.split_at(items.len().min(CHUNK_LEN - end % CHUNK_LEN));
             tail.extend_from_slice(fit);
-            if (end + fit.len()).is_multiple_of(CHUNK) {
+            if (end + fit.len()).is_multiple_of(CHUNK_LEN) {
                 self.close_tail();
             }
             items = rest;
@@ -251,7 +251,7 @@ impl<T: Clone> Chunked<T> {
 
     /// Adds a run of items at the end; a long one is not copied.
     pub fn push_run(&mut self, run: &Arc<[T]>) {
-        if run.len() < RUN {
+        if run.len() < MIN_SHARED_RUN {
             return self.push_all(run);
         }
         self.close_tail();
@@ -367,7 +367,7 @@ pub(crate) mod tests {
                 plain.extend(run.iter());
                 list.push_run(&run);
                 let shared = list.run_at(list.end() - run.len());
-                assert_eq!(shared.is_some_and(|shared| Arc::ptr_eq(shared, &run)), run.len() >= RUN);
+                assert_eq!(shared.is_some_and(|shared| Arc::ptr_eq(shared, &run)), run.len() >= MIN_SHARED_RUN);
             }
             if n % 11 == 0 {
                 let gone = (n as usize * 5) % (plain.len() + 1);

@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 
 use crate::ids::{Index, Position, ServerId, Term};
 use crate::log::{Command, Entries, Entry, Log, Payload};
-use crate::membership::{Membership, Memberships};
+use crate::membership::{Membership, MembershipHistory};
 use crate::message::{Envelope, Message};
 use crate::snapshot::Snapshot;
 use crate::step::{Effect, Sink};
@@ -99,13 +99,13 @@ pub struct Storage {
     state_changed: bool,
     snapshot: Snapshot,
     log: Log,
-    memberships: Memberships,
-    issued: Token,
+    memberships: MembershipHistory,
+    last_issued: Token,
     persisted: Token,
     /// Up to here the log is on disk, exactly as it stands in memory.
     durable: Index,
-    log_writes: VecDeque<LogWrite>,
-    withheld: VecDeque<(Token, Claim)>,
+    log_writes: VecDeque<PendingWrite>,
+    withheld: VecDeque<(Token, WithheldMessage)>,
 }
 
 crate::clone_by_field!(Storage {
@@ -114,7 +114,7 @@ crate::clone_by_field!(Storage {
     snapshot,
     log,
     memberships,
-    issued,
+    last_issued,
     persisted,
     durable,
     log_writes,
@@ -122,7 +122,7 @@ crate::clone_by_field!(Storage {
 });
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct LogWrite {
+struct PendingWrite {
     token: Token,
     first: Index,
     last: Index,
@@ -131,33 +131,33 @@ struct LogWrite {
 /// A message that claims something durable. The one that nearly every write is answered with is
 /// kept in a form that is cheap to put aside and to take up again.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-enum Claim {
+enum WithheldMessage {
     /// [`Message::AppendAccepted`].
     Accepted { from: ServerId, to: ServerId, term: Term, matched: Index, round: u64 },
     /// Any other.
     Other(Box<Envelope>),
 }
 
-impl From<Envelope> for Claim {
+impl From<Envelope> for WithheldMessage {
     #[inline]
-    fn from(envelope: Envelope) -> Claim {
+    fn from(envelope: Envelope) -> WithheldMessage {
         match envelope {
             Envelope { from, to, term, message: Message::AppendAccepted { matched, round } } => {
-                Claim::Accepted { from, to, term, matched, round }
+                WithheldMessage::Accepted { from, to, term, matched, round }
             }
-            other => Claim::Other(Box::new(other)),
+            other => WithheldMessage::Other(Box::new(other)),
         }
     }
 }
 
-impl From<Claim> for Envelope {
+impl From<WithheldMessage> for Envelope {
     #[inline]
-    fn from(claim: Claim) -> Envelope {
+    fn from(claim: WithheldMessage) -> Envelope {
         match claim {
-            Claim::Accepted { from, to, term, matched, round } => {
+            WithheldMessage::Accepted { from, to, term, matched, round } => {
                 Envelope { from, to, term, message: Message::AppendAccepted { matched, round } }
             }
-            Claim::Other(envelope) => *envelope,
+            WithheldMessage::Other(envelope) => *envelope,
         }
     }
 }
@@ -168,12 +168,12 @@ impl Storage {
         let Durable { state, snapshot, log } = disk;
         Storage {
             durable: log.last_index(),
-            memberships: Memberships::of(snapshot.last, snapshot.membership.clone(), &log),
+            memberships: MembershipHistory::of(snapshot.last, snapshot.membership.clone(), &log),
             state,
             state_changed: false,
             snapshot,
             log,
-            issued: Token(0),
+            last_issued: Token(0),
             persisted: Token(0),
             log_writes: VecDeque::new(),
             withheld: VecDeque::new(),
@@ -205,7 +205,7 @@ impl Storage {
         &self.snapshot
     }
 
-    pub(crate) fn memberships(&self) -> &Memberships {
+    pub(crate) fn memberships(&self) -> &MembershipHistory {
         &self.memberships
     }
 
@@ -233,7 +233,7 @@ impl Storage {
             let state = self.state;
             self.persist(|| Write::State(state), out);
         }
-        self.issued
+        self.last_issued
     }
 
     /// Adds one entry of the current term at the end: what a leader does.
@@ -242,7 +242,7 @@ impl Storage {
         self.memberships.appended(at.index, &payload);
         let entries = Entries::from(Entry { term: at.term, payload });
         self.log.append_all(&entries);
-        self.log_write(at.index, &entries, out);
+        self.persist_entries(at.index, &entries, out);
         at
     }
 
@@ -252,7 +252,7 @@ impl Storage {
         let entry = |command| Entry { term: at.term, payload: Payload::Command(command) };
         let entries: Entries = commands.into_iter().map(entry).collect();
         self.log.append_all(&entries);
-        self.log_write(at.index, &entries, out);
+        self.persist_entries(at.index, &entries, out);
         at
     }
 
@@ -265,11 +265,11 @@ impl Storage {
         }
         self.log.append_all(&entries);
         self.durable = self.durable.min(first.previous());
-        self.log_write(first, &entries, out);
+        self.persist_entries(first, &entries, out);
     }
 
     /// Another configuration takes the place of the latest, which is returned. No disk knows of it.
-    pub(crate) fn put_membership(&mut self, membership: Arc<Membership>) -> Arc<Membership> {
+    pub(crate) fn replace_membership(&mut self, membership: Arc<Membership>) -> Arc<Membership> {
         self.memberships.replace_latest(membership)
     }
 
@@ -280,7 +280,7 @@ impl Storage {
             self.memberships.compacted(base.index);
         } else {
             self.log.compact(base);
-            self.memberships = Memberships::new(snapshot.last.index, snapshot.membership.clone());
+            self.memberships = MembershipHistory::new(snapshot.last.index, snapshot.membership.clone());
             self.log_writes.clear();
             self.durable = Index(0);
         }
@@ -288,21 +288,21 @@ impl Storage {
         self.flush(out);
         let token = self.persist(|| Write::Snapshot { snapshot, base }, out);
         // With the snapshot all that it stands for is on disk.
-        self.log_writes.push_back(LogWrite { token, first: base.index.next(), last: base.index });
+        self.log_writes.push_back(PendingWrite { token, first: base.index.next(), last: base.index });
     }
 
     #[inline]
-    fn log_write(&mut self, first: Index, entries: &Entries, out: &mut impl Sink) {
+    fn persist_entries(&mut self, first: Index, entries: &Entries, out: &mut impl Sink) {
         self.flush(out);
         let token = self.persist(|| Write::Log { first, entries: entries.clone() }, out);
-        self.log_writes.push_back(LogWrite { token, first, last: self.log.last_index() });
+        self.log_writes.push_back(PendingWrite { token, first, last: self.log.last_index() });
     }
 
     #[inline]
     fn persist(&mut self, write: impl FnOnce() -> Write, out: &mut impl Sink) -> Token {
-        self.issued = Token(self.issued.0 + 1);
-        out.push_with(|| Effect::Persist(self.issued, write()));
-        self.issued
+        self.last_issued = Token(self.last_issued.0 + 1);
+        out.push_with(|| Effect::Persist(self.last_issued, write()));
+        self.last_issued
     }
 
     /// Sends a message that claims something durable: now if all is on disk, else when it is.
@@ -318,7 +318,7 @@ impl Storage {
 
     /// A write and all before it are on disk: lets the messages go that waited for them.
     pub fn persisted(&mut self, token: Token, out: &mut impl Sink) {
-        self.persisted = self.persisted.max(token.min(self.issued));
+        self.persisted = self.persisted.max(token.min(self.last_issued));
         while let Some(write) = self.log_writes.front()
             && write.token <= self.persisted
         {

@@ -10,14 +10,14 @@ use crate::message::Message;
 use crate::node::{Election, Node, Role};
 use crate::note::{Cause, Note, VoteRefusal};
 use crate::progress::Progress;
-use crate::read::Reads;
+use crate::read::LeaderReads;
 use crate::rules::RuleSet;
 use crate::step::{Effect, Sink, Timer};
 
 impl Node {
     /// Handles the end of the election timeout: starts an election, or asks for pre-votes first.
     pub(crate) fn election_timeout(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        if !self.leads() && !self.may_stand(out) {
+        if !self.leads() && !self.may_campaign(out) {
             // The known leader has sent nothing. Clients are no longer redirected to it.
             return self.follow(None, rules, out);
         }
@@ -30,7 +30,7 @@ impl Node {
 
     /// Increment the term, vote for itself, ask all others (§5.2).
     pub(crate) fn campaign(&mut self, cause: Cause, rules: &impl RuleSet, out: &mut impl Sink) {
-        if self.leads() || !self.may_stand(out) {
+        if self.leads() || !self.may_campaign(out) {
             return;
         }
         self.fail_reads(None, out);
@@ -62,7 +62,7 @@ impl Node {
             return;
         }
         let ours = self.log().last();
-        match self.refusal(from, term, theirs, rules) {
+        match self.vote_refusal(from, term, theirs, rules) {
             Some(reason) => {
                 out.note(|| Note::RefusesVote { to: from, reason });
                 self.reset_timer(false, false, rules, out);
@@ -79,13 +79,13 @@ impl Node {
     }
 
     /// Why a candidate does not get this server's vote; nothing if it does (Figure 2, RequestVote RPC).
-    fn refusal(&self, candidate: ServerId, term: Term, theirs: Position, rules: &impl RuleSet) -> Option<VoteRefusal> {
+    fn vote_refusal(&self, from: ServerId, term: Term, theirs: Position, rules: &impl RuleSet) -> Option<VoteRefusal> {
         let ours = self.log().last();
         if term < self.term() {
             return Some(VoteRefusal::StaleTerm { theirs: term, ours: self.term() });
         }
         if let Some(to) = self.storage.voted_for()
-            && !rules.vote_is_free(Some(to), candidate)
+            && !rules.vote_is_free(Some(to), from)
         {
             return Some(VoteRefusal::AlreadyVoted { to });
         }
@@ -154,11 +154,11 @@ impl Node {
         let term = self.term();
         let last = self.log().last_index();
         let mut followers: Vec<_> = self.recipients().into_iter().map(|server| Progress::new(server, last)).collect();
-        for known in core::mem::take(&mut self.once_known) {
+        for known in core::mem::take(&mut self.former_followers) {
             let same = followers.iter_mut().find(|follower| follower.server == known.server);
             same.into_iter().for_each(|follower| follower.matched = rules.match_outlives(known.matched));
         }
-        let leader = Role::Leader { followers, transfer: None, joining: None, reads: Reads::default() };
+        let leader = Role::Leader { followers, transfer: None, joining: None, reads: LeaderReads::default() };
         let before = core::mem::replace(&mut self.role, leader);
         if let Role::Candidate { votes, .. } = before {
             out.note(|| Note::Leads { term, votes });

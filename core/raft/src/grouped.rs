@@ -6,35 +6,35 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The number of items that share one allocation.
-const GROUP: usize = 32;
+const GROUP_LEN: usize = 32;
 
 /// The list.
 #[derive(Clone, Debug)]
-pub(crate) struct Grouped<T> {
+pub(crate) struct GroupedList<T> {
     /// Full groups.
     sealed: Vec<Arc<[T]>>,
-    /// The last items, fewer than [`GROUP`].
+    /// The last items, fewer than [`GROUP_LEN`].
     open: Vec<T>,
     /// So many items at the front were taken away; they are fewer than a group.
     gone: usize,
 }
 
-impl<T> Default for Grouped<T> {
+impl<T> Default for GroupedList<T> {
     fn default() -> Self {
-        Grouped { sealed: Vec::new(), open: Vec::new(), gone: 0 }
+        GroupedList { sealed: Vec::new(), open: Vec::new(), gone: 0 }
     }
 }
 
-impl<T> Grouped<T> {
+impl<T> GroupedList<T> {
     pub(crate) fn len(&self) -> usize {
-        self.sealed.len() * GROUP + self.open.len() - self.gone
+        self.sealed.len() * GROUP_LEN + self.open.len() - self.gone
     }
 
     pub(crate) fn get(&self, number: usize) -> Option<&T> {
         let place = number + self.gone;
-        match self.sealed.get(place / GROUP) {
-            Some(group) => group.get(place % GROUP),
-            None => self.open.get(place - self.sealed.len() * GROUP),
+        match self.sealed.get(place / GROUP_LEN) {
+            Some(group) => group.get(place % GROUP_LEN),
+            None => self.open.get(place - self.sealed.len() * GROUP_LEN),
         }
     }
 
@@ -46,41 +46,41 @@ impl<T> Grouped<T> {
     pub(crate) fn partition_point(&self, before: impl Fn(&T) -> bool) -> usize {
         let inside = |items: &[T]| items.partition_point(&before);
         let place = match self.open.first() {
-            Some(first) if before(first) => self.sealed.len() * GROUP + inside(&self.open),
+            Some(first) if before(first) => self.sealed.len() * GROUP_LEN + inside(&self.open),
             _ => {
                 let next = self.sealed.partition_point(|group| group.first().is_some_and(&before));
                 let Some(last) = next.checked_sub(1) else { return 0 };
-                last * GROUP + inside(&self.sealed[last])
+                last * GROUP_LEN + inside(&self.sealed[last])
             }
         };
         place.saturating_sub(self.gone)
     }
 }
 
-impl<T: Clone> Grouped<T> {
+impl<T: Clone> GroupedList<T> {
     pub(crate) fn get_mut(&mut self, number: usize) -> Option<&mut T> {
         let place = number + self.gone;
-        let sealed = self.sealed.len() * GROUP;
-        match self.sealed.get_mut(place / GROUP) {
-            Some(group) => Arc::make_mut(group).get_mut(place % GROUP),
+        let sealed = self.sealed.len() * GROUP_LEN;
+        match self.sealed.get_mut(place / GROUP_LEN) {
+            Some(group) => Arc::make_mut(group).get_mut(place % GROUP_LEN),
             None => self.open.get_mut(place - sealed),
         }
     }
 
     pub(crate) fn push(&mut self, item: T) {
         self.open.push(item);
-        if self.open.len() == GROUP {
+        if self.open.len() == GROUP_LEN {
             self.sealed.push(self.open.drain(..).collect());
         }
     }
 
     pub(crate) fn truncate(&mut self, len: usize) {
-        let end = (len + self.gone).min(self.sealed.len() * GROUP + self.open.len());
-        match end.checked_sub(self.sealed.len() * GROUP) {
+        let end = (len + self.gone).min(self.sealed.len() * GROUP_LEN + self.open.len());
+        match end.checked_sub(self.sealed.len() * GROUP_LEN) {
             Some(open) => self.open.truncate(open),
             None => {
-                self.open = self.sealed[end / GROUP][..end % GROUP].to_vec();
-                self.sealed.truncate(end / GROUP);
+                self.open = self.sealed[end / GROUP_LEN][..end % GROUP_LEN].to_vec();
+                self.sealed.truncate(end / GROUP_LEN);
             }
         }
     }
@@ -88,9 +88,9 @@ impl<T: Clone> Grouped<T> {
     /// Takes away so many items at the front.
     pub(crate) fn forget(&mut self, items: usize) {
         self.gone += items.min(self.len());
-        let whole = (self.gone / GROUP).min(self.sealed.len());
+        let whole = (self.gone / GROUP_LEN).min(self.sealed.len());
         self.sealed.drain(..whole);
-        self.gone -= whole * GROUP;
+        self.gone -= whole * GROUP_LEN;
         if self.sealed.is_empty() {
             self.open.drain(..self.gone);
             self.gone = 0;
@@ -105,7 +105,7 @@ mod tests {
     #[test]
     fn it_is_a_list() {
         let mut plain: Vec<usize> = Vec::new();
-        let mut list = Grouped::default();
+        let mut list = GroupedList::default();
         for n in 0..3_000 {
             if n % 97 == 0 {
                 let keep = plain.len() - plain.len() * (n % 5) / 9;
@@ -128,6 +128,6 @@ mod tests {
             assert_eq!(list.partition_point(|item| *item <= wanted), plain.partition_point(|item| *item <= wanted));
             assert_eq!(list.get_mut(place), plain.get_mut(place));
         }
-        assert!(plain.len() > 4 * GROUP);
+        assert!(plain.len() > 4 * GROUP_LEN);
     }
 }

@@ -21,7 +21,7 @@ impl Node {
     }
 
     /// Returns the leader because of which vote requests are ignored.
-    pub(crate) fn sticks_to(&self, rules: &impl RuleSet, transfer: bool) -> Option<ServerId> {
+    pub(crate) fn protected_leader(&self, rules: &impl RuleSet, transfer: bool) -> Option<ServerId> {
         let leader = self.leader_in_touch();
         let sticks = rules.sticks_to_leader(leader.is_some(), self.config.sticks_to_leader(), transfer);
         leader.filter(|_| sticks)
@@ -29,25 +29,25 @@ impl Node {
 
     /// Returns true if a vote request is ignored because a leader's lease may still rely on this server. The server may
     /// know no leader, because it has restarted or has learned of a newer term (thesis §6.4.1).
-    pub(crate) fn keeps_promise(&self, term: Term, message: &Message, rules: &impl RuleSet) -> bool {
+    pub(crate) fn lease_forbids_vote(&self, term: Term, message: &Message, rules: &impl RuleSet) -> bool {
         let transfer = match message {
             Message::RequestVote { transfer, .. } => *transfer,
             Message::RequestPreVote { .. } if term > self.term() || self.leader_in_touch().is_none() => false,
             _ => return false,
         };
-        rules.sticks_to_leader(self.promised, self.config.sticks_to_leader(), transfer)
+        rules.sticks_to_leader(self.respects_lease, self.config.sticks_to_leader(), transfer)
     }
 
     /// A minimum election timeout without a word of the leader.
-    pub(crate) fn lose_touch(&mut self) {
-        self.promised = false;
+    pub(crate) fn leader_contact_timeout(&mut self) {
+        self.respects_lease = false;
         if let Role::Follower { in_touch, .. } = &mut self.role {
             *in_touch = false;
         }
     }
 
     /// A follower of this leader answers.
-    pub(crate) fn heard_from(&mut self, from: ServerId) {
+    pub(crate) fn mark_active(&mut self, from: ServerId) {
         if let Role::Leader { followers, .. } = &mut self.role
             && let Some(progress) = followers.iter_mut().find(|progress| progress.server == from)
         {
@@ -57,7 +57,7 @@ impl Node {
 
     /// CheckQuorum is switched on while this server leads: nobody has been listened to so far, so
     /// that a whole election timeout passes before it looks (thesis §6.2).
-    pub(crate) fn begin_to_watch(&mut self, out: &mut impl Sink) {
+    pub(crate) fn begin_quorum_checks(&mut self, out: &mut impl Sink) {
         if let Role::Leader { followers, .. } = &mut self.role {
             followers.iter_mut().for_each(|progress| progress.active = false);
         }

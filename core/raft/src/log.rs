@@ -12,17 +12,17 @@ use crate::ids::{Index, Position, Term};
 use crate::membership::Membership;
 
 /// Commands up to this length are kept where they stand; longer ones are shared.
-const SHORT: usize = 16;
+const MAX_INLINE_BYTES: usize = 16;
 
 /// The bytes of one command; never looked into by the core, and cheap to clone.
 #[derive(Clone)]
-pub struct Command(Bytes);
+pub struct Command(CommandBytes);
 
 #[derive(Clone)]
-enum Bytes {
+enum CommandBytes {
     Short {
         len: u8,
-        bytes: Aligned,
+        bytes: InlineBytes,
     },
     Long(Arc<[u8]>),
     /// The start of something longer.
@@ -34,14 +34,14 @@ enum Bytes {
 
 #[derive(Clone, Copy)]
 #[repr(align(8))]
-struct Aligned([u8; SHORT]);
+struct InlineBytes([u8; MAX_INLINE_BYTES]);
 
 impl Command {
     /// The bytes.
     pub fn bytes(&self) -> &[u8] {
         match &self.0 {
-            Bytes::Short { len, bytes } => &bytes.0[..usize::from(*len)],
-            Bytes::Long(bytes) | Bytes::Start { bytes, .. } => bytes,
+            CommandBytes::Short { len, bytes } => &bytes.0[..usize::from(*len)],
+            CommandBytes::Long(bytes) | CommandBytes::Start { bytes, .. } => bytes,
         }
     }
 
@@ -49,7 +49,7 @@ impl Command {
     /// in which the length matters and the rest does not.
     pub fn standing_for(bytes: &[u8], len: u32) -> Command {
         match bytes.len() < len as usize {
-            true => Command(Bytes::Start { of: len, bytes: bytes.into() }),
+            true => Command(CommandBytes::Start { of: len, bytes: bytes.into() }),
             false => Command::from(bytes),
         }
     }
@@ -57,7 +57,7 @@ impl Command {
     /// Returns its length in bytes, or the length that it stands for.
     pub fn len(&self) -> usize {
         match &self.0 {
-            Bytes::Start { of, .. } => *of as usize,
+            CommandBytes::Start { of, .. } => *of as usize,
             _ => self.bytes().len(),
         }
     }
@@ -70,12 +70,12 @@ impl Command {
 
 impl From<&[u8]> for Command {
     fn from(from: &[u8]) -> Command {
-        if from.len() > SHORT {
-            return Command(Bytes::Long(from.into()));
+        if from.len() > MAX_INLINE_BYTES {
+            return Command(CommandBytes::Long(from.into()));
         }
-        let mut bytes = [0; SHORT];
+        let mut bytes = [0; MAX_INLINE_BYTES];
         bytes[..from.len()].copy_from_slice(from);
-        Command(Bytes::Short { len: from.len() as u8, bytes: Aligned(bytes) })
+        Command(CommandBytes::Short { len: from.len() as u8, bytes: InlineBytes(bytes) })
     }
 }
 
@@ -157,10 +157,10 @@ pub struct Entry {
 /// A run of entries in a message or a write: shared, so that sending it again costs nothing,
 /// and a single one needs no memory of its own.
 #[derive(Clone, Default)]
-pub struct Entries(Run);
+pub struct Entries(EntryRun);
 
 #[derive(Clone, Default)]
-enum Run {
+enum EntryRun {
     #[default]
     None,
     One(Entry),
@@ -171,22 +171,22 @@ impl Deref for Entries {
     type Target = [Entry];
     fn deref(&self) -> &[Entry] {
         match &self.0 {
-            Run::None => &[],
-            Run::One(entry) => core::slice::from_ref(entry),
-            Run::Many(entries) => entries,
+            EntryRun::None => &[],
+            EntryRun::One(entry) => core::slice::from_ref(entry),
+            EntryRun::Many(entries) => entries,
         }
     }
 }
 
 impl From<Entry> for Entries {
     fn from(entry: Entry) -> Entries {
-        Entries(Run::One(entry))
+        Entries(EntryRun::One(entry))
     }
 }
 
 impl From<Arc<[Entry]>> for Entries {
     fn from(run: Arc<[Entry]>) -> Entries {
-        Entries(Run::Many(run))
+        Entries(EntryRun::Many(run))
     }
 }
 
@@ -196,7 +196,7 @@ impl FromIterator<Entry> for Entries {
         match entries.size_hint() {
             (_, Some(0)) => Entries::default(),
             (_, Some(1)) => entries.next().map(Entries::from).unwrap_or_default(),
-            _ => Entries(Run::Many(entries.collect())),
+            _ => Entries(EntryRun::Many(entries.collect())),
         }
     }
 }
@@ -302,9 +302,9 @@ impl Log {
     /// Adds entries at the end; many of them are not copied, but shared with the message or write.
     pub fn append_all(&mut self, entries: &Entries) {
         match &entries.0 {
-            Run::None => {}
-            Run::One(entry) => self.entries.push_all(core::slice::from_ref(entry)),
-            Run::Many(run) => self.entries.push_run(run),
+            EntryRun::None => {}
+            EntryRun::One(entry) => self.entries.push_all(core::slice::from_ref(entry)),
+            EntryRun::Many(run) => self.entries.push_run(run),
         }
     }
 
@@ -351,7 +351,7 @@ impl Log {
         let place = from.previous().0 as usize;
         if from >= self.last_index() {
             return match self.entry(from) {
-                Some(entry) => Entries(Run::One(entry.clone())),
+                Some(entry) => Entries(EntryRun::One(entry.clone())),
                 None => Entries::default(),
             };
         }
@@ -489,7 +489,7 @@ mod tests {
 
     #[test]
     fn short_and_long_commands_read_back_as_they_were() {
-        for len in [0, 1, SHORT - 1, SHORT, SHORT + 1, 500] {
+        for len in [0, 1, MAX_INLINE_BYTES - 1, MAX_INLINE_BYTES, MAX_INLINE_BYTES + 1, 500] {
             let bytes: Vec<u8> = (0..len).map(|n| n as u8).collect();
             assert_eq!(Command::from(bytes.clone()).bytes(), &bytes[..]);
         }
@@ -522,9 +522,9 @@ mod tests {
 
     #[test]
     fn short_commands_need_no_memory_of_their_own() {
-        assert!(matches!(Command::from(&[7; SHORT][..]).0, Bytes::Short { .. }));
-        assert!(matches!(Command::from(&[7; SHORT + 1][..]).0, Bytes::Long(_)));
-        assert!(matches!(Command::standing_for(b"x=1", 3).0, Bytes::Short { .. }));
+        assert!(matches!(Command::from(&[7; MAX_INLINE_BYTES][..]).0, CommandBytes::Short { .. }));
+        assert!(matches!(Command::from(&[7; MAX_INLINE_BYTES + 1][..]).0, CommandBytes::Long(_)));
+        assert!(matches!(Command::standing_for(b"x=1", 3).0, CommandBytes::Short { .. }));
     }
 
     #[test]
@@ -536,7 +536,7 @@ mod tests {
         assert!(fed(&one) != fed(&other) && fed(&one) == fed(&Entries::from(command(b"a"))));
         assert_eq!((none.len(), one.len(), many.len()), (0, 1, 2));
         assert_eq!(alloc::format!("{one:?}"), alloc::format!("{:?}", [command(b"a")]));
-        assert!(matches!((none.0, one.0, many.0), (Run::None, Run::One(_), Run::Many(_))));
+        assert!(matches!((none.0, one.0, many.0), (EntryRun::None, EntryRun::One(_), EntryRun::Many(_))));
     }
 
     /// Entries that came together go on together: nothing is copied, whatever they are sent in.
@@ -549,7 +549,7 @@ mod tests {
         fn check(log: &Log, from: u64, (entries, bytes): (usize, usize), run: Option<&Arc<[Entry]>>, len: usize) {
             let sent = log.entries_from(Index(from), Batch { entries, bytes });
             assert_eq!(sent.len(), len);
-            let shared = matches!((&sent.0, run), (Run::Many(sent), Some(run)) if Arc::ptr_eq(sent, run));
+            let shared = matches!((&sent.0, run), (EntryRun::Many(sent), Some(run)) if Arc::ptr_eq(sent, run));
             assert_eq!(shared, run.is_some());
         }
         check(&log, 2, (20, usize::MAX), Some(&run), 20);

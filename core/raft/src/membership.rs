@@ -27,7 +27,7 @@ pub struct Membership {
 impl Membership {
     /// Returns a configuration with these voters.
     pub fn of(voters: impl IntoIterator<Item = ServerId>) -> Membership {
-        Membership { voters: ascending(voters), ..Membership::default() }
+        Membership { voters: sorted_servers(voters), ..Membership::default() }
     }
 
     /// These servers vote, and those listen.
@@ -36,7 +36,7 @@ impl Membership {
         learners: impl IntoIterator<Item = ServerId>,
     ) -> Membership {
         let mut membership = Membership::of(voters);
-        membership.learners = ascending(learners.into_iter().filter(|id| !membership.voters.contains(id)));
+        membership.learners = sorted_servers(learners.into_iter().filter(|id| !membership.voters.contains(id)));
         membership
     }
 
@@ -62,12 +62,12 @@ impl Membership {
 
     /// All servers of the cluster, in ascending order.
     pub fn all(&self) -> Vec<ServerId> {
-        ascending(self.voters.iter().chain(&self.outgoing).chain(&self.learners).copied())
+        sorted_servers(self.voters.iter().chain(&self.outgoing).chain(&self.learners).copied())
     }
 
     /// All servers that vote, in ascending order.
     pub fn all_voters(&self) -> Vec<ServerId> {
-        ascending(self.voters.iter().chain(&self.outgoing).copied())
+        sorted_servers(self.voters.iter().chain(&self.outgoing).copied())
     }
 
     /// The configuration after joint consensus.
@@ -83,7 +83,7 @@ impl Membership {
     }
 }
 
-fn ascending(servers: impl IntoIterator<Item = ServerId>) -> Vec<ServerId> {
+fn sorted_servers(servers: impl IntoIterator<Item = ServerId>) -> Vec<ServerId> {
     let mut servers: Vec<ServerId> = servers.into_iter().collect();
     servers.sort_unstable();
     servers.dedup();
@@ -93,21 +93,21 @@ fn ascending(servers: impl IntoIterator<Item = ServerId>) -> Vec<ServerId> {
 /// The configurations that a server's log and snapshot hold, oldest first: a truncation brings
 /// the one before back, by its place in the log and never by "the newest seen" (§6).
 #[derive(PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Memberships {
+pub(crate) struct MembershipHistory {
     /// The first is the snapshot's; there is always one.
     known: Vec<(Index, Arc<Membership>)>,
 }
 
-crate::clone_by_field!(Memberships { known });
+crate::clone_by_field!(MembershipHistory { known });
 
-impl Memberships {
-    pub(crate) fn new(base: Index, membership: Arc<Membership>) -> Memberships {
-        Memberships { known: alloc::vec![(base, membership)] }
+impl MembershipHistory {
+    pub(crate) fn new(base: Index, membership: Arc<Membership>) -> MembershipHistory {
+        MembershipHistory { known: alloc::vec![(base, membership)] }
     }
 
     /// Returns the configuration that follows from a snapshot and a log.
-    pub(crate) fn of(snapshot: Position, membership: Arc<Membership>, log: &Log) -> Memberships {
-        let mut memberships = Memberships::new(snapshot.index, membership);
+    pub(crate) fn of(snapshot: Position, membership: Arc<Membership>, log: &Log) -> MembershipHistory {
+        let mut memberships = MembershipHistory::new(snapshot.index, membership);
         for (entry, index) in log.iter().zip(log.base().index.0 + 1..) {
             if Index(index) > snapshot.index {
                 memberships.appended(Index(index), &entry.payload);
@@ -174,7 +174,7 @@ mod tests {
     }
 
     /// The configurations that are known, each by its index and how many vote.
-    fn known(memberships: &Memberships) -> Vec<(u64, usize)> {
+    fn known(memberships: &MembershipHistory) -> Vec<(u64, usize)> {
         memberships.known.iter().map(|(index, membership)| (index.0, membership.voters.len())).collect()
     }
 
@@ -192,7 +192,7 @@ mod tests {
             log.append(Entry { term: Term(1), payload: Payload::Membership(members) });
         }
         let snapshot = Position { term: Term(1), index: Index(2) };
-        let mut memberships = Memberships::of(snapshot, of(&[1, 2]), &log);
+        let mut memberships = MembershipHistory::of(snapshot, of(&[1, 2]), &log);
         assert_eq!(known(&memberships), [(2, 2), (3, 3), (4, 4)]);
         assert_eq!([1, 2, 3, 9].map(|index| memberships.at(Index(index)).voters.len()), [2, 2, 3, 4]);
         let old = memberships.replace_latest(of(&[7]));

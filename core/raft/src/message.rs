@@ -211,22 +211,22 @@ pub enum Kind {
 }
 
 /// The size of a header: kind, sender, receiver and term.
-const HEADER: usize = 24;
+const HEADER_BYTES: usize = 24;
 
 /// The size of a number in a message.
-const NUMBER: usize = 8;
+const NUMBER_BYTES: usize = 8;
 
 impl Message {
     /// Returns the approximate size on the wire in bytes: a header, its numbers and its content.
     pub fn size(&self) -> usize {
         let carried = match self {
             Message::AppendEntries { entries, .. } | Message::StreamEntries { entries, .. } => {
-                entries.iter().map(|entry| 2 * NUMBER + entry.payload.len()).sum()
+                entries.iter().map(|entry| 2 * NUMBER_BYTES + entry.payload.len()).sum()
             }
             Message::InstallSnapshot { piece, .. } => piece.len(),
             _ => 0,
         };
-        HEADER + 4 * NUMBER + carried
+        HEADER_BYTES + 4 * NUMBER_BYTES + carried
     }
 
     /// Returns true if the sender is a candidate or asks for pre-votes.

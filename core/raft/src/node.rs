@@ -13,12 +13,12 @@ use crate::message::{Envelope, Message};
 use crate::note::{Note, StepDown, VoteRefusal};
 use crate::progress::Progress;
 use crate::quorum::Tally;
-use crate::read::Reads;
-use crate::reconfiguration::Joining;
+use crate::read::LeaderReads;
+use crate::reconfiguration::JoiningServer;
 use crate::rules::RuleSet;
-use crate::snapshot::{Incoming, Snapshot};
+use crate::snapshot::{PartialSnapshot, Snapshot};
 use crate::step::{Effect, Input, ReadId, Sink, Timer};
-use crate::stream::Inflow;
+use crate::stream::FollowerStream;
 
 /// The way in which a leader sends entries.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -164,7 +164,7 @@ pub(crate) enum Role {
         /// True if the server heard from it less than a minimum election timeout ago (thesis §4.2.3).
         in_touch: bool,
         /// The stream of entries from it.
-        inflow: Inflow,
+        stream: FollowerStream,
     },
     PreCandidate {
         /// The servers that granted a pre-vote, including this one (thesis §9.6).
@@ -182,9 +182,9 @@ pub(crate) enum Role {
         /// The target of a leadership transfer (thesis §3.10).
         transfer: Option<ServerId>,
         /// The server that it is adding (thesis §4.2.1).
-        joining: Option<Joining>,
+        joining: Option<JoiningServer>,
         /// The reads that wait for confirmation (thesis §6.4).
-        reads: Reads,
+        reads: LeaderReads,
     },
 }
 
@@ -198,17 +198,17 @@ pub struct Node {
     pub(crate) applied: Index,
     pub(crate) role: Role,
     /// The snapshot that is being received (§7).
-    pub(crate) incoming: Option<Incoming>,
+    pub(crate) partial_snapshot: Option<PartialSnapshot>,
     /// The reads for which it has asked the leader (thesis §6.4).
-    pub(crate) forwarded: VecDeque<ReadId>,
+    pub(crate) forwarded_reads: VecDeque<ReadId>,
     /// True if it has answered a leader whose lease may rely on it for a minimum election timeout (thesis §6.4.1).
-    pub(crate) promised: bool,
+    pub(crate) respects_lease: bool,
     /// The followers that left the cluster while this server leads. Their late replies do not count if they join again.
     /// For other servers: the followers that it knew while it was the leader. Only broken rules use these (§5.3).
-    pub(crate) once_known: Vec<Progress>,
+    pub(crate) former_followers: Vec<Progress>,
     /// The committed position at which this server is not a voter, as another server reported. Its own log ends before
     /// (§6).
-    pub(crate) removed: Position,
+    pub(crate) removed_at: Position,
 }
 
 crate::clone_by_field!(Node {
@@ -218,16 +218,16 @@ crate::clone_by_field!(Node {
     commit,
     applied,
     role,
-    incoming,
-    forwarded,
-    promised,
-    once_known,
-    removed
+    partial_snapshot,
+    forwarded_reads,
+    respects_lease,
+    former_followers,
+    removed_at
 });
 
 impl Role {
     /// A follower without a known leader (§5.2).
-    pub(crate) const FRESH: Role = Role::Follower { leader: None, in_touch: false, inflow: Inflow::CLOSED };
+    pub(crate) const FRESH: Role = Role::Follower { leader: None, in_touch: false, stream: FollowerStream::CLOSED };
 }
 
 impl Node {
@@ -243,17 +243,17 @@ impl Node {
             commit: included,
             applied: included,
             role: Role::FRESH,
-            incoming: None,
-            forwarded: VecDeque::new(),
-            promised: false,
-            once_known: Vec::new(),
-            removed: Position::default(),
+            partial_snapshot: None,
+            forwarded_reads: VecDeque::new(),
+            respects_lease: false,
+            former_followers: Vec::new(),
+            removed_at: Position::default(),
         };
         if included > Index(0) {
             out.push(Effect::Restore(node.storage.snapshot().clone()));
         }
         node.arm_election(out);
-        node.promise_at_start(out);
+        node.respect_lease_at_start(out);
         node.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
         node
     }
@@ -280,12 +280,12 @@ impl Node {
         match timer {
             Timer::Election => self.election_timeout(rules, out),
             Timer::Heartbeat => self.heartbeat(rules, out),
-            Timer::Lease => self.lose_touch(),
+            Timer::Lease => self.leader_contact_timeout(),
             Timer::Quorum => self.check_quorum(rules, out),
             Timer::Transfer => self.give_up_transfer(rules, out),
             Timer::ReadLease | Timer::OtherReadLease => self.lose_read_lease(timer, rules),
-            Timer::CatchUp => self.catch_up_is_slow(out),
-            Timer::Stream => self.stream_is_stuck(out),
+            Timer::CatchUp => self.catch_up_timeout(out),
+            Timer::Stream => self.stream_timeout(out),
         }
     }
 
@@ -295,7 +295,7 @@ impl Node {
         self.config = config;
         self.end_read_leases();
         if self.leads() && !watched {
-            self.begin_to_watch(out);
+            self.begin_quorum_checks(out);
         }
     }
 
@@ -330,20 +330,20 @@ impl Node {
             return;
         }
         if let Message::RequestVote { transfer, .. } = message
-            && let Some(leader) = self.sticks_to(rules, transfer)
+            && let Some(leader) = self.protected_leader(rules, transfer)
         {
             return out.note(|| Note::IgnoresCandidate { from, leader });
         }
-        if self.keeps_promise(term, &message, rules) {
+        if self.lease_forbids_vote(term, &message, rules) {
             return out.note(|| Note::KeepsPromise { from });
         }
         let newer = term > self.term();
         if newer && rules.adopts_term(&message) {
-            self.adopt(term, from, rules, out);
+            self.adopt_term(term, from, rules, out);
         }
         let stale = term < self.term();
         if !stale && !message.asks_for_votes() {
-            self.heard_from(from);
+            self.mark_active(from);
         }
         let outdated = match message {
             Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
@@ -365,9 +365,9 @@ impl Node {
                 self.receive_piece(from, last, membership, offset, of, &piece, rules, out);
             }
             Message::Heartbeat { commit, sent, round } => self.receive_heartbeat(from, commit, sent, round, rules, out),
-            Message::TimeoutNow => self.timeout_now(from, rules, out),
+            Message::TimeoutNow => self.receive_timeout_now(from, rules, out),
             Message::ReadIndex { id } => self.receive_read_index(from, id, rules, out),
-            Message::StreamOpen { epoch, last } => self.receive_open(from, epoch, last, rules, out),
+            Message::StreamOpen { epoch, last } => self.receive_stream_open(from, epoch, last, rules, out),
             // A reply of a newer term does not count for this one. Its term has already been adopted.
             _ if newer => {}
             Message::PreVoteReply { next, refused } => self.receive_pre_vote(from, next, refused, rules, out),
@@ -383,9 +383,9 @@ impl Node {
             Message::HeartbeatReply { verified, round } => {
                 self.receive_heartbeat_reply(from, verified, round, rules, out)
             }
-            Message::StreamReset { epoch, at } => self.receive_reset(from, epoch, at, out),
+            Message::StreamReset { epoch, at } => self.receive_stream_reset(from, epoch, at, out),
             Message::StreamEntries { epoch, previous, entries, commit } => {
-                self.receive_stream(from, epoch, previous, entries, commit, rules, out);
+                self.receive_stream_entries(from, epoch, previous, entries, commit, rules, out);
             }
             Message::StreamAck { epoch, matched } => self.receive_stream_ack(from, epoch, matched, rules, out),
         }
@@ -415,7 +415,7 @@ impl Node {
     }
 
     /// Adopts a newer term as a follower, whatever the message is (§5.1).
-    fn adopt(&mut self, term: Term, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn adopt_term(&mut self, term: Term, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
         let lapses = rules.vote_lapses(self.term(), term);
         let voted_for = self.storage.voted_for().filter(|_| !lapses);
         self.storage.set_state(HardState { term, voted_for });
@@ -434,7 +434,7 @@ impl Node {
         }
         if let Role::Leader { followers, .. } = &mut self.role {
             followers.retain(|known| rules.match_outlives(known.matched) > Index(0));
-            self.once_known = core::mem::take(followers);
+            self.former_followers = core::mem::take(followers);
             for timer in Timer::OF_A_LEADER {
                 out.push(Effect::Disarm(timer));
             }
@@ -444,11 +444,11 @@ impl Node {
         if in_touch {
             let least = self.config.election_timeout.start;
             out.push_with(|| Effect::Arm(Timer::Lease, least..least));
-            self.promise();
+            self.respect_lease();
         }
         match &mut self.role {
             Role::Follower { in_touch: touch, .. } if goes_on => *touch = in_touch,
-            role => *role = Role::Follower { leader, in_touch, inflow: Inflow::CLOSED },
+            role => *role = Role::Follower { leader, in_touch, stream: FollowerStream::CLOSED },
         }
     }
 
@@ -461,7 +461,7 @@ impl Node {
         self.storage.persisted(token, out);
         self.count_own_vote(rules, out);
         if self.advance_commit(rules, out) {
-            self.committed(rules, out);
+            self.after_commit(rules, out);
         }
     }
 
@@ -525,8 +525,8 @@ impl Node {
 
     /// Returns true if the server may start an election: it is a voter of the latest configuration, or of one that may
     /// still be active. The server with the newest log can be one that its last entry removes (§6).
-    pub(crate) fn may_stand(&self, out: &mut impl Sink) -> bool {
-        if !self.has_vote() {
+    pub(crate) fn may_campaign(&self, out: &mut impl Sink) -> bool {
+        if !self.may_be_voter() {
             out.note(|| Note::DoesNotStand);
             return false;
         }

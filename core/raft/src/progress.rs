@@ -26,14 +26,14 @@ pub struct Progress {
     pub told: Index,
     /// The round of heartbeats in which `matched` last grew. A follower that rejects a matching entry in a later round
     /// has lost it.
-    pub(crate) grown_in: u64,
+    pub(crate) matched_in_round: u64,
     /// The first round whose replies count. Replies of earlier ones are from before the follower lost entries, or from
     /// before it left the cluster and joined again.
-    pub(crate) since: u64,
+    pub(crate) first_valid_round: u64,
     /// The last entry of the log at that moment. Earlier replies cannot name a later one.
-    pub(crate) until: Index,
+    pub(crate) last_index_at_reset: Index,
     /// True if it opened a stream before `matched`: it has lost entries, or its request was late.
-    pub(crate) doubted: bool,
+    pub(crate) suspects_loss: bool,
 }
 
 /// The way in which a leader sends to a follower.
@@ -111,7 +111,7 @@ impl Window {
     }
 
     /// Removes the messages up to an acknowledged index.
-    pub(crate) fn arrived(&mut self, matched: Index) {
+    pub(crate) fn remove_acknowledged(&mut self, matched: Index) {
         while let Some(first) = self.sent.front()
             && first.last <= matched
         {
@@ -139,10 +139,10 @@ impl Progress {
             active: true,
             answered: 0,
             told: Index(0),
-            grown_in: 0,
-            since: 0,
-            until: Index(0),
-            doubted: false,
+            matched_in_round: 0,
+            first_valid_round: 0,
+            last_index_at_reset: Index(0),
+            suspects_loss: false,
         }
     }
 
@@ -154,7 +154,7 @@ impl Progress {
                     *in_flight = None;
                 }
             }
-            State::Replicate { window } | State::Stream { window, .. } => window.arrived(matched),
+            State::Replicate { window } | State::Stream { window, .. } => window.remove_acknowledged(matched),
             // A follower with all entries of the snapshot receives entries again (§7).
             State::Snapshot { snapshot, .. } if matched >= snapshot.last.index => self.probe(),
             State::Snapshot { .. } => {}
@@ -228,14 +228,14 @@ impl Progress {
     /// Returns true if a rejection shows that the follower has lost entries: its log ends at `last`, before an entry that
     /// the leader knew to match when it sent the request. A late rejection belongs to an earlier round.
     pub(crate) fn has_lost(&self, previous: Index, last: Index, round: u64) -> bool {
-        last < previous && previous <= self.matched && round > self.grown_in
+        last < previous && previous <= self.matched && round > self.matched_in_round
     }
 
     /// Forgets what the follower had, because it has lost entries. Only replies from this round on count.
-    pub(crate) fn start_over(&mut self, agrees: Index, round: u64, last: Index) {
+    pub(crate) fn reset_after_loss(&mut self, agrees: Index, round: u64, last: Index) {
         self.next = agrees.next();
         (self.matched, self.told) = (Index(0), Index(0));
-        (self.since, self.until, self.doubted) = (round, last, false);
+        (self.first_valid_round, self.last_index_at_reset, self.suspects_loss) = (round, last, false);
         match &mut self.state {
             State::Stream { window, .. } => *window = Window::default(),
             State::Snapshot { .. } => {}
@@ -289,7 +289,7 @@ mod tests {
 
     #[test]
     fn only_a_new_rejection_of_a_known_entry_shows_a_loss() {
-        let progress = Progress { matched: Index(6), grown_in: 4, ..Progress::new(ServerId(2), Index(9)) };
+        let progress = Progress { matched: Index(6), matched_in_round: 4, ..Progress::new(ServerId(2), Index(9)) };
         let lost = |previous, last, round| progress.has_lost(Index(previous), Index(last), round);
         assert!(lost(6, 0, 5) && lost(3, 2, 5));
         assert!(!lost(6, 0, 4), "the request can be older than the acknowledgement");

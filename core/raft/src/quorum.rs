@@ -18,16 +18,16 @@ pub struct Tally {
 }
 
 /// So many voters are looked at without asking any of them twice.
-const FEW: usize = 8;
+const FEW_VOTERS: usize = 8;
 
 impl Membership {
     /// Counts the voters that agree on something.
     pub fn tally(&self, rules: &impl RuleSet, agrees: impl Fn(ServerId) -> bool) -> Tally {
-        let new = count(&self.voters, rules, &agrees);
+        let new = tally_set(&self.voters, rules, &agrees);
         if !self.is_joint() {
             return new;
         }
-        let old = count(&self.outgoing, rules, &agrees);
+        let old = tally_set(&self.outgoing, rules, &agrees);
         let agreed = rules.joint_agreement(new.agreed, old.agreed);
         // A broken rule can need any number of voters.
         let is_old_worse = old.have.saturating_add(new.need) < new.have.saturating_add(old.need);
@@ -37,12 +37,12 @@ impl Membership {
 
     /// In joint consensus, counts the old voters and the new ones that agree on something.
     pub fn joint_tally(&self, rules: &impl RuleSet, agrees: impl Fn(ServerId) -> bool) -> Option<(Tally, Tally)> {
-        self.is_joint().then(|| (count(&self.outgoing, rules, &agrees), count(&self.voters, rules, &agrees)))
+        self.is_joint().then(|| (tally_set(&self.outgoing, rules, &agrees), tally_set(&self.voters, rules, &agrees)))
     }
 
     /// The highest index beyond one that the voters agree on, given how far each of them is; else that one.
     pub fn agreed_index(&self, beyond: Index, rules: &impl RuleSet, matched: impl Fn(ServerId) -> Index) -> Index {
-        if !self.is_joint() && self.voters.len() <= FEW {
+        if !self.is_joint() && self.voters.len() <= FEW_VOTERS {
             return self.agreed_by_few(beyond, rules, matched);
         }
         let mut agreed = beyond;
@@ -58,15 +58,15 @@ impl Membership {
     /// The same for one small set of voters, each of which is asked once.
     fn agreed_by_few(&self, beyond: Index, rules: &impl RuleSet, matched: impl Fn(ServerId) -> Index) -> Index {
         let need = rules.majority(self.voters.len());
-        let mut all = [beyond; FEW];
-        let all = &mut all[..self.voters.len().min(FEW)];
+        let mut all = [beyond; FEW_VOTERS];
+        let all = &mut all[..self.voters.len().min(FEW_VOTERS)];
         all.iter_mut().zip(&self.voters).for_each(|(index, id)| *index = matched(*id));
         let enough = |index: Index| all.iter().filter(|other| **other >= index).count() >= need;
         all.iter().fold(beyond, |agreed, index| if *index > agreed && enough(*index) { *index } else { agreed })
     }
 }
 
-fn count(voters: &[ServerId], rules: &impl RuleSet, agrees: &impl Fn(ServerId) -> bool) -> Tally {
+fn tally_set(voters: &[ServerId], rules: &impl RuleSet, agrees: &impl Fn(ServerId) -> bool) -> Tally {
     let have = voters.iter().filter(|id| agrees(**id)).count();
     let (of, need) = (voters.len(), rules.majority(voters.len()));
     Tally { have, need, of, agreed: have >= need }

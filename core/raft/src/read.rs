@@ -15,51 +15,51 @@ use crate::step::{Effect, ReadAnswer, ReadId, Sink, Timer};
 
 /// The maximum number of reads that a follower has forwarded. If a reply is lost, newer reads replace the old one, so
 /// the list stays bounded.
-const MOST_FORWARDED: usize = 4_096;
+const MAX_FORWARDED_READS: usize = 4_096;
 
 /// The number of latest heartbeats that a leader remembers.
-const KEPT_BEATS: usize = 64;
+const KEPT_HEARTBEATS: usize = 64;
 
 /// A leader's reads, and what it knows of its own leadership.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Reads {
+pub(crate) struct LeaderReads {
     /// The number of heartbeat rounds that were started.
     round: u64,
     /// The number of rounds that were started by the heartbeat timer, and not by a read.
     beat: u64,
     /// The rounds of the latest heartbeats.
-    beats: VecDeque<u64>,
+    heartbeat_rounds: VecDeque<u64>,
     /// Reads that wait for a round, in order.
-    waiting: VecDeque<Waiting>,
+    waiting: VecDeque<PendingRead>,
     /// The reads that wait until an entry of this term is committed.
-    early: Vec<Asker>,
+    too_early: Vec<ReadOrigin>,
     /// The current lease, and its successor.
-    leases: [Option<Lease>; 2],
+    leases: [Option<ReadLease>; 2],
     /// True if the leader has sent a TimeoutNow request. Voters then vote for its target although they hear from this
     /// leader, whenever the request arrives. No lease is valid in this term any more.
-    handed_over: bool,
+    sent_timeout_now: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Waiting {
-    asker: Asker,
+struct PendingRead {
+    origin: ReadOrigin,
     index: Index,
     round: u64,
 }
 
 /// The origin of a read.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-enum Asker {
+enum ReadOrigin {
     /// A client of this server.
-    Here(ReadId),
+    Local(ReadId),
     /// A client of a follower.
-    There(ServerId, ReadId),
+    Follower(ServerId, ReadId),
 }
 
 /// A lease: after its round of heartbeats, a majority votes for no other candidate for some time (thesis §6.4.1). Its
 /// timer starts with the round, so late replies do not extend it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Lease {
+struct ReadLease {
     round: u64,
     /// True if a majority has answered.
     confirmed: bool,
@@ -68,15 +68,15 @@ struct Lease {
 /// The timers of the two leases.
 const LEASE_TIMERS: [Timer; 2] = [Timer::ReadLease, Timer::OtherReadLease];
 
-impl Reads {
+impl LeaderReads {
     /// Starts a round, for the heartbeat timer or for a read, and returns its number.
     pub(crate) fn begin_round(&mut self, beat: bool) -> u64 {
         self.round += 1;
         if beat {
             self.beat += 1;
-            self.beats.push_back(self.round);
-            if self.beats.len() > KEPT_BEATS {
-                self.beats.pop_front();
+            self.heartbeat_rounds.push_back(self.round);
+            if self.heartbeat_rounds.len() > KEPT_HEARTBEATS {
+                self.heartbeat_rounds.pop_front();
             }
         }
         self.round
@@ -87,13 +87,13 @@ impl Reads {
     }
 
     /// Returns the number of heartbeats sent. It is a measure of time, which rounds for reads are not.
-    pub(crate) fn beat(&self) -> u64 {
+    pub(crate) fn heartbeats(&self) -> u64 {
         self.beat
     }
 
     /// Returns the number of heartbeats that were sent up to a round, or 0 if that is too long ago.
-    pub(crate) fn beat_at(&self, round: u64) -> u64 {
-        match self.beats.iter().rev().position(|begun| *begun <= round) {
+    pub(crate) fn heartbeats_at(&self, round: u64) -> u64 {
+        match self.heartbeat_rounds.iter().rev().position(|begun| *begun <= round) {
             Some(later) => self.beat - later as u64,
             None => 0,
         }
@@ -101,7 +101,7 @@ impl Reads {
 
     /// Returns the timer of the current lease.
     pub(crate) fn lease(&self) -> Option<Timer> {
-        let holds = |lease: &Option<Lease>| lease.is_some_and(|lease| lease.confirmed);
+        let holds = |lease: &Option<ReadLease>| lease.is_some_and(|lease| lease.confirmed);
         self.leases.iter().position(holds).map(|place| LEASE_TIMERS[place])
     }
 
@@ -111,7 +111,7 @@ impl Reads {
     }
 
     pub(crate) fn waiting(&self) -> usize {
-        self.waiting.len() + self.early.len()
+        self.waiting.len() + self.too_early.len()
     }
 }
 
@@ -120,28 +120,28 @@ impl Node {
     /// Handles the read of a client at this server.
     pub(crate) fn read(&mut self, id: ReadId, rules: &impl RuleSet, out: &mut impl Sink) {
         match self.role {
-            Role::Leader { .. } => self.admit_read(Asker::Here(id), rules, out),
+            Role::Leader { .. } => self.admit_read(ReadOrigin::Local(id), rules, out),
             Role::Follower { leader: Some(leader), .. } => {
                 out.note(|| Note::ForwardsRead { leader });
-                if self.forwarded.len() == MOST_FORWARDED
-                    && let Some(oldest) = self.forwarded.pop_front()
+                if self.forwarded_reads.len() == MAX_FORWARDED_READS
+                    && let Some(oldest) = self.forwarded_reads.pop_front()
                 {
-                    self.fail_read(Asker::Here(oldest), Some(leader), out);
+                    self.fail_read(ReadOrigin::Local(oldest), Some(leader), out);
                 }
-                self.forwarded.push_back(id);
+                self.forwarded_reads.push_back(id);
                 self.send(leader, Message::ReadIndex { id }, out);
             }
-            _ => self.fail_read(Asker::Here(id), None, out),
+            _ => self.fail_read(ReadOrigin::Local(id), None, out),
         }
     }
 
     /// Handles the request of a follower on behalf of its client.
     pub(crate) fn receive_read_index(&mut self, from: ServerId, id: ReadId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let asker = Asker::There(from, id);
+        let origin = ReadOrigin::Follower(from, id);
         match &self.role {
-            Role::Leader { .. } => self.admit_read(asker, rules, out),
-            Role::Follower { leader, .. } => self.fail_read(asker, *leader, out),
-            Role::PreCandidate { .. } | Role::Candidate { .. } => self.fail_read(asker, None, out),
+            Role::Leader { .. } => self.admit_read(origin, rules, out),
+            Role::Follower { leader, .. } => self.fail_read(origin, *leader, out),
+            Role::PreCandidate { .. } | Role::Candidate { .. } => self.fail_read(origin, None, out),
         }
     }
 
@@ -153,39 +153,39 @@ impl Node {
         index: Option<Index>,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.forwarded.iter().position(|waiting| *waiting == id) else {
+        let Some(place) = self.forwarded_reads.iter().position(|waiting| *waiting == id) else {
             return out.note(|| Note::IgnoresLate { from });
         };
-        self.forwarded.remove(place);
+        self.forwarded_reads.remove(place);
         match index {
-            Some(index) => self.answer_read(Asker::Here(id), index, out),
-            None => self.fail_read(Asker::Here(id), None, out),
+            Some(index) => self.answer_read(ReadOrigin::Local(id), index, out),
+            None => self.fail_read(ReadOrigin::Local(id), None, out),
         }
     }
 }
 
 /// Confirmation of the leadership.
 impl Node {
-    fn admit_read(&mut self, asker: Asker, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn admit_read(&mut self, origin: ReadOrigin, rules: &impl RuleSet, out: &mut impl Sink) {
         let term = self.term();
         let knows = rules.may_read(self.committed_term(), term);
         let alone = self.tally(rules, |id| id == self.id).agreed;
         let (leases, index) = (self.config.reads == ReadMode::Lease, self.commit);
         let Role::Leader { reads, transfer, .. } = &mut self.role else { return };
         if !knows {
-            reads.early.push(asker);
+            reads.too_early.push(origin);
             return out.note(|| Note::ReadTooEarly { term });
         }
         let lease = leases && reads.lease().is_some() && transfer.is_none();
         if alone || !rules.read_needs_round(lease) {
             let by = if alone { Confirmed::Alone } else { Confirmed::Lease };
             out.note(|| Note::AnswersRead { index, by });
-            return self.answer_read(asker, index, out);
+            return self.answer_read(origin, index, out);
         }
         // Reads that arrive during a round share the next one.
         let round = reads.round + 1;
         let on_its_way = reads.waiting.front().is_some_and(|waiting| waiting.round <= reads.round);
-        reads.waiting.push_back(Waiting { asker, index, round });
+        reads.waiting.push_back(PendingRead { origin, index, round });
         out.note(|| Note::HoldsRead { index, round });
         if !on_its_way {
             self.begin_round(false, rules, out);
@@ -201,7 +201,7 @@ impl Node {
         }
         self.extend_lease(rules, out);
         while let Role::Leader { reads, .. } = &self.role
-            && let Some(Waiting { asker, index, round }) = reads.waiting.front().copied()
+            && let Some(PendingRead { origin, index, round }) = reads.waiting.front().copied()
             && round <= reads.round
             && self.is_confirmed(round, rules)
         {
@@ -209,7 +209,7 @@ impl Node {
                 reads.waiting.pop_front();
             }
             out.note(|| Note::AnswersRead { index, by: Confirmed::Round(round) });
-            self.answer_read(asker, index, out);
+            self.answer_read(origin, index, out);
         }
         if let Role::Leader { reads, .. } = &self.role
             && reads.waiting.front().is_some_and(|waiting| waiting.round > reads.round)
@@ -226,39 +226,39 @@ impl Node {
     /// Handles the reads that waited for the first committed entry of this term.
     pub(crate) fn answer_early_reads(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { reads, .. } = &mut self.role else { return };
-        if reads.early.is_empty() || !rules.may_read(self.committed_term(), self.term()) {
+        if reads.too_early.is_empty() || !rules.may_read(self.committed_term(), self.term()) {
             return;
         }
         let Role::Leader { reads, .. } = &mut self.role else { return };
-        for asker in core::mem::take(&mut reads.early) {
-            self.admit_read(asker, rules, out);
+        for origin in core::mem::take(&mut reads.too_early) {
+            self.admit_read(origin, rules, out);
         }
     }
 
-    fn answer_read(&mut self, asker: Asker, index: Index, out: &mut impl Sink) {
-        match asker {
-            Asker::Here(id) => out.push(Effect::Read(id, ReadAnswer::At(index))),
-            Asker::There(server, id) => self.send(server, Message::ReadIndexReply { id, index: Some(index) }, out),
+    fn answer_read(&mut self, origin: ReadOrigin, index: Index, out: &mut impl Sink) {
+        match origin {
+            ReadOrigin::Local(id) => out.push(Effect::Read(id, ReadAnswer::At(index))),
+            ReadOrigin::Follower(to, id) => self.send(to, Message::ReadIndexReply { id, index: Some(index) }, out),
         }
     }
 
-    fn fail_read(&self, asker: Asker, leader: Option<ServerId>, out: &mut impl Sink) {
+    fn fail_read(&self, origin: ReadOrigin, leader: Option<ServerId>, out: &mut impl Sink) {
         out.note(|| Note::FailsRead { leader });
-        match asker {
-            Asker::Here(id) => out.push(Effect::Read(id, ReadAnswer::NotLeader(leader))),
-            Asker::There(server, id) => self.send(server, Message::ReadIndexReply { id, index: None }, out),
+        match origin {
+            ReadOrigin::Local(id) => out.push(Effect::Read(id, ReadAnswer::NotLeader(leader))),
+            ReadOrigin::Follower(to, id) => self.send(to, Message::ReadIndexReply { id, index: None }, out),
         }
     }
 
     /// Fails all waiting reads after a change of the leader, also those of followers.
     pub(crate) fn fail_reads(&mut self, leader: Option<ServerId>, out: &mut impl Sink) {
         let (waiting, early) = match &mut self.role {
-            Role::Leader { reads, .. } => (core::mem::take(&mut reads.waiting), core::mem::take(&mut reads.early)),
+            Role::Leader { reads, .. } => (core::mem::take(&mut reads.waiting), core::mem::take(&mut reads.too_early)),
             _ => Default::default(),
         };
-        let forwarded = core::mem::take(&mut self.forwarded).into_iter().map(Asker::Here);
-        for asker in waiting.into_iter().map(|waiting| waiting.asker).chain(early).chain(forwarded) {
-            self.fail_read(asker, leader, out);
+        let forwarded_reads = core::mem::take(&mut self.forwarded_reads).into_iter().map(ReadOrigin::Local);
+        for origin in waiting.into_iter().map(|waiting| waiting.origin).chain(early).chain(forwarded_reads) {
+            self.fail_read(origin, leader, out);
         }
     }
 }
@@ -282,11 +282,11 @@ impl Node {
     pub(crate) fn begin_lease(&mut self, round: u64, out: &mut impl Sink) {
         let (leases, length) = (self.config.leases(), self.config.read_lease());
         let Role::Leader { reads, .. } = &mut self.role else { return };
-        if !leases || reads.handed_over || length == Time::ZERO {
+        if !leases || reads.sent_timeout_now || length == Time::ZERO {
             return;
         }
         if let Some(place) = reads.leases.iter().position(Option::is_none) {
-            reads.leases[place] = Some(Lease { round, confirmed: false });
+            reads.leases[place] = Some(ReadLease { round, confirmed: false });
             out.push(Effect::Arm(LEASE_TIMERS[place], length..length));
         }
     }
@@ -296,12 +296,12 @@ impl Node {
     fn extend_lease(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         for place in 0..LEASE_TIMERS.len() {
             let Role::Leader { reads, .. } = &self.role else { return };
-            let Some(Lease { round, confirmed: false }) = reads.leases[place] else { continue };
+            let Some(ReadLease { round, confirmed: false }) = reads.leases[place] else { continue };
             if !self.is_confirmed(round, rules) {
                 continue;
             }
             let Role::Leader { reads, .. } = &mut self.role else { return };
-            reads.leases[place] = Some(Lease { round, confirmed: true });
+            reads.leases[place] = Some(ReadLease { round, confirmed: true });
             let other = 1 - place;
             if reads.leases[other].take_if(|other| other.round < round).is_some() {
                 out.push(Effect::Disarm(LEASE_TIMERS[other]));
@@ -328,14 +328,14 @@ impl Node {
     /// Returns true if another server was told to start an election and the transfer has not ended. Its log is as long
     /// as this leader's only as long as nothing is appended here (thesis §3.10).
     pub(crate) fn awaits_successor(&self) -> bool {
-        matches!(&self.role, Role::Leader { transfer: Some(_), reads, .. } if reads.handed_over)
+        matches!(&self.role, Role::Leader { transfer: Some(_), reads, .. } if reads.sent_timeout_now)
     }
 
     /// Gives up all leases after a TimeoutNow request, because a majority can now vote for its target.
     pub(crate) fn give_up_read_leases(&mut self) {
         self.end_read_leases();
         if let Role::Leader { reads, .. } = &mut self.role {
-            reads.handed_over = true;
+            reads.sent_timeout_now = true;
         }
     }
 }
@@ -344,19 +344,19 @@ impl Node {
 impl Node {
     /// Respects a possible lease after a restart: the server may have answered a leader shortly before, and has
     /// forgotten it.
-    pub(crate) fn promise_at_start(&mut self, out: &mut impl Sink) {
+    pub(crate) fn respect_lease_at_start(&mut self, out: &mut impl Sink) {
         if self.term() > Term(0) && self.config.leases() {
             let least = self.config.election_timeout.start;
             out.push(Effect::Arm(Timer::Lease, least..least));
-            self.promise();
+            self.respect_lease();
         }
     }
 
     /// Records that the server has answered a leader. It votes for no other candidate for a minimum election timeout,
     /// even if it learns of a newer term, because the leader may not know this term. The timer for the end is already
     /// running.
-    pub(crate) fn promise(&mut self) {
-        self.promised |= self.config.leases();
+    pub(crate) fn respect_lease(&mut self) {
+        self.respects_lease |= self.config.leases();
     }
 }
 
@@ -366,14 +366,14 @@ mod tests {
 
     #[test]
     fn rounds_are_counted_and_of_the_late_ones_their_heartbeats() {
-        let mut reads = Reads::default();
+        let mut reads = LeaderReads::default();
         for beat in [true, false, true, true, false] {
             reads.begin_round(beat);
         }
-        assert_eq!((reads.round(), reads.beat()), (5, 3));
-        assert_eq!([0, 1, 2, 3, 4, 5].map(|round| reads.beat_at(round)), [0, 1, 1, 2, 3, 3]);
-        (0..2 * KEPT_BEATS).for_each(|_| _ = reads.begin_round(true));
-        assert_eq!(reads.beats.len(), KEPT_BEATS);
-        assert_eq!((reads.beat_at(5), reads.beat_at(reads.round() - 1)), (0, reads.beat() - 1));
+        assert_eq!((reads.round(), reads.heartbeats()), (5, 3));
+        assert_eq!([0, 1, 2, 3, 4, 5].map(|round| reads.heartbeats_at(round)), [0, 1, 1, 2, 3, 3]);
+        (0..2 * KEPT_HEARTBEATS).for_each(|_| _ = reads.begin_round(true));
+        assert_eq!(reads.heartbeat_rounds.len(), KEPT_HEARTBEATS);
+        assert_eq!((reads.heartbeats_at(5), reads.heartbeats_at(reads.round() - 1)), (0, reads.heartbeats() - 1));
     }
 }

@@ -49,7 +49,7 @@ pub enum Way {
 
 /// A new server that catches up (thesis §4.2.1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Joining {
+pub(crate) struct JoiningServer {
     pub(crate) server: ServerId,
     /// The number of the round, from 1. Each round sends the entries that were added during the previous one.
     round: u32,
@@ -60,13 +60,13 @@ pub(crate) struct Joining {
     /// The data that had arrived at the last check.
     seen: (Index, usize),
     /// The number of minimum election timeouts without progress.
-    silent: u32,
+    silent_timeouts: u32,
     /// True if it has caught up and becomes a voter as soon as the configuration can change.
     ready: bool,
 }
 
 /// The maximum number of rounds, and of election timeouts without progress, for a new server (thesis §4.2.1).
-const ROUNDS: u32 = 10;
+const MAX_CATCH_UP_ROUNDS: u32 = 10;
 
 /// Changes of the configuration.
 impl Node {
@@ -79,7 +79,7 @@ impl Node {
                 return out.push(Effect::Answer(id, Answer::HandingOver(to)));
             }
             role if matches!(role, Role::Leader { .. }) || !rules.changes_by_log() => {
-                let answer = match self.change(change, rules, out) {
+                let answer = match self.begin_change(change, rules, out) {
                     Ok(()) => Answer::Appended(self.log().last()),
                     Err(why) => {
                         out.note(|| Note::RefusesChange { why });
@@ -95,14 +95,14 @@ impl Node {
         out.push(Effect::Answer(id, Answer::NotLeader(leader)));
     }
 
-    fn change(&mut self, change: Change, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
+    fn begin_change(&mut self, change: Change, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
         let now = self.members().clone();
         let next = match change {
             Change::Leave if !now.is_joint() => return Err(NoChange::NotJoint),
             Change::Leave => now.left(),
             _ if now.is_joint() => return Err(NoChange::Joint),
             Change::Add(server) | Change::Promote(server) if now.listens(server) => {
-                return self.join(server, rules, out);
+                return self.begin_join(server, rules, out);
             }
             Change::Promote(server) => return Err(NoChange::NotALearner { server }),
             Change::Add(server) if now.votes(server) => return Err(NoChange::Same),
@@ -112,7 +112,7 @@ impl Node {
                 let learners = now.learners.iter().copied().chain([server]);
                 let next = Membership::with_learners(now.voters.iter().copied(), learners);
                 self.append_members(next, rules, out);
-                return self.join(server, rules, out);
+                return self.begin_join(server, rules, out);
             }
             Change::Remove(server) => {
                 let without = |all: &[ServerId]| all.iter().copied().filter(|id| *id != server).collect::<Vec<_>>();
@@ -165,18 +165,18 @@ impl Node {
     fn append_members(&mut self, membership: Membership, rules: &impl RuleSet, out: &mut impl Sink) {
         let membership = Arc::new(membership);
         if !rules.changes_by_log() {
-            let before = self.storage.put_membership(membership);
+            let before = self.storage.replace_membership(membership);
             self.note_members(&before, out);
-            return self.take_in_followers(rules, out);
+            return self.update_followers(rules, out);
         }
         let at = self.storage.append(Payload::Membership(membership.clone()), out);
         out.note(|| Note::ChangesMembers { at, membership });
-        self.take_in_followers(rules, out);
+        self.update_followers(rules, out);
         self.replicate(out);
     }
 
     /// Updates the list of followers: the servers in the configuration, and those that must learn of their removal.
-    fn take_in_followers(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn update_followers(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         let (others, last) = (self.recipients(), self.log().last_index());
         let members = self.storage.memberships().latest();
         let Role::Leader { followers, transfer, joining, reads, .. } = &mut self.role else { return };
@@ -185,10 +185,11 @@ impl Node {
         for server in others.iter().copied() {
             if !followers.iter().any(|progress| progress.server == server) {
                 let mut progress = Progress::new(server, last.previous());
-                if let Some(left) = self.once_known.iter().position(|known| known.server == server) {
-                    let left = self.once_known.swap_remove(left);
-                    (progress.since, progress.until) = (left.since, left.until);
-                    returns_at_once |= left.since > reads.round();
+                if let Some(left) = self.former_followers.iter().position(|known| known.server == server) {
+                    let left = self.former_followers.swap_remove(left);
+                    (progress.first_valid_round, progress.last_index_at_reset) =
+                        (left.first_valid_round, left.last_index_at_reset);
+                    returns_at_once |= left.first_valid_round > reads.round();
                 }
                 followers.push(progress);
             }
@@ -211,16 +212,20 @@ impl Node {
 
     /// Tells the servers outside the committed configuration that they are removed, and stops sending to them. A server
     /// that knows of its removal starts no election (§6).
-    fn let_go(&mut self, out: &mut impl Sink) {
+    fn release_removed_followers(&mut self, out: &mut impl Sink) {
         while let Role::Leader { followers, .. } = &self.role
             && let Some(place) = followers.iter().position(|progress| !self.members().contains(progress.server))
         {
-            self.tell_commit_to(place, out);
-            let until = self.log().last_index();
+            self.announce_commit_to(place, out);
+            let last_index_at_reset = self.log().last_index();
             if let Role::Leader { followers, reads, .. } = &mut self.role {
                 // If it joins again, its disk can be a new one. Replies to earlier requests then prove nothing.
-                let since = reads.round() + 1;
-                self.once_known.push(Progress { since, until, ..followers.remove(place) });
+                let first_valid_round = reads.round() + 1;
+                self.former_followers.push(Progress {
+                    first_valid_round,
+                    last_index_at_reset,
+                    ..followers.remove(place)
+                });
             }
         }
     }
@@ -230,7 +235,7 @@ impl Node {
     pub(crate) fn continue_reconfiguration(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         let committed = self.storage.memberships().latest_index() <= self.commit;
         if committed {
-            self.let_go(out);
+            self.release_removed_followers(out);
         }
         let now = self.members();
         if now.is_joint() {
@@ -288,10 +293,10 @@ impl Node {
     }
 
     /// Returns true if a configuration that may be in force gives this server a vote.
-    pub(crate) fn has_vote(&self) -> bool {
-        let committed = self.commit.max(self.removed.index);
+    pub(crate) fn may_be_voter(&self) -> bool {
+        let committed = self.commit.max(self.removed_at.index);
         let mut possible = self.storage.memberships().possible(committed);
-        self.log().last() >= self.removed && possible.any(|membership| membership.votes(self.id))
+        self.log().last() >= self.removed_at && possible.any(|membership| membership.votes(self.id))
     }
 
     /// Refuses a candidate that is not a voter of the committed configuration, so that it learns of its removal. This is
@@ -326,16 +331,16 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.leads() || committed.index <= self.commit || committed <= self.removed {
+        if self.leads() || committed.index <= self.commit || committed <= self.removed_at {
             return out.note(|| Note::IgnoresLate { from });
         }
         out.note(|| Note::HearsRefusal { from, reason: VoteRefusal::Removed { committed } });
         if self.log().holds(committed) {
             self.commit_to(committed.index, |_, index| Note::LearnsCommit { index }, out);
         } else {
-            self.removed = committed;
+            self.removed_at = committed;
         }
-        if !matches!(self.role, Role::Follower { .. }) && !self.has_vote() {
+        if !matches!(self.role, Role::Follower { .. }) && !self.may_be_voter() {
             self.follow(None, rules, out);
         }
     }
@@ -346,24 +351,24 @@ impl Node {
     /// Checks that no other server is being added. The next one can follow when the current one has caught up.
     fn may_join(&self) -> Result<(), NoChange> {
         match self.role {
-            Role::Leader { joining: Some(Joining { server, .. }), .. } => Err(NoChange::CatchingUp { server }),
+            Role::Leader { joining: Some(JoiningServer { server, .. }), .. } => Err(NoChange::CatchingUp { server }),
             _ => Ok(()),
         }
     }
 
-    fn join(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
+    fn begin_join(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
         self.may_join()?;
-        let (to, seen) = (self.log().last_index(), self.arrived_at(server));
+        let (to, seen) = (self.log().last_index(), self.replicated_to(server));
         let Role::Leader { joining, .. } = &mut self.role else { return Ok(()) };
-        *joining = Some(Joining { server, round: 1, to, slow: false, seen, silent: 0, ready: false });
+        *joining = Some(JoiningServer { server, round: 1, to, slow: false, seen, silent_timeouts: 0, ready: false });
         self.begin_catch_up(out);
         // A learner may already have the whole log.
-        self.caught_up(server, rules, out);
+        self.check_catch_up(server, rules, out);
         Ok(())
     }
 
     fn begin_catch_up(&self, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(Joining { server, round, to, .. }), .. } = self.role else { return };
+        let Role::Leader { joining: Some(JoiningServer { server, round, to, .. }), .. } = self.role else { return };
         out.note(|| Note::CatchesUp { server, round, to });
         self.arm_catch_up(out);
     }
@@ -374,7 +379,7 @@ impl Node {
     }
 
     /// Returns how much of the log, or of a snapshot, a server is known to have.
-    fn arrived_at(&self, server: ServerId) -> (Index, usize) {
+    fn replicated_to(&self, server: ServerId) -> (Index, usize) {
         match self.progress_of(server) {
             Some(Progress { matched, state: State::Snapshot { offset, .. }, .. }) => (*matched, *offset),
             Some(progress) => (progress.matched, 0),
@@ -384,15 +389,15 @@ impl Node {
 
     /// Ends a round that was too slow. It must take less than an election timeout, so that the cluster never waits
     /// longer for the new server than for a new leader. The leader gives up a server without progress.
-    pub(crate) fn catch_up_is_slow(&mut self, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(Joining { server, .. }), .. } = self.role else { return };
-        let arrived = self.arrived_at(server);
+    pub(crate) fn catch_up_timeout(&mut self, out: &mut impl Sink) {
+        let Role::Leader { joining: Some(JoiningServer { server, .. }), .. } = self.role else { return };
+        let arrived = self.replicated_to(server);
         let Role::Leader { joining, .. } = &mut self.role else { return };
         let Some(current) = joining.as_mut().filter(|joining| !joining.ready) else { return };
         current.slow = true;
-        current.silent = if arrived == current.seen { current.silent + 1 } else { 0 };
+        current.silent_timeouts = if arrived == current.seen { current.silent_timeouts + 1 } else { 0 };
         current.seen = arrived;
-        if current.silent == ROUNDS {
+        if current.silent_timeouts == MAX_CATCH_UP_ROUNDS {
             return self.give_up_catch_up(out);
         }
         self.arm_catch_up(out);
@@ -400,7 +405,7 @@ impl Node {
 
     fn give_up_catch_up(&mut self, out: &mut impl Sink) {
         if let Role::Leader { joining, .. } = &mut self.role
-            && let Some(Joining { server, .. }) = joining.take()
+            && let Some(JoiningServer { server, .. }) = joining.take()
         {
             out.push(Effect::Disarm(Timer::CatchUp));
             out.note(|| Note::GivesUpCatchUp { server });
@@ -408,7 +413,7 @@ impl Node {
     }
 
     /// Checks after an acknowledgement whether the new server has finished its round.
-    pub(crate) fn caught_up(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn check_catch_up(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { joining: Some(_), .. } = self.role else { return };
         let last = self.log().last_index();
         let Some(matched) = self.progress_of(server).map(|progress| progress.matched) else { return };
@@ -421,17 +426,19 @@ impl Node {
             out.push(Effect::Disarm(Timer::CatchUp));
             return self.promote_if_ready(rules, out);
         }
-        if current.round == ROUNDS {
+        if current.round == MAX_CATCH_UP_ROUNDS {
             return self.give_up_catch_up(out);
         }
-        *current = Joining { round: current.round + 1, to: last, slow: false, ..*current };
+        *current = JoiningServer { round: current.round + 1, to: last, slow: false, ..*current };
         self.begin_catch_up(out);
         // If no entries were added, the next round ends at once.
-        self.caught_up(server, rules, out);
+        self.check_catch_up(server, rules, out);
     }
 
     fn promote_if_ready(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(Joining { server, ready: true, .. }), .. } = self.role else { return };
+        let Role::Leader { joining: Some(JoiningServer { server, ready: true, .. }), .. } = self.role else {
+            return;
+        };
         if self.members().is_joint() || self.may_change(rules).is_err() || self.awaits_successor() {
             return;
         }

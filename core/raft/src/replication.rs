@@ -18,17 +18,17 @@ use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
 impl Node {
     /// Handles a client's command: the leader appends and replicates it, and other servers name the leader (§5.3, §8).
     pub(crate) fn propose(&mut self, id: ProposalId, command: Command, out: &mut impl Sink) {
-        self.take_commands(id, |node, out| node.storage.append(Payload::Command(command), out), out);
+        self.append_or_redirect(id, |node, out| node.storage.append(Payload::Command(command), out), out);
     }
 
     /// Appends several commands with one disk write, and replicates them together.
     pub(crate) fn propose_batch(&mut self, id: ProposalId, commands: Vec<Command>, out: &mut impl Sink) {
         if !commands.is_empty() {
-            self.take_commands(id, |node, out| node.storage.append_all(commands, out), out);
+            self.append_or_redirect(id, |node, out| node.storage.append_all(commands, out), out);
         }
     }
 
-    fn take_commands<S: Sink>(
+    fn append_or_redirect<S: Sink>(
         &mut self,
         id: ProposalId,
         append: impl FnOnce(&mut Node, &mut S) -> Position,
@@ -82,7 +82,7 @@ impl Node {
     }
 
     fn send_heartbeat(&mut self, place: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
-        let (streaming, beat) = (self.config.streams(), self.beat());
+        let (streaming, beat) = (self.config.streams(), self.heartbeats());
         let Some(progress) = self.follower_mut(place) else { return };
         if progress.piece_is_lost(beat) {
             self.send_snapshot(place, out);
@@ -115,17 +115,17 @@ impl Node {
 
     /// Asks a follower, without new entries, for the end of its log. If all messages of a full window were lost, this
     /// starts replication again.
-    fn ask_for_the_end(&mut self, place: usize, out: &mut impl Sink) {
+    fn probe_last_sent(&mut self, place: usize, out: &mut impl Sink) {
         let Some(progress) = self.follower_mut(place) else { return };
         // A follower in probe mode receives its missing entries anyway.
         if progress.is_pipelined() {
             let end = progress.next.previous();
-            self.ask_about(place, end, out);
+            self.probe_at(place, end, out);
         }
     }
 
     /// Asks a follower, without new entries, whether its log contains an entry.
-    pub(crate) fn ask_about(&mut self, place: usize, index: Index, out: &mut impl Sink) {
+    pub(crate) fn probe_at(&mut self, place: usize, index: Index, out: &mut impl Sink) {
         let (commit, round) = (self.commit, self.round());
         let Some(server) = self.follower_mut(place).map(|progress| progress.server) else { return };
         let Some(previous) = self.log().position(index) else { return };
@@ -152,7 +152,7 @@ impl Node {
 
     /// Sends the next entries, or the snapshot if they were removed (§7).
     pub(crate) fn send_entries(&mut self, place: usize, out: &mut impl Sink) {
-        let (commit, round, beat) = (self.commit, self.round(), self.beat());
+        let (commit, round, beat) = (self.commit, self.round(), self.heartbeats());
         let Role::Leader { followers, .. } = &mut self.role else { return };
         let progress = &mut followers[place];
         let (server, next) = (progress.server, progress.next);
@@ -177,19 +177,19 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let last = self.log().last_index();
-        let Some(place) = self.place_of(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if !self.counts(place, matched, round, out) {
+        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        if !self.admit_ack(place, matched, round, out) {
             return;
         }
-        self.acknowledged(place, matched.min(last), rules, out);
+        self.record_match(place, matched.min(last), rules, out);
         // The commit can have changed the cluster or the role, and with it the positions in the list (§6).
-        let Some(place) = self.place_of(from) else { return };
+        let Some(place) = self.follower_place(from) else { return };
         let Role::Leader { followers, reads, .. } = &self.role else { return };
-        let beat = reads.beat_at(round);
+        let beat = reads.heartbeats_at(round);
         let overdue = followers.get(place).is_some_and(|progress| progress.is_overdue(round, beat));
-        self.answered_after(place, round, beat, rules, out);
+        self.record_reply_at(place, round, beat, rules, out);
         if overdue {
-            self.ask_for_the_end(place, out);
+            self.probe_last_sent(place, out);
         }
         let pipelined = matches!(self.config.replication, Replication::Pipelined(_));
         if let Some(progress) = self.follower_mut(place)
@@ -207,15 +207,17 @@ impl Node {
     ///
     /// Replies about streams and snapshots have no round. They count for entries that are newer than this moment, and for
     /// committed ones. For other entries, the leader asks again.
-    pub(crate) fn counts(&mut self, place: usize, matched: Index, round: u64, out: &mut impl Sink) -> bool {
+    pub(crate) fn admit_ack(&mut self, place: usize, matched: Index, round: u64, out: &mut impl Sink) -> bool {
         let commit = self.commit;
         let Some(progress) = self.follower_mut(place) else { return false };
-        if round >= progress.since || round == 0 && (matched > progress.until || matched <= commit) {
+        if round >= progress.first_valid_round
+            || round == 0 && (matched > progress.last_index_at_reset || matched <= commit)
+        {
             return true;
         }
         let from = progress.server;
         if round == 0 {
-            self.ask_about(place, matched, out);
+            self.probe_at(place, matched, out);
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
@@ -226,39 +228,39 @@ impl Node {
     pub(crate) fn replicate_after_answer(&mut self, place: usize, out: &mut impl Sink) {
         self.replicate_to(place, out);
         if self.config.eager_commit {
-            self.tell_commit_to(place, out);
+            self.announce_commit_to(place, out);
         }
     }
 
     /// Records that a follower has entries on disk that match this leader's log.
-    pub(crate) fn acknowledged(&mut self, place: usize, matched: Index, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn record_match(&mut self, place: usize, matched: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { followers, reads, .. } = &mut self.role else { return };
         let Some(progress) = followers.get_mut(place) else { return };
         let follower = progress.server;
         if !progress.acknowledge(matched) {
             return;
         }
-        progress.grown_in = reads.round();
+        progress.matched_in_round = reads.round();
         out.note(|| Note::Matches { follower, matched });
         let advanced = matched > self.commit && self.advance_commit(rules, out);
         if !advanced {
             self.note_not_committed(matched, rules, out);
         }
-        self.caught_up(follower, rules, out);
+        self.check_catch_up(follower, rules, out);
         if advanced {
-            self.committed(rules, out);
+            self.after_commit(rules, out);
         }
     }
 
     /// Records a follower's reply to a round of heartbeats.
-    pub(crate) fn answered(&mut self, place: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn record_reply(&mut self, place: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { reads, .. } = &self.role else { return };
-        let beat = reads.beat_at(round);
-        self.answered_after(place, round, beat, rules, out);
+        let beat = reads.heartbeats_at(round);
+        self.record_reply_at(place, round, beat, rules, out);
     }
 
     /// Records the reply to a round that started after `beat` heartbeats.
-    fn answered_after(&mut self, place: usize, round: u64, beat: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn record_reply_at(&mut self, place: usize, round: u64, beat: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let Some(progress) = self.follower_mut(place) else { return };
         let follower = progress.server;
         if progress.answered(round, beat) {
@@ -279,17 +281,17 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.place_of(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let agrees = match self.config.backtrack {
             Backtrack::Entry => last,
             Backtrack::Term => self.log().last_not_newer(hint.index, hint.term).index,
         };
         let Some(progress) = self.follower_mut(place) else { return };
-        if round < progress.since {
+        if round < progress.first_valid_round {
             return out.note(|| Note::IgnoresLate { from });
         }
         if progress.has_lost(previous, last, round) {
-            self.start_over(place, agrees, rules, out);
+            self.resend_lost(place, agrees, rules, out);
         } else if progress.back_off(previous, agrees) {
             let next = progress.next;
             out.note(|| Note::Backtracks { follower: from, next });
@@ -297,18 +299,18 @@ impl Node {
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
-        self.acknowledged(place, rules.refusal_proves(previous), rules, out);
-        if let Some(place) = self.place_of(from) {
-            self.answered(place, round, rules, out);
+        self.record_match(place, rules.refusal_proves(previous), rules, out);
+        if let Some(place) = self.follower_place(from) {
+            self.record_reply(place, round, rules, out);
         }
     }
 
     /// Sends a follower again what its disk has lost. A new round tells the replies of now from earlier ones.
-    fn start_over(&mut self, place: usize, agrees: Index, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn resend_lost(&mut self, place: usize, agrees: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let (round, last) = (self.round() + 1, self.log().last_index());
         let Some(progress) = self.follower_mut(place) else { return };
         let (follower, matched) = (progress.server, progress.matched);
-        progress.start_over(agrees, round, last);
+        progress.reset_after_loss(agrees, round, last);
         out.note(|| Note::FindsLoss { follower, matched });
         self.begin_round(false, rules, out);
         self.replicate_to(place, out);
@@ -316,24 +318,24 @@ impl Node {
 
     /// Handles the consequences of a commit: the leader may step down, joint consensus may end, reads may be answered,
     /// and the followers may have to learn the commit index.
-    pub(crate) fn committed(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn after_commit(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         if self.config.eager_commit {
-            self.tell_commit(out);
+            self.announce_commit(out);
         }
         self.continue_reconfiguration(rules, out);
         self.answer_early_reads(rules, out);
     }
 
-    fn tell_commit(&mut self, out: &mut impl Sink) {
+    fn announce_commit(&mut self, out: &mut impl Sink) {
         let Role::Leader { followers, .. } = &self.role else { return };
         let count = followers.len();
         for place in 0..count {
-            self.tell_commit_to(place, out);
+            self.announce_commit_to(place, out);
         }
     }
 
     /// Sends a follower the commit index if it is new for the follower.
-    pub(crate) fn tell_commit_to(&mut self, place: usize, out: &mut impl Sink) {
+    pub(crate) fn announce_commit_to(&mut self, place: usize, out: &mut impl Sink) {
         let commit = self.commit;
         if let Some(progress) = self.follower_mut(place)
             && progress.told < commit.min(progress.matched)
@@ -351,9 +353,9 @@ impl Node {
     }
 
     /// Returns the number of rounds that the heartbeat timer has started.
-    pub(crate) fn beat(&self) -> u64 {
+    pub(crate) fn heartbeats(&self) -> u64 {
         match &self.role {
-            Role::Leader { reads, .. } => reads.beat(),
+            Role::Leader { reads, .. } => reads.heartbeats(),
             _ => 0,
         }
     }
@@ -365,7 +367,7 @@ impl Node {
         }
     }
 
-    pub(crate) fn place_of(&self, server: ServerId) -> Option<usize> {
+    pub(crate) fn follower_place(&self, server: ServerId) -> Option<usize> {
         match &self.role {
             Role::Leader { followers, .. } => followers.iter().position(|p| p.server == server),
             _ => None,
@@ -470,8 +472,8 @@ impl Node {
             // Two leaders of one term are impossible, except with a broken rule. They then continue.
             return out.note(|| Note::IgnoresLate { from });
         }
-        self.recognise(from, rules, out);
-        match self.accept(previous, entries, commit, rules, out) {
+        self.recognise_leader(from, rules, out);
+        match self.accept_entries(previous, entries, commit, rules, out) {
             Ok(matched) => {
                 let reply = self.envelope(from, Message::AppendAccepted { matched, round });
                 self.storage.send_when_durable(reply, out);
@@ -481,7 +483,7 @@ impl Node {
     }
 
     /// Stores entries after a matching position and learns the commit index. Returns the last matching index.
-    pub(crate) fn accept(
+    pub(crate) fn accept_entries(
         &mut self,
         previous: Position,
         entries: Entries,
@@ -499,14 +501,14 @@ impl Node {
             });
         }
         let matched = Index(previous.index.0 + entries.len() as u64);
-        self.store(previous.index, entries, rules, out);
+        self.store_entries(previous.index, entries, rules, out);
         let commit = rules.follower_commit(commit, matched, self.log().last_index());
         self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
         Ok(matched)
     }
 
     /// Follows the leader of this term and restarts the election timer (§5.2).
-    pub(crate) fn recognise(&mut self, leader: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn recognise_leader(&mut self, leader: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
         let known = match self.role {
             Role::Follower { leader, .. } => leader,
             _ => {
@@ -526,7 +528,7 @@ impl Node {
     }
 
     /// Stores new entries. Removes existing ones only after a conflict (§5.3).
-    fn store(&mut self, previous: Index, entries: Entries, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn store_entries(&mut self, previous: Index, entries: Entries, rules: &impl RuleSet, out: &mut impl Sink) {
         let base = self.log().base().index;
         let is_new = |(entry, index): (&Entry, u64)| {
             let own = self.log().term(Index(index));

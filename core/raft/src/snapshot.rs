@@ -80,7 +80,7 @@ impl fmt::Debug for Image {
 
 /// A snapshot whose first chunks have arrived.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Incoming {
+pub(crate) struct PartialSnapshot {
     last: Position,
     bytes: alloc::vec::Vec<u8>,
 }
@@ -106,7 +106,7 @@ impl Node {
 impl Node {
     /// Sends the next chunk of the snapshot to a follower that needs removed entries.
     pub(crate) fn send_snapshot(&mut self, place: usize, out: &mut impl Sink) {
-        let beat = self.beat();
+        let beat = self.heartbeats();
         let Role::Leader { followers, .. } = &mut self.role else { return };
         let progress = &mut followers[place];
         let server = progress.server;
@@ -141,7 +141,7 @@ impl Node {
         received: usize,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.place_of(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let Role::Leader { followers, .. } = &mut self.role else { return };
         match &mut followers[place].state {
             State::Snapshot { snapshot, offset, .. } if snapshot.last == of && at == *offset && received != at => {
@@ -177,18 +177,18 @@ impl Node {
         if self.leads() {
             return out.note(|| Note::IgnoresLate { from });
         }
-        self.recognise(from, rules, out);
+        self.recognise_leader(from, rules, out);
         if !rules.snapshot_is_news(last.index, self.commit) {
             // The follower has all these entries and possibly more, and tells the leader (§7).
             out.note(|| Note::IgnoresSnapshot { last, commit: self.commit });
             let reply = self.envelope(from, Message::AppendAccepted { matched: self.commit, round: 0 });
             return self.storage.send_when_durable(reply, out);
         }
-        let incoming = match self.incoming.take() {
+        let incoming = match self.partial_snapshot.take() {
             Some(incoming) if incoming.last == last => incoming,
-            _ => Incoming { last, bytes: alloc::vec::Vec::new() },
+            _ => PartialSnapshot { last, bytes: alloc::vec::Vec::new() },
         };
-        let incoming = self.incoming.insert(incoming);
+        let incoming = self.partial_snapshot.insert(incoming);
         if offset == incoming.bytes.len() {
             incoming.bytes.extend_from_slice(piece);
         }
@@ -197,15 +197,15 @@ impl Node {
             return self.send(from, Message::PieceAccepted { last, offset, received }, out);
         }
         let image = Image::from(&incoming.bytes[..]);
-        self.incoming = None;
-        self.install(Snapshot { last, membership, image }, rules, out);
+        self.partial_snapshot = None;
+        self.install_snapshot(Snapshot { last, membership, image }, rules, out);
         let reply = self.envelope(from, Message::AppendAccepted { matched: last.index, round: 0 });
         self.storage.send_when_durable(reply, out);
     }
 
     /// Installs a snapshot. If the log contains its last entry, the entries after it are kept. Otherwise the whole log
     /// is removed (§7).
-    fn install(&mut self, snapshot: Snapshot, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn install_snapshot(&mut self, snapshot: Snapshot, rules: &impl RuleSet, out: &mut impl Sink) {
         let last = snapshot.last;
         let base = possible_base(rules.snapshot_base(last, self.log().term(last.index)), last);
         let kept = self.log().holds(base);

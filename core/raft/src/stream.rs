@@ -22,23 +22,23 @@ use crate::step::{Effect, Sink, Timer};
 
 /// A follower's side of its streams.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Inflow {
-    pub(crate) stage: Stage,
+pub(crate) struct FollowerStream {
+    pub(crate) stage: StreamStage,
     /// The number of times that the follower's timeout was doubled: a batch may take longer than any fixed time, and
     /// repeated requests would only add to the traffic of the link.
-    doubled: u32,
+    doublings: u32,
 }
 
-impl Inflow {
-    pub(crate) const CLOSED: Inflow = Inflow { stage: Stage::Closed, doubled: 0 };
+impl FollowerStream {
+    pub(crate) const CLOSED: FollowerStream = FollowerStream { stage: StreamStage::Closed, doublings: 0 };
 }
 
 /// The maximum number of doublings of a minimum election timeout for which a follower waits: some seconds.
-const MOST_DOUBLED: u32 = 5;
+const MAX_DOUBLINGS: u32 = 5;
 
 /// The progress of a stream.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum Stage {
+pub(crate) enum StreamStage {
     /// There is no stream.
     Closed,
     /// The follower has asked for a stream.
@@ -49,7 +49,7 @@ pub(crate) enum Stage {
         /// The last index up to which the log matches the leader's.
         verified: Index,
         /// True if more entries are expected, and a timer is running.
-        awaits: bool,
+        expects_more: bool,
     },
 }
 
@@ -75,34 +75,34 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.place_of(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if !self.counts(place, verified, round, out) {
+        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        if !self.admit_ack(place, verified, round, out) {
             return;
         }
-        self.ask_in_doubt(place, verified, round, out);
+        self.probe_suspected_loss(place, verified, round, out);
         self.stream_verified(place, verified, rules, out);
-        if let Some(place) = self.place_of(from) {
-            self.answered(place, round, rules, out);
+        if let Some(place) = self.follower_place(from) {
+            self.record_reply(place, round, rules, out);
         }
     }
 
     /// Asks a follower about the last entry that it is known to have, if its stream started earlier and still ends
     /// earlier. A rejection then shows that it has lost entries.
-    fn ask_in_doubt(&mut self, place: usize, verified: Index, round: u64, out: &mut impl Sink) {
+    fn probe_suspected_loss(&mut self, place: usize, verified: Index, round: u64, out: &mut impl Sink) {
         if let Some(progress) = self.follower_mut(place)
-            && progress.doubted
-            && round > progress.grown_in
+            && progress.suspects_loss
+            && round > progress.matched_in_round
         {
-            progress.doubted = false;
+            progress.suspects_loss = false;
             let matched = progress.matched;
             if verified < matched {
-                self.ask_about(place, matched, out);
+                self.probe_at(place, matched, out);
             }
         }
     }
 
     /// Handles a follower's request for a stream.
-    pub(crate) fn receive_open(
+    pub(crate) fn receive_stream_open(
         &mut self,
         from: ServerId,
         epoch: u64,
@@ -110,7 +110,7 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.place_of(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let own_term = self.log().term(last.index);
         if !rules.stream_begins(last, own_term) {
             let at = self.log().last_not_newer(last.index, last.term);
@@ -125,7 +125,7 @@ impl Node {
         // entries, or the request is late. Its reply to the next heartbeat decides.
         if let Some(progress) = self.follower_mut(place)
             && last.index < progress.matched
-            && core::mem::replace(&mut progress.doubted, true)
+            && core::mem::replace(&mut progress.suspects_loss, true)
         {
             return;
         }
@@ -137,14 +137,14 @@ impl Node {
         // The first message only confirms the position, because entries can take a long time.
         let nothing = Entries::default();
         self.send(from, Message::StreamEntries { epoch, previous: last, entries: nothing, commit: self.commit }, out);
-        if self.counts(place, last.index, 0, out) {
+        if self.admit_ack(place, last.index, 0, out) {
             self.stream_verified(place, last.index, rules, out);
         }
     }
 
     /// Continues or starts a snapshot, because the follower needs removed entries (§7).
     fn resume_snapshot(&mut self, place: usize, out: &mut impl Sink) {
-        let beat = self.beat();
+        let beat = self.heartbeats();
         if let Some(progress) = self.follower_mut(place)
             && matches!(progress.state, State::Snapshot { .. })
             && !progress.piece_is_lost(beat)
@@ -163,8 +163,8 @@ impl Node {
         out: &mut impl Sink,
     ) {
         // Acknowledgements of an older stream in this term are valid, too.
-        let Some(place) = self.place_of(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if self.counts(place, matched, 0, out) {
+        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        if self.admit_ack(place, matched, 0, out) {
             self.stream_verified(place, matched, rules, out);
         }
     }
@@ -172,8 +172,8 @@ impl Node {
     /// Records that a follower's log matches this leader's up to an index, on disk.
     fn stream_verified(&mut self, place: usize, verified: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let Some(from) = self.follower_mut(place).map(|progress| progress.server) else { return };
-        self.acknowledged(place, verified.min(self.log().last_index()), rules, out);
-        if let Some(place) = self.place_of(from) {
+        self.record_match(place, verified.min(self.log().last_index()), rules, out);
+        if let Some(place) = self.follower_place(from) {
             self.replicate_after_answer(place, out);
         }
         self.continue_transfer(from, rules, out);
@@ -194,19 +194,19 @@ impl Node {
         if self.leads() {
             return out.note(|| Note::IgnoresLate { from });
         }
-        self.recognise(from, rules, out);
-        let verified = match self.stage() {
-            Stage::Open { verified, .. } => verified,
-            Stage::Opening { .. } | Stage::Closed => Index(0),
+        self.recognise_leader(from, rules, out);
+        let verified = match self.stream_stage() {
+            StreamStage::Open { verified, .. } => verified,
+            StreamStage::Opening { .. } | StreamStage::Closed => Index(0),
         };
         let commit = rules.heartbeat_commit(commit, verified, self.log().last_index());
         self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
-        match self.stage() {
-            Stage::Closed => self.open_stream(1, self.log().last(), out),
-            Stage::Opening { .. } => {}
-            Stage::Open { verified: known, awaits, .. } => {
+        match self.stream_stage() {
+            StreamStage::Closed => self.open_stream(1, self.log().last(), out),
+            StreamStage::Opening { .. } => {}
+            StreamStage::Open { verified: known, expects_more, .. } => {
                 // A leader without a stream has closed it, unless this heartbeat is older than the stream.
-                if sent.is_none_or(|sent| sent > known) && !awaits {
+                if sent.is_none_or(|sent| sent > known) && !expects_more {
                     self.await_stream(out);
                 }
             }
@@ -216,30 +216,30 @@ impl Node {
         self.storage.send_when_durable(reply, out);
     }
 
-    fn stage(&self) -> Stage {
+    fn stream_stage(&self) -> StreamStage {
         match self.role {
-            Role::Follower { inflow, .. } => inflow.stage,
-            _ => Stage::Closed,
+            Role::Follower { stream, .. } => stream.stage,
+            _ => StreamStage::Closed,
         }
     }
 
-    fn inflow_mut(&mut self) -> Option<&mut Inflow> {
+    fn stream_mut(&mut self) -> Option<&mut FollowerStream> {
         match &mut self.role {
-            Role::Follower { inflow, .. } => Some(inflow),
+            Role::Follower { stream, .. } => Some(stream),
             _ => None,
         }
     }
 
-    fn set_stage(&mut self, stage: Stage) {
-        if let Some(inflow) = self.inflow_mut() {
-            inflow.stage = stage;
+    fn set_stream_stage(&mut self, stage: StreamStage) {
+        if let Some(stream) = self.stream_mut() {
+            stream.stage = stage;
         }
     }
 
     /// Asks the leader for the entries after a position in the server's own log.
     fn open_stream(&mut self, epoch: u64, last: Position, out: &mut impl Sink) {
         let Role::Follower { leader: Some(leader), .. } = self.role else { return };
-        self.set_stage(Stage::Opening { epoch });
+        self.set_stream_stage(StreamStage::Opening { epoch });
         self.arm_stream(out);
         out.note(|| Note::AsksForStream { of: leader, after: last, epoch });
         let request = self.envelope(leader, Message::StreamOpen { epoch, last });
@@ -247,41 +247,41 @@ impl Node {
     }
 
     fn arm_stream(&self, out: &mut impl Sink) {
-        let Role::Follower { inflow, .. } = self.role else { return };
+        let Role::Follower { stream, .. } = self.role else { return };
         // The request is short. A batch can be long, and it arrives after earlier ones.
         let timeout = self.config.election_timeout.start.0;
-        let least = if matches!(inflow.stage, Stage::Open { .. }) { 4 * timeout } else { timeout };
-        let patience = Time((least << inflow.doubled).min(timeout << MOST_DOUBLED));
+        let least = if matches!(stream.stage, StreamStage::Open { .. }) { 4 * timeout } else { timeout };
+        let patience = Time((least << stream.doublings).min(timeout << MAX_DOUBLINGS));
         out.push(Effect::Arm(Timer::Stream, patience..patience));
     }
 
     fn await_stream(&mut self, out: &mut impl Sink) {
-        if let Some(Inflow { stage: Stage::Open { awaits, .. }, .. }) = self.inflow_mut() {
-            *awaits = true;
+        if let Some(FollowerStream { stage: StreamStage::Open { expects_more, .. }, .. }) = self.stream_mut() {
+            *expects_more = true;
             self.arm_stream(out);
         }
     }
 
     /// Nothing came for long although there was something to come.
-    pub(crate) fn stream_is_stuck(&mut self, out: &mut impl Sink) {
-        let Some(inflow) = self.inflow_mut().filter(|inflow| inflow.stage != Stage::Closed) else { return };
-        inflow.doubled = (inflow.doubled + 1).min(MOST_DOUBLED);
+    pub(crate) fn stream_timeout(&mut self, out: &mut impl Sink) {
+        let Some(stream) = self.stream_mut().filter(|stream| stream.stage != StreamStage::Closed) else { return };
+        stream.doublings = (stream.doublings + 1).min(MAX_DOUBLINGS);
         out.note(|| Note::StreamIsStuck);
         self.reopen_stream(out);
     }
 
     fn reopen_stream(&mut self, out: &mut impl Sink) {
-        match self.stage() {
-            Stage::Opening { epoch } | Stage::Open { epoch, .. } => {
+        match self.stream_stage() {
+            StreamStage::Opening { epoch } | StreamStage::Open { epoch, .. } => {
                 self.open_stream(epoch + 1, self.log().last(), out);
             }
-            Stage::Closed => {}
+            StreamStage::Closed => {}
         }
     }
 
     /// The leader has another entry there, and proposes a place at which both may agree.
-    pub(crate) fn receive_reset(&mut self, from: ServerId, epoch: u64, at: Position, out: &mut impl Sink) {
-        if self.stage() != (Stage::Opening { epoch }) {
+    pub(crate) fn receive_stream_reset(&mut self, from: ServerId, epoch: u64, at: Position, out: &mut impl Sink) {
+        if self.stream_stage() != (StreamStage::Opening { epoch }) {
             return out.note(|| Note::IgnoresLate { from });
         }
         let own = self.log().last_not_newer(at.index, at.term);
@@ -289,7 +289,7 @@ impl Node {
     }
 
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
-    pub(crate) fn receive_stream(
+    pub(crate) fn receive_stream_entries(
         &mut self,
         from: ServerId,
         epoch: u64,
@@ -302,11 +302,11 @@ impl Node {
         if self.leads() {
             return out.note(|| Note::IgnoresLate { from });
         }
-        self.recognise(from, rules, out);
-        let (own, so_far) = match self.stage() {
-            Stage::Opening { epoch: own } => (own, previous.index),
-            Stage::Open { epoch: own, verified, .. } => (own, verified),
-            Stage::Closed => return out.note(|| Note::IgnoresLate { from }),
+        self.recognise_leader(from, rules, out);
+        let (own, so_far) = match self.stream_stage() {
+            StreamStage::Opening { epoch: own } => (own, previous.index),
+            StreamStage::Open { epoch: own, verified, .. } => (own, verified),
+            StreamStage::Closed => return out.note(|| Note::IgnoresLate { from }),
         };
         // A batch of an older stream is as good as any, if it follows what is there; if not, it
         // says nothing of this stream.
@@ -318,14 +318,15 @@ impl Node {
             out.note(|| Note::StreamBreaks { missing: so_far.next().min(previous.index) });
             return self.reopen_stream(out);
         }
-        let Ok(matched) = self.accept(previous, entries, commit, rules, out) else {
+        let Ok(matched) = self.accept_entries(previous, entries, commit, rules, out) else {
             out.note(|| Note::StreamBreaks { missing: previous.index });
             return self.reopen_stream(out);
         };
         let verified = so_far.max(matched);
-        if let Some(inflow) = self.inflow_mut() {
-            let doubled = inflow.doubled.saturating_sub(u32::from(verified > so_far));
-            *inflow = Inflow { stage: Stage::Open { epoch: own, verified, awaits: false }, doubled };
+        if let Some(stream) = self.stream_mut() {
+            let doublings = stream.doublings.saturating_sub(u32::from(verified > so_far));
+            *stream =
+                FollowerStream { stage: StreamStage::Open { epoch: own, verified, expects_more: false }, doublings };
         }
         out.push(Effect::Disarm(Timer::Stream));
         let reply = self.envelope(from, Message::StreamAck { epoch: own, matched: verified });
@@ -334,8 +335,8 @@ impl Node {
 
     /// A snapshot replaced the log: what is verified on a stream has to be found out anew (§7).
     pub(crate) fn close_stream(&mut self, out: &mut impl Sink) {
-        if self.stage() != Stage::Closed {
-            self.set_stage(Stage::Closed);
+        if self.stream_stage() != StreamStage::Closed {
+            self.set_stream_stage(StreamStage::Closed);
             out.push(Effect::Disarm(Timer::Stream));
         }
     }

@@ -50,7 +50,7 @@ impl Node {
     }
 
     /// The leader wants this server to lead: no time-out, no question, no lease stands against it.
-    pub(crate) fn timeout_now(&mut self, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn receive_timeout_now(&mut self, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
         match self.role {
             Role::Leader { .. } => out.note(|| Note::IgnoresLate { from }),
             _ => self.campaign(Cause::TimeoutNow, rules, out),

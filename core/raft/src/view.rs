@@ -5,7 +5,7 @@ use crate::membership::Membership;
 use crate::node::{Node, Role};
 use crate::progress::Progress;
 use crate::step::Timer;
-use crate::stream::{Inflow, Stage};
+use crate::stream::{FollowerStream, StreamStage};
 
 /// The role of a server (§5.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -164,16 +164,17 @@ impl Node {
             },
             reads: match &self.role {
                 Role::Leader { reads, .. } => reads.waiting(),
-                _ => self.forwarded.len(),
+                _ => self.forwarded_reads.len(),
             },
             read_lease: match &self.role {
                 Role::Leader { reads, .. } => reads.lease(),
                 _ => None,
             },
             stream: match self.role {
-                Role::Follower { inflow: Inflow { stage: Stage::Open { epoch, verified, .. }, .. }, .. } => {
-                    Some((epoch, verified))
-                }
+                Role::Follower {
+                    stream: FollowerStream { stage: StreamStage::Open { epoch, verified, .. }, .. },
+                    ..
+                } => Some((epoch, verified)),
                 _ => None,
             },
         }
