@@ -7,7 +7,7 @@ use crate::durable::HardState;
 use crate::ids::{Position, ServerId, Term};
 use crate::log::Payload;
 use crate::message::Message;
-use crate::node::{Election, Node, Role};
+use crate::node::{Contact, Election, Node, Role};
 use crate::note::{Cause, Note, VoteRefusal};
 use crate::progress::Progress;
 use crate::read::LeaderReads;
@@ -65,13 +65,13 @@ impl Node {
         match self.vote_refusal(from, term, theirs, rules) {
             Some(reason) => {
                 out.note(|| Note::RefusesVote { to: from, reason });
-                self.reset_timer(false, false, rules, out);
+                self.reset_timer(Contact::Rejected, rules, out);
                 self.send(from, Message::RequestVoteReply { refused: Some(reason) }, out);
             }
             None => {
                 out.note(|| Note::GrantsVote { to: from, theirs, ours });
                 self.storage.set_state(HardState { term, voted_for: Some(from) });
-                self.reset_timer(false, true, rules, out);
+                self.reset_timer(Contact::GrantedVote, rules, out);
                 let reply = self.envelope(from, Message::RequestVoteReply { refused: None });
                 self.storage.send_when_durable(reply, out);
             }

@@ -23,7 +23,7 @@ impl Node {
     /// Returns the leader because of which vote requests are ignored.
     pub(crate) fn protected_leader(&self, rules: &impl RuleSet, transfer: bool) -> Option<ServerId> {
         let leader = self.leader_in_touch();
-        let sticks = rules.sticks_to_leader(leader.is_some(), self.config.sticks_to_leader(), transfer);
+        let sticks = rules.sticks_to_leader(leader.is_some(), self.config.check_quorum, transfer);
         leader.filter(|_| sticks)
     }
 
@@ -35,7 +35,7 @@ impl Node {
             Message::RequestPreVote { .. } if term > self.term() || self.leader_in_touch().is_none() => false,
             _ => return false,
         };
-        rules.sticks_to_leader(self.respects_lease, self.config.sticks_to_leader(), transfer)
+        rules.sticks_to_leader(self.respects_lease, self.config.check_quorum, transfer)
     }
 
     /// A minimum election timeout without a word of the leader.

@@ -133,12 +133,7 @@ impl Default for Config {
 impl Config {
     /// Returns true if servers remember the time since they heard from a leader.
     pub(crate) fn keeps_lease(&self) -> bool {
-        self.sticks_to_leader() || self.election != Election::Plain
-    }
-
-    /// Returns true if servers that hear from a leader reject vote requests (thesis §4.2.3).
-    pub(crate) fn sticks_to_leader(&self) -> bool {
-        self.check_quorum
+        self.check_quorum || self.election != Election::Plain
     }
 
     /// Returns true if entries are sent on separate streams.
@@ -186,6 +181,14 @@ pub(crate) enum Role {
         /// The reads that wait for confirmation (thesis §6.4).
         reads: LeaderReads,
     },
+}
+
+/// The kind of a request, as the rule for the election timer sees it (§5.2).
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Contact {
+    Leader,
+    GrantedVote,
+    Rejected,
 }
 
 /// One server of the cluster: a pure state machine.
@@ -406,7 +409,7 @@ impl Node {
             Message::Heartbeat { .. } => Position::default(),
             _ => return out.note(|| Note::IgnoresStale { from, term }),
         };
-        self.reset_timer(false, false, rules, out);
+        self.reset_timer(Contact::Rejected, rules, out);
         if rules.answers_old_leader(term, self.term()) {
             self.refuse_old_leader(from, term, previous, out);
         } else {
@@ -478,8 +481,8 @@ impl Node {
     }
 
     /// Restarts the election timer after a message, if the rule says so.
-    pub(crate) fn reset_timer(&self, from_leader: bool, grants_vote: bool, rules: &impl RuleSet, out: &mut impl Sink) {
-        if !self.leads() && rules.resets_timer(from_leader, grants_vote) {
+    pub(crate) fn reset_timer(&self, contact: Contact, rules: &impl RuleSet, out: &mut impl Sink) {
+        if !self.leads() && rules.resets_timer(contact == Contact::Leader, contact == Contact::GrantedVote) {
             self.arm_election(out);
         }
     }

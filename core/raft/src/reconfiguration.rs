@@ -73,8 +73,7 @@ impl Node {
     /// Handles a request to change the cluster.
     pub(crate) fn reconfigure(&mut self, id: ProposalId, change: Change, rules: &impl RuleSet, out: &mut impl Sink) {
         let leader = match &self.role {
-            Role::Leader { transfer: Some(to), .. } => {
-                let to = *to;
+            &Role::Leader { transfer: Some(to), .. } => {
                 out.note(|| Note::RefusesCommand { to });
                 return out.push(Effect::Answer(id, Answer::HandingOver(to)));
             }
@@ -121,15 +120,8 @@ impl Node {
             Change::Become { voters, learners, way } => {
                 let next = Membership::with_learners(voters, learners);
                 let joint = way != Way::Shortest || rules.needs_joint(next.changed_voters(&now));
-                if next.voters.is_empty() {
-                    return Err(NoChange::NobodyVotes);
-                }
-                match joint {
-                    false => next,
-                    true => {
-                        Membership { outgoing: now.voters.clone(), auto_leave: way != Way::JointUntilLeave, ..next }
-                    }
-                }
+                let auto_leave = way != Way::JointUntilLeave;
+                if joint { Membership { outgoing: now.voters.clone(), auto_leave, ..next } } else { next }
             }
         };
         if next.voters.is_empty() {
@@ -221,11 +213,8 @@ impl Node {
             if let Role::Leader { followers, reads, .. } = &mut self.role {
                 // If it joins again, its disk can be a new one. Replies to earlier requests then prove nothing.
                 let first_valid_round = reads.round() + 1;
-                self.former_followers.push(Progress {
-                    first_valid_round,
-                    last_index_at_reset,
-                    ..followers.remove(place)
-                });
+                let left = Progress { first_valid_round, last_index_at_reset, ..followers.remove(place) };
+                self.former_followers.push(left);
             }
         }
     }

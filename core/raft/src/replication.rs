@@ -7,7 +7,7 @@ use crate::durable::HardState;
 use crate::ids::{Index, Position, ServerId, Term};
 use crate::log::{Command, Entries, Entry, Payload};
 use crate::message::Message;
-use crate::node::{Backtrack, Node, Replication, Role};
+use crate::node::{Backtrack, Contact, Node, Replication, Role};
 use crate::note::{AppendRefusal, NotYet, Note, StepDown};
 use crate::progress::{Progress, State, Window};
 use crate::quorum::Tally;
@@ -34,9 +34,8 @@ impl Node {
         append: impl FnOnce(&mut Node, &mut S) -> Position,
         out: &mut S,
     ) {
-        let leader = match &self.role {
+        let leader = match self.role {
             Role::Leader { transfer: Some(to), .. } => {
-                let to = *to;
                 out.note(|| Note::RefusesCommand { to });
                 return out.push(Effect::Answer(id, Answer::HandingOver(to)));
             }
@@ -48,7 +47,7 @@ impl Node {
                 out.push_with(|| Effect::Answer(id, Answer::Appended(at)));
                 return self.replicate(out);
             }
-            Role::Follower { leader, .. } => *leader,
+            Role::Follower { leader, .. } => leader,
             Role::PreCandidate { .. } | Role::Candidate { .. } => None,
         };
         out.note(|| Note::Redirects { leader });
@@ -210,9 +209,8 @@ impl Node {
     pub(crate) fn admit_ack(&mut self, place: usize, matched: Index, round: u64, out: &mut impl Sink) -> bool {
         let commit = self.commit;
         let Some(progress) = self.follower_mut(place) else { return false };
-        if round >= progress.first_valid_round
-            || round == 0 && (matched > progress.last_index_at_reset || matched <= commit)
-        {
+        let counts_without_round = matched > progress.last_index_at_reset || matched <= commit;
+        if round >= progress.first_valid_round || round == 0 && counts_without_round {
             return true;
         }
         let from = progress.server;
@@ -328,8 +326,7 @@ impl Node {
 
     fn announce_commit(&mut self, out: &mut impl Sink) {
         let Role::Leader { followers, .. } = &self.role else { return };
-        let count = followers.len();
-        for place in 0..count {
+        for place in 0..followers.len() {
             self.announce_commit_to(place, out);
         }
     }
@@ -524,7 +521,7 @@ impl Node {
             }
         }
         self.follow(Some(leader), rules, out);
-        self.reset_timer(true, false, rules, out);
+        self.reset_timer(Contact::Leader, rules, out);
     }
 
     /// Stores new entries. Removes existing ones only after a conflict (§5.3).

@@ -216,7 +216,8 @@ impl Node {
         self.storage.send_when_durable(reply, out);
     }
 
-    fn stream_stage(&self) -> StreamStage {
+    #[inline]
+    pub(crate) fn stream_stage(&self) -> StreamStage {
         match self.role {
             Role::Follower { stream, .. } => stream.stage,
             _ => StreamStage::Closed,
@@ -324,9 +325,9 @@ impl Node {
         };
         let verified = so_far.max(matched);
         if let Some(stream) = self.stream_mut() {
-            let doublings = stream.doublings.saturating_sub(u32::from(verified > so_far));
-            *stream =
-                FollowerStream { stage: StreamStage::Open { epoch: own, verified, expects_more: false }, doublings };
+            // Each batch with new entries halves the timeout again.
+            stream.doublings = stream.doublings.saturating_sub(u32::from(verified > so_far));
+            stream.stage = StreamStage::Open { epoch: own, verified, expects_more: false };
         }
         out.push(Effect::Disarm(Timer::Stream));
         let reply = self.envelope(from, Message::StreamAck { epoch: own, matched: verified });

@@ -5,7 +5,7 @@ use crate::membership::Membership;
 use crate::node::{Node, Role};
 use crate::progress::Progress;
 use crate::step::Timer;
-use crate::stream::{FollowerStream, StreamStage};
+use crate::stream::StreamStage;
 
 /// The role of a server (§5.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -170,11 +170,8 @@ impl Node {
                 Role::Leader { reads, .. } => reads.lease(),
                 _ => None,
             },
-            stream: match self.role {
-                Role::Follower {
-                    stream: FollowerStream { stage: StreamStage::Open { epoch, verified, .. }, .. },
-                    ..
-                } => Some((epoch, verified)),
+            stream: match self.stream_stage() {
+                StreamStage::Open { epoch, verified, .. } => Some((epoch, verified)),
                 _ => None,
             },
         }
