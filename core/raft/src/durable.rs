@@ -264,6 +264,7 @@ impl Storage {
             self.memberships.appended(Index(index), &entry.payload);
         }
         self.log.append_all(&entries);
+        // From `first` on, the disk still has the old entries.
         self.durable = self.durable.min(first.previous());
         self.persist_entries(first, &entries, out);
     }
@@ -281,6 +282,7 @@ impl Storage {
         } else {
             self.log.compact(base);
             self.memberships = MembershipHistory::new(snapshot.last.index, snapshot.membership.clone());
+            // The whole log is gone, so the writes in flight no longer make any entry of it durable.
             self.log_writes.clear();
             self.durable = Index(0);
         }

@@ -58,6 +58,8 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let first = self.storage.voted_for().is_none();
+        // With the paper's rules this is never true. Also a server that is no voter in its own configuration votes,
+        // because its log may lack the entry that adds it (thesis §4.1).
         if !rules.votes_when_asked(self.members().votes(self.id)) || first && !rules.vote_is_free(None, from) {
             return;
         }
@@ -66,6 +68,7 @@ impl Node {
             Some(reason) => {
                 out.note(|| Note::RefusesVote { to: from, reason });
                 self.reset_timer(Contact::Rejected, rules, out);
+                // A rejection grants nothing that a crash could take back, so it does not wait for the disk.
                 self.send(from, Message::RequestVoteReply { refused: Some(reason) }, out);
             }
             None => {
@@ -131,6 +134,7 @@ impl Node {
         votes.push(from);
         let granted = votes.len();
         let tally = self.electorate(rules).tally(rules, |id| self.has_vote_of(id));
+        // Only a broken rule gets here with a repeated vote. It counts messages, and not voters.
         let have = if repeated { granted } else { tally.have };
         out.note(|| match self.electorate(rules).joint_tally(rules, |id| self.has_vote_of(id)) {
             Some((old, new)) if !repeated => Note::CountsJointVote { from, pre: false, old, new },
@@ -154,6 +158,7 @@ impl Node {
         let term = self.term();
         let last = self.log().last_index();
         let mut followers: Vec<_> = self.recipients().into_iter().map(|server| Progress::new(server, last)).collect();
+        // With the paper's rules, a new leader knows of no match (Figure 2, "reinitialized after election").
         for known in core::mem::take(&mut self.former_followers) {
             let same = followers.iter_mut().find(|follower| follower.server == known.server);
             same.into_iter().for_each(|follower| follower.matched = rules.match_outlives(known.matched));
@@ -165,6 +170,7 @@ impl Node {
         }
         out.push(Effect::Disarm(Timer::Election));
         self.arm_quorum(out);
+        // Entries of older terms are committed only together with one of this term (§5.4.2, §8).
         if self.config.no_op {
             let at = self.storage.append(Payload::Noop, out);
             out.note(|| Note::AppendsNoop { at });

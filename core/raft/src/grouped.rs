@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 /// The number of items that share one allocation.
 const GROUP_LEN: usize = 32;
 
-/// The list.
+/// A list whose full groups of items are shared between its clones.
 #[derive(Clone, Debug)]
 pub(crate) struct GroupedList<T> {
     /// Full groups.

@@ -32,13 +32,15 @@ impl Node {
     pub(crate) fn lease_forbids_vote(&self, term: Term, message: &Message, rules: &impl RuleSet) -> bool {
         let transfer = match message {
             Message::RequestVote { transfer, .. } => *transfer,
+            // A pre-vote request that brings no newer term is safe to handle while the server hears from its leader,
+            // because the server then rejects it.
             Message::RequestPreVote { .. } if term > self.term() || self.leader_in_touch().is_none() => false,
             _ => return false,
         };
         rules.sticks_to_leader(self.respects_lease, self.config.check_quorum, transfer)
     }
 
-    /// A minimum election timeout without a word of the leader.
+    /// Handles a minimum election timeout without a message from the leader.
     pub(crate) fn leader_contact_timeout(&mut self) {
         self.respects_lease = false;
         if let Role::Follower { in_touch, .. } = &mut self.role {
@@ -46,7 +48,7 @@ impl Node {
         }
     }
 
-    /// A follower of this leader answers.
+    /// Records for CheckQuorum that a follower has answered this leader.
     pub(crate) fn mark_active(&mut self, from: ServerId) {
         if let Role::Leader { followers, .. } = &mut self.role
             && let Some(progress) = followers.iter_mut().find(|progress| progress.server == from)

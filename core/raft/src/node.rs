@@ -276,6 +276,7 @@ impl Node {
             Input::Compact(index, image) => self.compact(index, image, out),
             Input::Applied(index) => self.applied = self.applied.max(index),
         }
+        // Term and vote can change twice in one step, and need only one disk write.
         self.storage.flush(out);
     }
 
@@ -329,6 +330,8 @@ impl Node {
 
     fn receive(&mut self, envelope: Envelope, rules: &impl RuleSet, out: &mut impl Sink) {
         let Envelope { from, term, message, .. } = envelope;
+        // These three checks come before the term is adopted: the newer term of an ignored candidate would make a
+        // healthy leader step down (thesis §4.2.3).
         if self.refuses_removed(from, &message, out) {
             return;
         }
@@ -345,6 +348,7 @@ impl Node {
             self.adopt_term(term, from, rules, out);
         }
         let stale = term < self.term();
+        // A server that asks for votes does not hear this leader, so it does not count for CheckQuorum.
         if !stale && !message.asks_for_votes() {
             self.mark_active(from);
         }
@@ -353,6 +357,7 @@ impl Node {
             _ => stale,
         };
         match message {
+            // Requests for votes get a reply also if their term is old: it tells the candidate the current term.
             Message::RequestPreVote { next, last } => self.receive_pre_vote_request(from, next, last, rules, out),
             Message::RequestVote { last, .. } => self.receive_vote_request(from, term, last, rules, out),
             // Committed entries stay committed, whatever the term of the message is.
@@ -436,6 +441,7 @@ impl Node {
             self.fail_reads(leader, out);
         }
         if let Role::Leader { followers, .. } = &mut self.role {
+            // With the paper's rules this keeps nothing: another leader can replace the entries that matched.
             followers.retain(|known| rules.match_outlives(known.matched) > Index(0));
             self.former_followers = core::mem::take(followers);
             for timer in Timer::OF_A_LEADER {
@@ -450,6 +456,7 @@ impl Node {
             self.respect_lease();
         }
         match &mut self.role {
+            // The stream stays open as long as the leader is the same.
             Role::Follower { in_touch: touch, .. } if goes_on => *touch = in_touch,
             role => *role = Role::Follower { leader, in_touch, stream: FollowerStream::CLOSED },
         }
@@ -462,6 +469,7 @@ impl Node {
 
     fn persisted(&mut self, token: Token, rules: &impl RuleSet, out: &mut impl Sink) {
         self.storage.persisted(token, out);
+        // The server's own vote or its own copy of an entry can complete a majority (thesis §10.2.1).
         self.count_own_vote(rules, out);
         if self.advance_commit(rules, out) {
             self.after_commit(rules, out);
@@ -470,6 +478,7 @@ impl Node {
 
     /// Advances the commit index and gives the newly committed entries to the host in order.
     pub(crate) fn commit_to(&mut self, index: Index, why: impl FnOnce(&Node, Index) -> Note, out: &mut impl Sink) {
+        // A broken rule, or a commit index that the host has stored, can be beyond the log.
         let index = index.min(self.log().last_index());
         if index <= self.commit {
             return;

@@ -20,6 +20,7 @@ impl Node {
         self.fail_reads(None, out);
         self.role = Role::PreCandidate { votes: vec![] };
         let (term, asks_in) = (self.term(), rules.asks_in(self.term()));
+        // Only a broken rule changes the term for a pre-vote.
         if asks_in != term {
             self.storage.set_state(HardState { term: asks_in, voted_for: None });
         }

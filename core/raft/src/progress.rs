@@ -30,7 +30,7 @@ pub struct Progress {
     /// The first round whose replies count. Replies of earlier ones are from before the follower lost entries, or from
     /// before it left the cluster and joined again.
     pub(crate) first_valid_round: u64,
-    /// The last entry of the log at that moment. Earlier replies cannot name a later one.
+    /// The leader's last index when `first_valid_round` was set. Earlier replies cannot name a later one.
     pub(crate) last_index_at_reset: Index,
     /// True if it opened a stream before `matched`: it has lost entries, or its request was late.
     pub(crate) suspects_loss: bool,

@@ -172,10 +172,12 @@ impl Node {
         let alone = self.tally(rules, |id| id == self.id).agreed;
         let (leases, index) = (self.config.reads == ReadMode::Lease, self.commit);
         let Role::Leader { reads, transfer, .. } = &mut self.role else { return };
+        // A new leader does not know the commit index until it commits an entry of its own term (§8).
         if !knows {
             reads.too_early.push(origin);
             return out.note(|| Note::ReadTooEarly { term });
         }
+        // The target of a transfer can win an election during the lease.
         let lease = leases && reads.lease().is_some() && transfer.is_none();
         if alone || !rules.read_needs_round(lease) {
             let by = if alone { Confirmed::Alone } else { Confirmed::Lease };

@@ -77,6 +77,7 @@ impl Node {
                 out.note(|| Note::RefusesCommand { to });
                 return out.push(Effect::Answer(id, Answer::HandingOver(to)));
             }
+            // Only a broken rule lets other servers change their configuration.
             role if matches!(role, Role::Leader { .. }) || !rules.changes_by_log() => {
                 let answer = match self.begin_change(change, rules, out) {
                     Ok(()) => Answer::Appended(self.log().last()),
@@ -176,6 +177,7 @@ impl Node {
         let mut returns_at_once = false;
         for server in others.iter().copied() {
             if !followers.iter().any(|progress| progress.server == server) {
+                // The first message then has an entry, so replication starts without waiting for a heartbeat.
                 let mut progress = Progress::new(server, last.previous());
                 if let Some(left) = self.former_followers.iter().position(|known| known.server == server) {
                     let left = self.former_followers.swap_remove(left);
@@ -197,6 +199,7 @@ impl Node {
         }
         // The leader no longer waits for removed servers.
         self.confirm_reads(rules, out);
+        // A server left and joined within one round. Its replies count only from the next one on.
         if returns_at_once {
             self.begin_round(false, rules, out);
         }

@@ -91,7 +91,9 @@ impl Node {
         }
         let Some(progress) = self.follower_mut(place) else { return };
         match progress.state {
+            // The settings have changed, and streams are now off.
             State::Stream { .. } => progress.probe(),
+            // A short message without a reply is repeated as the heartbeat. A long one may still be in flight.
             State::Probe { in_flight } if !in_flight.is_some_and(|sent| sent.is_long()) => {}
             State::Probe { .. } | State::Replicate { .. } | State::Snapshot { .. } => {
                 return self.send_commit(place, out);
@@ -288,6 +290,7 @@ impl Node {
         if round < progress.first_valid_round {
             return out.note(|| Note::IgnoresLate { from });
         }
+        // Raft assumes that disks keep their data. Without this case, the leader would never send these entries again.
         if progress.has_lost(previous, last, round) {
             self.resend_lost(place, agrees, rules, out);
         } else if progress.back_off(previous, agrees) {
@@ -297,6 +300,8 @@ impl Node {
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
+        // With the paper's rules, a rejection proves no match. It does show that the follower accepts this leader, so
+        // it counts as a reply to its round.
         self.record_match(place, rules.refusal_proves(previous), rules, out);
         if let Some(place) = self.follower_place(from) {
             self.record_reply(place, round, rules, out);
@@ -388,6 +393,7 @@ impl Node {
         if index == self.commit {
             return false;
         }
+        // An entry of an older term can still be replaced, although a majority stores it (§5.4.2, Figure 8).
         if !self.log().term(index).is_some_and(|term| rules.counts_for_commit(term, self.term())) {
             return false;
         }
@@ -497,6 +503,7 @@ impl Node {
                 None => AppendRefusal::Missing { previous, last: self.log().last_index() },
             });
         }
+        // The log can be longer, but this message proves nothing about the later entries.
         let matched = Index(previous.index.0 + entries.len() as u64);
         self.store_entries(previous.index, entries, rules, out);
         let commit = rules.follower_commit(commit, matched, self.log().last_index());
@@ -516,6 +523,7 @@ impl Node {
         if known != Some(leader) {
             let term = self.term();
             out.note(|| Note::Follows { leader, term });
+            // Only a broken rule lets a vote end within its term.
             if rules.vote_lapses(term, term) {
                 self.storage.set_state(HardState { term, voted_for: None });
             }
@@ -527,6 +535,7 @@ impl Node {
     /// Stores new entries. Removes existing ones only after a conflict (§5.3).
     fn store_entries(&mut self, previous: Index, entries: Entries, rules: &impl RuleSet, out: &mut impl Sink) {
         let base = self.log().base().index;
+        // A late or repeated message must not remove entries that the follower has acknowledged since.
         let is_new = |(entry, index): (&Entry, u64)| {
             let own = self.log().term(Index(index));
             Index(index) > base && own.is_none_or(|own| rules.conflicts(own, entry.term))

@@ -144,6 +144,8 @@ impl Node {
         let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let Role::Leader { followers, .. } = &mut self.role else { return };
         match &mut followers[place].state {
+            // Only the first reply to the current chunk counts, or each duplicate would start its own series of chunks.
+            // `received` is below the offset if the follower has restarted.
             State::Snapshot { snapshot, offset, .. } if snapshot.last == of && at == *offset && received != at => {
                 *offset = received;
                 self.send_snapshot(place, out);
@@ -189,6 +191,7 @@ impl Node {
             _ => PartialSnapshot { last, bytes: alloc::vec::Vec::new() },
         };
         let incoming = self.partial_snapshot.insert(incoming);
+        // Any other chunk is repeated or follows a lost one. The reply tells the leader where to continue.
         if offset == incoming.bytes.len() {
             incoming.bytes.extend_from_slice(piece);
         }

@@ -203,6 +203,7 @@ impl Node {
         self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
         match self.stream_stage() {
             StreamStage::Closed => self.open_stream(1, self.log().last(), out),
+            // The timer of the stream repeats a lost request.
             StreamStage::Opening { .. } => {}
             StreamStage::Open { verified: known, expects_more, .. } => {
                 // A leader without a stream has closed it, unless this heartbeat is older than the stream.
@@ -263,7 +264,7 @@ impl Node {
         }
     }
 
-    /// Nothing came for long although there was something to come.
+    /// Opens a new stream with a longer timeout, because expected entries have not arrived.
     pub(crate) fn stream_timeout(&mut self, out: &mut impl Sink) {
         let Some(stream) = self.stream_mut().filter(|stream| stream.stage != StreamStage::Closed) else { return };
         stream.doublings = (stream.doublings + 1).min(MAX_DOUBLINGS);

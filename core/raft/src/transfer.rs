@@ -16,6 +16,7 @@ impl Node {
         if to == self.id || !votes {
             return out.note(|| Note::RefusesTransfer { to, listens });
         }
+        // A repeated request must not extend the time in which the leader accepts no commands.
         if *transfer == Some(to) {
             return;
         }
@@ -49,7 +50,7 @@ impl Node {
         }
     }
 
-    /// The leader wants this server to lead: no time-out, no question, no lease stands against it.
+    /// Starts an election at once, without pre-votes, because the leader has asked for it.
     pub(crate) fn receive_timeout_now(&mut self, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
         match self.role {
             Role::Leader { .. } => out.note(|| Note::IgnoresLate { from }),
