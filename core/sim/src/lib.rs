@@ -36,6 +36,7 @@ pub mod explain;
 pub mod explore;
 pub mod possible_logs;
 pub mod formats;
+mod old_names;
 mod compat;
 
 #[allow(deprecated, reason = "the old paths stay usable")]

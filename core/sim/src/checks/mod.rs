@@ -8,3 +8,4 @@ pub mod liveness;
 pub mod stability;
 pub mod linearizability;
 pub mod predicates;
+pub mod verdict;

@@ -3,6 +3,7 @@
 
 pub mod narration;
 pub mod why;
-pub mod verdict;
 pub mod knowledge;
 pub mod intervals;
+
+pub use crate::checks::verdict;

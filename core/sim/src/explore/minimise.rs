@@ -128,6 +128,12 @@ impl Minimiser {
         (self.tests, self.events)
     }
 
+    /// The old name of `property`.
+    #[deprecated(note = "`property` is its name")]
+    pub fn promise(&self) -> Option<SafetyProperty> {
+        self.promise
+    }
+
     /// Returns the violated safety property.
     pub fn property(&self) -> Option<SafetyProperty> {
         self.promise

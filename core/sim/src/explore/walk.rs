@@ -250,7 +250,7 @@ fn idle(world: &World) -> draw::Idle {
 
 /// Returns the messages between servers that will not be lost. Held messages are in sending order.
 pub(super) fn servers_flights(world: &World) -> impl Iterator<Item = &Flight> {
-    let moving = world.moving(!is_manual(world));
+    let moving = moving_messages(world);
     let between = |flight: &&Flight| matches!((flight.from, flight.to), (Place::Server(_), Place::Server(_)));
     moving
         .chain(world.network.held.iter().map(|flight| &**flight))
@@ -264,15 +264,13 @@ pub(super) fn select(world: &World, flight: &Flight) -> Option<Select> {
     let alike = |other: &&Flight| other.from == flight.from && other.to == flight.to && other.kind() == kind;
     let held = &world.network.held;
     let earlier = held[..held.partition_point(|other| other.id < flight.id)].iter().map(|other| &**other);
-    let moving = world.moving(!is_manual(world)).filter(|other| other.id < flight.id);
+    let moving = moving_messages(world).filter(|other| other.id < flight.id);
     let before = earlier.chain(moving).filter(alike).filter(|other| other.lost.is_none()).count();
     let which = if before == 0 { Which::Oldest } else { Which::Nth(u32::try_from(before).ok()? + 1) };
     Some(Select { link: Some((flight.from.end(), flight.to.end())), kind: Some(kind), which })
 }
 
-impl World {
-    /// Returns the moving messages; none if `wanted` is false.
-    fn moving(&self, wanted: bool) -> impl Iterator<Item = &Flight> {
-        wanted.then(|| self.queue.arrivals()).into_iter().flatten().map(|flight| &**flight)
-    }
+/// Returns the messages that move by themselves. With manual delivery, there are none.
+fn moving_messages(world: &World) -> impl Iterator<Item = &Flight> {
+    (!is_manual(world)).then(|| world.queue.arrivals()).into_iter().flatten().map(|flight| &**flight)
 }

@@ -51,8 +51,6 @@ use raft_core::{Index, Payload, Position, ServerId, Term};
 
 pub use clocks::Clock;
 pub use finding::{Certainty, Finding, Rule};
-#[cfg(feature = "programs")]
-pub(crate) use journal::OF_RUN;
 pub use journal::{Failure, Journal, Message};
 pub use leadership::{Cause, LeaderInterval, Leadership, Loss, Odd};
 pub use replay::{Replay, Step, value};

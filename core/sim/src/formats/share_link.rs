@@ -10,6 +10,7 @@
 //! `&at=1.2s` and the other parts of a [`View`] can follow. The reader accepts the changes that chat tools make to
 //! links. It limits the size of its input and output, and distinguishes a link that was cut from a corrupt one.
 
+pub(crate) mod exam;
 mod in_text;
 mod short;
 #[cfg(test)]

@@ -13,6 +13,9 @@ use raft_core::{Index, Position, RoleName, ServerId, Term, Time};
 use crate::scenario::message_kind::MessageKind;
 use crate::value::Value;
 
+/// The events of a recording that only its run needs: the first line, and an input with its answer.
+pub(crate) const OF_RUN: [&str; 2] = ["run", "step"];
+
 /// The most characters of a message without a type.
 const MOST_SHOWN: usize = 60;
 

@@ -10,10 +10,10 @@ use raft_core::{ServerId, Time};
 use serde_json::{Value, json};
 
 use super::checks::Problem;
+use super::contract::OF_RUN as EVENTS;
 use super::contract::{Answer, Fault, Input, Programs};
 use super::protocol;
 use super::run::{Played, Until, play_on};
-use crate::formats::foreign_traces::OF_RUN as EVENTS;
 use crate::scenario::{Scenario, format as text_of, parse, units};
 
 /// The fault of a program whose recorded inputs are others.

@@ -15,9 +15,9 @@ use super::quiz::Quiz;
 use super::rule::{EditedRule, Rule};
 pub use super::settings::{Change, Network, Reads, Replication, Scope, Set};
 use crate::programs::answers::Answers;
+use crate::scenario::bugs::Bug;
 use crate::scenario::clock::Pace;
 use crate::scenario::operation::{ClientId, Operation};
-use crate::world::broken_rules::Bug;
 
 /// A complete run: seed, setup and timed actions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

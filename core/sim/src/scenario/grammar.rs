@@ -10,8 +10,8 @@ use super::keywords::{FIELDS, KINDS, RESERVED, STATES};
 use super::parse::{ACTIONS, HEADER, TRIGGERS};
 use super::settings::TABLE;
 use crate::scenario::budget::Budget;
+use crate::scenario::bugs::Bug;
 use crate::scenario::property::SafetyProperty;
-use crate::world::broken_rules::Bug;
 
 /// The name of the language in a grammar.
 pub const SCOPE: &str = "source.raft-scenario";

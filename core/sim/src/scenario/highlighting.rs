@@ -203,7 +203,7 @@ impl<'a> Reader<'a> {
             "preset" => Preset::find(text).is_some(),
             // Any word can be the name of a site.
             "site" => self.head == "site",
-            "bug" => crate::world::broken_rules::Bug::find(text).is_some(),
+            "bug" => crate::scenario::bugs::Bug::find(text).is_some(),
             "violated" | "violation" => SafetyProperty::find(text).is_some(),
             _ => false,
         }

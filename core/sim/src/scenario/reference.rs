@@ -9,8 +9,8 @@ use super::markdown::rows;
 use super::parse::{ACTIONS, HEADER, PREDICATES, Statement, TRIGGERS};
 use super::settings::TABLE;
 use super::*;
+use crate::scenario::network_limits::{MOST_IN_FLIGHT, MOST_IN_SPAN, MOST_IN_SPAN_LATER};
 use crate::scenario::property::SafetyProperty;
-use crate::world::delivery::{MOST_IN_FLIGHT, MOST_IN_SPAN, MOST_IN_SPAN_LATER};
 
 /// Returns all tables as Markdown, each with its name in the reference.
 pub fn tables() -> Vec<(&'static str, String)> {

@@ -13,7 +13,7 @@ use raft_core::{Index, Position, ServerId, Term, Time};
 use super::lex::READ;
 use super::settings::TABLE;
 use super::*;
-use crate::world::kv_store::{ClientId, Operation};
+use crate::scenario::operation::{ClientId, Operation};
 
 mod clients;
 mod membership;
@@ -617,7 +617,7 @@ fn predicates() {
     check_predicate("C1 got 17", P::Got(ClientId(1), Got::Value("17".into())));
     check_predicate("quiet", P::Quiet);
     check_predicate("safe", P::Safe);
-    check_predicate("violated log-matching", P::Violated(crate::checks::safety::SafetyProperty::LogMatching));
+    check_predicate("violated log-matching", P::Violated(crate::scenario::property::SafetyProperty::LogMatching));
     check_canonical("raft 1\nat 0ms expect violation log-matching", "raft 1\nat 0ms expect violated log-matching\n");
     check_canonical("raft 1\nat 0ms expect S1 x=1 and S1 term>=2", "raft 1\nat 0ms expect S1 x = 1 and S1 term >= 2\n");
     check_action("expect safe within 2s", Action::Expect { predicate: P::Safe, within: Some(Time::seconds(2)) });

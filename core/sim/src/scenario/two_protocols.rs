@@ -4,7 +4,7 @@ use raft_core::{Backtrack, ServerId};
 
 use super::ast::{Action, Change, Reads, Reconfiguration, Replication, Scenario, Set, Start};
 use super::protocol::Protocol;
-use crate::world::broken_rules::{Bug, EDITS_MEMBERS, RETURNS_WITHOUT_DISK};
+use crate::scenario::bugs::{Bug, EDITS_MEMBERS, RETURNS_WITHOUT_DISK};
 
 /// The reason against any change of the members.
 pub(super) const FIXED_MEMBERS: &str = "Multi-Paxos has no membership changes here, and all its servers vote";

@@ -12,21 +12,12 @@ use super::network::{Flight, Full, Loss, Parcel, Place};
 use super::node_host::{Host, Server};
 use super::rng::Purpose;
 use crate::programs::contract::Input::Message;
-use crate::scenario::{self, MessageKind, Scoped, Settings};
+use crate::scenario::network_limits::{MOST_IN_FLIGHT, MOST_IN_SPAN, MOST_IN_SPAN_LATER};
+use crate::scenario::{self, MessageKind, Settings};
 use crate::world::World;
-
-/// The most messages in flight. A cluster that works has fewer.
-pub(crate) const MOST_IN_FLIGHT: usize = 20_000;
 
 /// The time over which the network counts messages.
 pub(super) const SPAN: Time = Time::millis(100);
-
-/// The most messages in this time, without those of a load. With a wrong rule, each message can cause several others,
-/// even at one instant.
-pub(crate) const MOST_IN_SPAN: u64 = 10_000;
-
-/// The same after the limit was reached once. The cluster no longer works, but its run has to end.
-pub(crate) const MOST_IN_SPAN_LATER: u64 = 1_000;
 
 /// The most messages in this time that a write of the load can cause for each server.
 const MOST_OF_A_WRITE: u64 = 10;
@@ -61,7 +52,7 @@ impl World {
         let nth = self.network.ordinal(from, to, self.now);
         let who = [from.number(), to.number()];
         let between_servers = from.server().is_some() && to.server().is_some();
-        let percent = if between_servers { self.settings.between(from, to).duplicate_percent } else { 0 };
+        let percent = if between_servers { self.settings_between(from, to).duplicate_percent } else { 0 };
         let twice = self.setup.random.happens(percent, Purpose::Duplicate, who, self.now, nth);
         let copy = twice.then(|| parcel.clone());
         self.dispatch(from, to, parcel, vote.clone(), 2 * nth);
@@ -86,14 +77,14 @@ impl World {
         let manual = self.settings.network() == scenario::Network::Manual;
         // With a manual network only the messages between servers wait. Clients' messages arrive at once.
         let way = if manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
-        let percent = self.settings.between(from, to).loss_percent;
+        let percent = self.settings_between(from, to).loss_percent;
         let lost = if self.network.is_cut(from, to) {
             Some(Loss::Cut)
         } else {
             self.setup.random.happens(percent, Purpose::Loss, who, self.now, nth).then_some(Loss::Chance)
         };
         let left = self.leaves(from, to, &parcel, vote.as_deref());
-        let is_ordered = self.settings.between(from, to).ordered_links;
+        let is_ordered = self.settings_between(from, to).ordered_links;
         let due = self.network.in_order(from, to, parcel.lane(), is_ordered, left + way);
         let half = self.now + Time(due.since(self.now).0 / 2);
         let by_hand = manual && between_servers && lost.is_none();
@@ -135,7 +126,7 @@ impl World {
     }
 
     fn travel_time(&self, from: Place, to: Place, nth: u64) -> Time {
-        let (set, random, who) = (self.settings.between(from, to), self.setup.random, [from.number(), to.number()]);
+        let (set, random, who) = (self.settings_between(from, to), self.setup.random, [from.number(), to.number()]);
         if set.latency_slow > Time::ZERO && random.happens(set.slow_share, Purpose::SlowMessage, who, self.now, nth) {
             return set.latency_slow;
         }
@@ -235,12 +226,12 @@ impl Flight {
     }
 }
 
-impl Scoped {
+impl World {
     /// Returns the settings for a message from one place to another. Messages of clients have the global ones.
-    fn between(&self, from: Place, to: Place) -> &Settings {
+    fn settings_between(&self, from: Place, to: Place) -> &Settings {
         match (from, to) {
-            (Place::Server(from), Place::Server(to)) => self.of_link(from, to),
-            _ => self.all(),
+            (Place::Server(from), Place::Server(to)) => self.settings.of_link(from, to),
+            _ => self.settings.all(),
         }
     }
 }

@@ -18,7 +18,7 @@ use crate::world::World;
 
 /// Returns the digest of a world, version 1.
 pub(crate) fn of_world(world: &World) -> u64 {
-    let mut digest = Digest::new();
+    let mut digest = FrozenFields(Digest::new());
     digest.word(world.now().0);
     world.servers().iter().for_each(|server| {
         digest.server(server);
@@ -27,22 +27,29 @@ pub(crate) fn of_world(world: &World) -> u64 {
     });
     world.flights().into_iter().for_each(|flight| digest.flight(flight));
     world.clients().iter().for_each(|client| digest.client(client));
-    world.network.cuts.iter().for_each(|cut| cut.hash(&mut digest));
+    world.network.cuts.iter().for_each(|cut| cut.hash(&mut digest.0));
     if world.protocol() == Protocol::MultiPaxos {
         digest.words(&[26]);
     }
     for bug in world.bugs() {
         digest.words(&[22]);
-        digest.write(bug.name().as_bytes());
+        digest.0.write(bug.name().as_bytes());
     }
     for edited in world.edited_rules() {
         digest.words(&[23]);
-        digest.write(edited.to_string().as_bytes());
+        digest.0.write(edited.to_string().as_bytes());
     }
-    digest.finish()
+    digest.0.finish()
 }
 
-impl Digest {
+/// A digest that takes the parts of a world in the frozen form.
+struct FrozenFields(Digest);
+
+impl FrozenFields {
+    fn word(&mut self, word: u64) {
+        self.0.word(word);
+    }
+
     fn server(&mut self, server: &Server) {
         self.word(u64::from(server.id.0));
         self.word(match server.condition() {
@@ -82,8 +89,8 @@ impl Digest {
             self.words(&[20, server.pace().as_percent().into()]);
         }
         for (key, value) in server.store().into_iter().flat_map(|store| store.iter()) {
-            self.write(key.as_bytes());
-            self.write(value.as_bytes());
+            self.0.write(key.as_bytes());
+            self.0.write(value.as_bytes());
         }
         for (client, serial, answer) in server.store().into_iter().flat_map(|store| store.sessions()) {
             if answer.is_none() {
@@ -96,7 +103,7 @@ impl Digest {
     fn limits(&mut self, server: &Server) {
         for (key, limit) in server.store().into_iter().flat_map(|store| store.limits()) {
             self.words(&[24, limit.ttl.0, limit.token.0, limit.written.0]);
-            self.write(key.as_bytes());
+            self.0.write(key.as_bytes());
         }
     }
 
@@ -126,7 +133,7 @@ impl Digest {
         match &entry.payload {
             Payload::Noop => self.word(0),
             Payload::Command(command) => {
-                self.write(command.bytes());
+                self.0.write(command.bytes());
                 if command.len() != command.bytes().len() {
                     self.words(&[command.len() as u64]);
                 }
@@ -166,7 +173,7 @@ impl Digest {
             }
             Parcel::Request { serial, .. } => {
                 self.word(*serial);
-                flight.parcel.of_program().into_iter().for_each(|body| self.write(body.as_bytes()));
+                flight.parcel.of_program().into_iter().for_each(|body| self.0.write(body.as_bytes()));
             }
             Parcel::Answer { serial, reply, .. } => {
                 self.word(*serial);

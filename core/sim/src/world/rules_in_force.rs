@@ -5,7 +5,8 @@ use alloc::vec::Vec;
 use core::fmt;
 use core::hash::{Hash, Hasher};
 
-use super::broken_rules::{Bug, Change, Habits};
+use super::broken_rules::Habits;
+use crate::scenario::bugs::{Bug, Change};
 use crate::scenario::rule::{EditedRule, RuleTable};
 
 /// The rules of a run: the paper's, except for the bugs and the edited rules.
@@ -33,8 +34,8 @@ impl InForce {
         for bug in bugs {
             match bug.row().change {
                 Change::Rule(line) => rules.edit(EditedRule::parse(line).expect("the rule of a bug is valid")),
-                Change::Host(change) => change(&mut habits),
-                Change::Paxos(_) => {}
+                Change::Host(mistake) => habits.adopt(mistake),
+                Change::Statement | Change::Paxos(_) => {}
             }
         }
         edited.iter().cloned().for_each(|edited| rules.edit(edited));

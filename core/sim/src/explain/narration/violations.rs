@@ -2,7 +2,8 @@
 
 use super::names;
 use crate::checks::lemmas::LemmaViolation;
-use crate::checks::safety::{Conflict, SafetyProperty};
+use crate::checks::safety::SafetyProperty;
+pub use crate::checks::verdict::conflict;
 use crate::text::Text;
 
 /// Returns the name of a safety property, as in the paper.
@@ -16,53 +17,6 @@ pub(super) fn section(property: SafetyProperty) -> &'static str {
         SafetyProperty::ExactlyOnce => "thesis §6.3",
         SafetyProperty::Linearizability | SafetyProperty::ReadFreshness => "§8",
         _ => "Figure 3",
-    }
-}
-
-/// Returns the conflicting facts of a violation.
-pub fn conflict(conflict: &Conflict) -> Text {
-    match conflict {
-        Conflict::TwoLeaders { term, first, second } => {
-            text!("{first} and {second} are both leaders of term {term}.", first, second, term)
-        }
-        Conflict::LeaderRewrites { leader, from } => {
-            text!("Leader {leader} changes entry {index} of its own log.", leader, index = from)
-        }
-        Conflict::LogsDisagree { at, server } => {
-            text!("{server}'s entry {entry} differs from the entry that the leader created.", server, entry = at)
-        }
-        Conflict::LeaderLacks { leader, term, entry, committed_in } => text!(
-            "{leader} is the leader of term {term} without entry {entry}, which was committed in term {committed}.",
-            leader,
-            term,
-            entry,
-            committed = committed_in
-        ),
-        Conflict::StatesDiffer { index, server } => {
-            text!("{server}'s snapshot at index {index} does not match the committed entries.", server, index)
-        }
-        Conflict::DoneTwice { client, serial, server, first, second } => text!(
-            "{server} applies {client}'s request #{serial} twice, at index {first} and at index {second}.",
-            server,
-            client,
-            serial,
-            first,
-            second
-        ),
-        Conflict::StaleRead { server, client, applied, missed } => text!(
-            "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although it was acknowledged before the read.",
-            server,
-            client,
-            applied,
-            missed
-        ),
-        Conflict::AppliedDifferently { index, server, first, second } => text!(
-            "At index {index}, {server} applies an entry of term {term}, and another server applied an entry of term {other}.",
-            index,
-            server,
-            term = second,
-            other = first
-        ),
     }
 }
 

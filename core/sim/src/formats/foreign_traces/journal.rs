@@ -9,11 +9,9 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Time};
 
 use super::{MOST_NUMBER, Reader};
+use crate::programs::contract::OF_RUN;
 use crate::scenario::characters::is_forbidden;
 use crate::value::Value;
-
-/// The events of a recording that only its run needs: the first line, and an input with its answer.
-pub(crate) const OF_RUN: [&str; 2] = ["run", "step"];
 
 /// The maximum length of a text in the journal.
 const LONGEST: usize = 2_000;

@@ -4,7 +4,7 @@ use alloc::borrow::Cow;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use crate::possible_logs::exam::{SHEET_LINK, Sheet};
+use super::exam::{SHEET_LINK, read_sheet};
 
 /// A share link in a text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -60,7 +60,7 @@ pub fn find_link(text: &str) -> Option<Found> {
 
 /// Returns true if the next line may have the rest of a link.
 fn is_cut(link: &str) -> bool {
-    if link.contains(SHEET_LINK) { Sheet::read(link).is_err() } else { super::is_cut(link) }
+    if link.contains(SHEET_LINK) { read_sheet(link).is_err() } else { super::is_cut(link) }
 }
 
 /// Returns true for characters that surround links and never occur in them.

@@ -225,3 +225,11 @@ fn texts_made_by_hand() {
     assert_eq!(scenario.title, "you & me?");
     check_refused("#text=raft%202", LinkError::Scenario(parse("raft 2").expect_err("a later version")));
 }
+
+#[test]
+fn a_link_contains_the_reason_for_a_right_answer() {
+    let text = "raft 1\nat 0ms\n  ask \"Who?\" S1 (S2)\n  because S1 # = (down).\n";
+    let scenario = crate::scenario::parse(text).expect("a scenario").scenario;
+    let link = decode(&encode(&scenario, &View::default())).expect("a link");
+    assert!(matches!(link.source, Source::Scenario(linked, _) if *linked == scenario));
+}

@@ -3,7 +3,6 @@
 use raft_core::Time;
 
 use super::{ProblemKind, SummedProblem, SummedViolation};
-use crate::explain::narration::title;
 use crate::scenario::units::length;
 use crate::text::Text;
 
@@ -11,7 +10,7 @@ impl SummedViolation {
     /// Returns the number of runs in which the property is violated, as a sentence.
     pub fn sentence(&self, all: usize) -> Text {
         let SummedViolation { property, runs, seed, is_expected, .. } = *self;
-        let property = title(property);
+        let property = property.title();
         if is_expected {
             text!(
                 "{property} is violated in {runs} of {all} runs, as the scenario expects. First seed: {seed}.",

@@ -29,16 +29,13 @@ use core::fmt;
 
 use raft_core::{Position, Term};
 
-pub use self::link::{EXAM_LINK, SHEET_LINK};
 pub use self::misconception::Misconception;
 use super::Logs;
 use crate::explore::Chance;
+pub use crate::formats::share_link::exam::{EXAM_LINK, MOST_QUESTIONS, MOST_STUDENTS, SHEET_LINK};
+use crate::formats::share_link::exam::{KINDS, LEVELS};
 use crate::text::Text;
 
-/// The maximum number of questions on a sheet.
-pub const MOST_QUESTIONS: u32 = 100;
-/// The maximum number of students with sheets of their own.
-pub const MOST_STUDENTS: u32 = 2_000;
 /// The assumptions of all questions.
 pub const RULES: &str = "Each question has one right answer. Each row is the log of a server, and each box is an entry with \
     its term. The rows show all servers of the cluster. They started in term 0 with empty logs, and follow Figure 2 of the \
@@ -91,14 +88,14 @@ impl Kind {
     /// All kinds.
     pub const ALL: [Kind; 5] = [Kind::Mixed, Kind::Possible, Kind::Winner, Kind::Safe, Kind::Reply];
     /// Their words in links and options.
-    pub const NAMES: [&str; 5] = ["mixed", "possible", "winner", "safe", "reply"];
+    pub const NAMES: [&str; 5] = KINDS;
 }
 
 impl Level {
     /// All levels.
     pub const ALL: [Level; 3] = [Level::Easy, Level::Medium, Level::Hard];
     /// Their words in links and options.
-    pub const NAMES: [&str; 3] = ["easy", "medium", "hard"];
+    pub const NAMES: [&str; 3] = LEVELS;
 }
 
 /// The questions of one student, and the student's answers.

@@ -14,8 +14,8 @@ use super::super::rule;
 use super::super::settings::Setting;
 use super::super::units::named;
 use super::{ACTIONS, HEADER, PREDICATES, Parser, Statement, TRIGGERS, header, is_trigger, statements};
+use crate::scenario::bugs;
 use crate::scenario::property::SafetyProperty;
-use crate::world::broken_rules;
 
 /// The possible continuations at the cursor.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -155,7 +155,7 @@ impl Place<'_> {
         let first = words.next().unwrap_or_default();
         let last = words.next_back().unwrap_or(first);
         let of_setting = || Setting::find(word).map(|setting| setting.does);
-        let of_bug = || broken_rules::Bug::find(word).map(|bug| bug.row().rule);
+        let of_bug = || bugs::Bug::find(word).map(|bug| bug.row().rule);
         let of_rule = || rule::Rule::find(word).map(|rule| rule.row().means);
         let of_promise = || SafetyProperty::find(word).map(SafetyProperty::title);
         let of_action = || statements().find(|(of, _)| *of == word).map(|(_, does)| does);

@@ -16,9 +16,9 @@ use super::super::units::named;
 use super::super::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_TEXT, MAX_TITLE, MAX_WORD};
 use super::{Statement, at_start, found, is_trigger, lines, predicate, within};
 use crate::scenario::budget::Budget;
+use crate::scenario::bugs::Bug;
 use crate::scenario::operation::Operation;
 use crate::scenario::{budget, rule};
-use crate::world::broken_rules::Bug;
 
 type Parse = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
 

@@ -22,9 +22,9 @@ fn the_papers_expressions_give_the_answers_of_the_core() {
 }
 
 #[test]
-#[expect(deprecated, reason = "programs of version 0.1 use these names")]
 fn a_bug_has_the_same_rule_as_a_function_and_as_text() {
-    use crate::bugs::{Bug, InForce};
+    use crate::scenario::bugs::Bug;
+    use crate::scenario::bugs::as_functions::InForce;
     for bug in Bug::all() {
         let by_function = table::answers_of(&InForce::new(&[bug]).rules);
         let changed = by_function != table::answers_of(&Rules::PAPER);

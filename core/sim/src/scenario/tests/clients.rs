@@ -1,8 +1,8 @@
 //! Tests of client operations, retries and answers.
 
 use super::*;
-use crate::checks::safety::SafetyProperty;
-use crate::world::kv_store::Token;
+use crate::scenario::operation::Token;
+use crate::scenario::property::SafetyProperty;
 
 #[test]
 fn operations_that_change_a_key_without_setting_it() {

@@ -5,7 +5,6 @@ use alloc::vec::Vec;
 
 use super::super::*;
 use super::{S1, S2, S3, check_action, check_mistake};
-use crate::formats::share_link::{Source, View, decode, encode};
 
 #[test]
 fn a_question_can_have_the_reason_for_its_right_answer() {
@@ -19,9 +18,6 @@ fn a_question_can_have_the_reason_for_its_right_answer() {
         _ => None,
     };
     assert_eq!((reason_for(who), reason_for(why)), (Some("S1 # = (down).".into()), None));
-    // A link contains it.
-    let link = decode(&encode(&scenario, &View::default())).expect("a link");
-    assert!(matches!(link.source, Source::Scenario(linked, _) if *linked == scenario));
 }
 
 #[test]

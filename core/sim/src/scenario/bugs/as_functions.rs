@@ -5,9 +5,9 @@ use core::fmt;
 
 use raft_core::{Message, Position, Rules};
 
-pub use crate::world::broken_rules::*;
+use super::Bug;
 
-/// The rules with some bugs. `raft_sim::world::rules_in_force` also has edited rules.
+/// The rules with some bugs. The `InForce` of a world also has edited rules.
 #[derive(Clone)]
 pub struct InForce {
     /// The bugs.

@@ -1,8 +1,8 @@
 //! Rules of Multi-Paxos that a scenario can switch off, one by one.
 
-use raft_core::{HardState, Term};
+use raft_core::Term;
 
-use super::{Change, Row};
+use super::{Change, HostMistake, Row};
 use crate::scenario::property::SafetyProperty::{
     self, ElectionSafety, LeaderCompleteness, ReadFreshness, StateMachineSafety,
 };
@@ -42,13 +42,13 @@ pub(super) const TABLE: &[Row] = &[
             "A restart erases the term and the vote.",
         ],
         LeaderCompleteness,
-        Change::Host(|host| host.persists = |_| HardState::default()),
+        Change::Host(HostMistake::ForgetsTerm),
     ),
     row(
         RETURNS_WITHOUT_DISK,
         ["A server that has lost its disk never returns under its old number.", "It can restart after \"wipe\"."],
         LeaderCompleteness,
-        Change::Host(|_| {}),
+        Change::Statement,
     ),
     row(
         "paxos-vote-without-snapshot",
@@ -107,7 +107,7 @@ pub(super) const TABLE: &[Row] = &[
         EDITS_MEMBERS,
         ["The members of the cluster never change.", "With \"remove\", one server restarts with fewer members."],
         LeaderCompleteness,
-        Change::Host(|_| {}),
+        Change::Statement,
     ),
 ];
 
