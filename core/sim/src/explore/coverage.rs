@@ -112,7 +112,7 @@ fn abstract_state(world: &World) -> u64 {
     let among = Among { newest, best, truth, committed };
     // The sum does not depend on the order of the servers.
     let sum = servers.iter().map(|server| one(server, &among)).fold(0u64, u64::wrapping_add);
-    let old = world.network.held.iter().any(|flight| match &flight.parcel {
+    let old = world.network().held.iter().any(|flight| match &flight.parcel {
         Parcel::Raft(envelope) => envelope.term < newest,
         _ => false,
     });

@@ -253,7 +253,7 @@ pub(super) fn servers_flights(world: &World) -> impl Iterator<Item = &Flight> {
     let moving = moving_messages(world);
     let between = |flight: &&Flight| matches!((flight.from, flight.to), (Place::Server(_), Place::Server(_)));
     moving
-        .chain(world.network.held.iter().map(|flight| &**flight))
+        .chain(world.network().held.iter().map(|flight| &**flight))
         .filter(|flight| flight.lost.is_none())
         .filter(between)
 }
@@ -262,7 +262,7 @@ pub(super) fn servers_flights(world: &World) -> impl Iterator<Item = &Flight> {
 pub(super) fn select(world: &World, flight: &Flight) -> Option<Select> {
     let kind = flight.kind();
     let alike = |other: &&Flight| other.from == flight.from && other.to == flight.to && other.kind() == kind;
-    let held = &world.network.held;
+    let held = &world.network().held;
     let earlier = held[..held.partition_point(|other| other.id < flight.id)].iter().map(|other| &**other);
     let moving = moving_messages(world).filter(|other| other.id < flight.id);
     let before = earlier.chain(moving).filter(alike).filter(|other| other.lost.is_none()).count();
@@ -272,5 +272,5 @@ pub(super) fn select(world: &World, flight: &Flight) -> Option<Select> {
 
 /// Returns the messages that move by themselves. With manual delivery, there are none.
 fn moving_messages(world: &World) -> impl Iterator<Item = &Flight> {
-    (!is_manual(world)).then(|| world.queue.arrivals()).into_iter().flatten().map(|flight| &**flight)
+    (!is_manual(world)).then(|| world.arrivals()).into_iter().flatten()
 }

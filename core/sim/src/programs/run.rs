@@ -162,7 +162,7 @@ impl<'p> Live<'p> {
         let world = self.run.world();
         let mut before = Vec::new();
         let first = self.flights;
-        let flights = if world.flights > first { world.flights() } else { Vec::new() };
+        let flights = if world.flights_sent() > first { world.flights() } else { Vec::new() };
         for flight in flights.into_iter().filter(|flight| flight.id > first) {
             self.flights = self.flights.max(flight.id);
             if let (Place::Server(from), Place::Server(to), Some(body)) =

@@ -263,6 +263,26 @@ impl World {
         &self.checker
     }
 
+    /// Returns the rules of the run.
+    pub(crate) fn in_force(&self) -> &InForce {
+        &self.setup.in_force
+    }
+
+    /// Returns the links and the held messages.
+    pub(crate) fn network(&self) -> &Network {
+        &self.network
+    }
+
+    /// Returns the messages that will arrive by themselves.
+    pub(crate) fn arrivals(&self) -> impl Iterator<Item = &Flight> {
+        self.queue.arrivals().map(|flight| &**flight)
+    }
+
+    /// Returns the number of all messages so far.
+    pub(crate) fn flights_sent(&self) -> u64 {
+        self.flights
+    }
+
     /// Returns true if the link between two servers is cut in this direction.
     pub fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
         self.network.cuts.contains(&(from, to))

@@ -88,7 +88,7 @@ impl Averting {
 /// Returns the possible actions, the mildest first.
 fn actions(world: &World) -> Vec<Action> {
     let mut actions = Vec::new();
-    if !world.network.cuts.is_empty() {
+    if !world.network().cuts.is_empty() {
         actions.push(Action::Heal(Heal::All));
     }
     for server in world.servers() {

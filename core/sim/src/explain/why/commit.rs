@@ -30,7 +30,7 @@ impl Past<'_> {
     pub(super) fn not_committed(&self, index: Index) -> Vec<Reason> {
         let servers = self.world.servers();
         let knows = servers.iter().max_by_key(|server| server.commit()).filter(|server| server.commit() >= index);
-        if knows.is_some() || self.world.checker.committed() >= index {
+        if knows.is_some() || self.world.checker().committed() >= index {
             let mut reasons = knows.map_or_else(|| self.forgotten(index), |knows| [self.knows(knows, index)].into());
             reasons.extend(servers.iter().filter_map(|server| self.replaced(server, index)));
             return reasons;
@@ -104,7 +104,7 @@ impl Past<'_> {
     /// Returns a reason if a server's entry is not the committed entry at its index.
     fn replaced(&self, server: &Server, index: Index) -> Option<Reason> {
         let own = server.log().entry(index).filter(|own| **own != raft_paxos::HOLE && server.commit() < index)?;
-        let committed = self.world.checker.committed_entry(index)?;
+        let committed = self.world.checker().committed_entry(index)?;
         // In Multi-Paxos, a later leader can have given the entry another term.
         let is_same = match self.world.protocol() {
             Protocol::Raft => own.term == committed.term,
@@ -118,7 +118,7 @@ impl Past<'_> {
     fn not_counted(&self, leader: &Server, at: Position) -> Vec<Reason> {
         let Some(view) = leader.view() else { return Vec::new() };
         let mut reasons = Vec::new();
-        let rules = &self.world.setup.in_force.rules;
+        let rules = &self.world.in_force().rules;
         if !rules.counts_for_commit(at.term, view.term) {
             let noted = |note: &Note| matches!(note, Note::NotCommitted { at: other, .. } if *other == at);
             let leads = |note: &Note| matches!(note, Note::Leads { .. });

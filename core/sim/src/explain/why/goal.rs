@@ -50,7 +50,7 @@ impl Goal {
             Goal::Leads(id) => world.server(*id).is_some_and(Server::leads),
             Goal::SomeLeader => world.leader().is_some(),
             Goal::Committed(at) => {
-                let committed = world.checker.committed_term(at.index);
+                let committed = world.checker().committed_term(at.index);
                 is_known(world, *at) || committed.is_some_and(|term| at.term.0 == 0 || term == at.term)
             }
             Goal::Known(id, at) => world.server(*id).is_some_and(|server| knows(world, server, *at)),
@@ -138,7 +138,7 @@ pub(super) fn meant(world: &World, index: Index) -> Position {
     let committed = world.servers().iter().filter(|server| server.commit() >= index).find_map(at);
     let leaders = world.leading().and_then(at);
     let newest = world.servers().iter().filter_map(at).max();
-    let forgotten = world.checker.committed_term(index).map(|term| Position { term, index });
+    let forgotten = world.checker().committed_term(index).map(|term| Position { term, index });
     committed.or(forgotten).or(leaders).or(newest).unwrap_or(Position { index, ..Position::default() })
 }
 
@@ -149,7 +149,7 @@ fn is_known(world: &World, at: Position) -> bool {
 
 /// Returns true if a server knows that an entry is committed. Its snapshot contains the committed entries.
 fn knows(world: &World, server: &Server, at: Position) -> bool {
-    let term = || server.log().term(at.index).or_else(|| world.checker.committed_term(at.index));
+    let term = || server.log().term(at.index).or_else(|| world.checker().committed_term(at.index));
     server.commit() >= at.index && term().is_none_or(|term| at.term.0 == 0 || term == at.term)
 }
 
@@ -163,7 +163,7 @@ fn to_be_led(world: &World, except: Option<ServerId>) -> u32 {
 /// Returns true if a server cannot be elected, because too many logs are newer than its own (§5.4.1).
 fn is_behind(world: &World, id: ServerId) -> bool {
     let Some(view) = world.server(id).and_then(Server::view) else { return false };
-    let rules = &world.setup.in_force.rules;
+    let rules = &world.in_force().rules;
     let comes = |voter| back(world, id, voter, &[MessageKind::VoteReply, MessageKind::PreVoteReply]) == 1;
     let newer = |voter: &ServerId| {
         let log = world.server(*voter).map_or(view.last, |other| other.log().last());

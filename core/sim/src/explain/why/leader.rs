@@ -233,7 +233,7 @@ impl Past<'_> {
             return reasons;
         }
         let theirs = view.last;
-        let rules = &self.world.setup.in_force.rules;
+        let rules = &self.world.in_force().rules;
         let would = |voter: ServerId| {
             self.world.server(voter).is_some_and(|other| rules.up_to_date(theirs, other.log().last()))
         };

@@ -148,7 +148,7 @@ impl Past<'_> {
 
     /// Returns the counts for one property in every active configuration (§6).
     pub(super) fn counts(&self, members: &Membership, what: Counted, agrees: impl Fn(ServerId) -> bool) -> Vec<Reason> {
-        let rules = &self.world.setup.in_force.rules;
+        let rules = &self.world.in_force().rules;
         let halves = [(&members.voters, false), (&members.outgoing, true)].into_iter();
         let halves = halves.filter(|(voters, _)| !voters.is_empty());
         let count = |(voters, old): (&Vec<ServerId>, bool)| {

@@ -159,7 +159,7 @@ fn choices(world: &World, goal: &Goal) -> Vec<Step> {
             Condition::Up => {}
         }
     }
-    if !world.network.cuts.is_empty() {
+    if !world.network().cuts.is_empty() {
         choices.push(Action::Heal(Heal::All));
     }
     let mut steps: Vec<Step> = choices.into_iter().map(Step::Do).collect();
@@ -171,7 +171,7 @@ fn choices(world: &World, goal: &Goal) -> Vec<Step> {
 /// Returns true if a message would arrive if it were delivered now.
 fn arrives(world: &World, flight: &Flight) -> bool {
     let there = flight.to.server().is_none_or(|id| world.server(id).is_some_and(Server::runs));
-    flight.lost.is_none() && !world.network.is_cut(flight.from, flight.to) && there
+    flight.lost.is_none() && !world.network().is_cut(flight.from, flight.to) && there
 }
 
 /// Executes a step like the page and a scenario: first all events that are due, then the action.
@@ -206,7 +206,7 @@ fn fingerprint(world: &World) -> u64 {
         votes.sort_unstable();
         votes.hash(&mut all);
     }
-    world.network.cuts.hash(&mut all);
+    world.network().cuts.hash(&mut all);
     world.clients().iter().for_each(|client| (&client.current, client.serial).hash(&mut all));
     let flights = world.flights().into_iter().map(|flight| {
         let mut one = Digest::new();
