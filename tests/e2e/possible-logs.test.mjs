@@ -37,7 +37,7 @@ test("each key changes the answer, and a contradiction is marked in the grid", a
 
 /** The figures of the paper and the questions of exams, from the simulator's test: logs, and a part of the answer. */
 function questions() {
-  const source = readFileSync(new URL("../../core/sim/src/possible_logs/tests/questions.rs", import.meta.url), "utf8");
+  const source = readFileSync(new URL("../../core/classroom/src/possible_logs/tests/questions.rs", import.meta.url), "utf8");
   const table = source.replaceAll("FIGURE_7,", `${source.match(/= (&\[[^\]]+\]);/)[1]},`);
   return [...table.matchAll(/&\[([^\]&]+)\],\s*"([^"]+)"/g)].map(([, logs, part]) => {
     const rows = [...logs.matchAll(/"([^"]+)"/g)].map(([, row]) => row.replace("none", "0").replaceAll(" ", "."));

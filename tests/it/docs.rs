@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::tidy::{files, nothing, root};
+use crate::tidy::{files, nothing, root, simulator};
 
 /// README, docs and the other Markdown files, with their texts.
 fn pages() -> Vec<(String, String)> {
@@ -81,7 +81,7 @@ fn italics(line: &str) -> Vec<&str> {
 
 #[test]
 fn words_in_italics_are_labels_of_the_page() {
-    let sources = [files("web/src", &[".rs"]), files("core/sim/src", &[".rs"])].concat();
+    let sources = [files("web/src", &[".rs"]), simulator()].concat();
     let texts: BTreeSet<&str> = sources.iter().flat_map(|(_, source)| source.split('"').map(str::trim)).collect();
     // A gap of a template stands for any words.
     let fits = |row: &str, label: &str| match (row.split_once('{'), row.rsplit_once('}')) {

@@ -38,8 +38,8 @@ fn prose(line: &str) -> Option<&str> {
 
 /// Captions of shipped scenarios of which the form knows nothing.
 fn unknown_captions() -> Vec<String> {
-    let known = fs::read_to_string(root().join("core/sim/src/formats/share_link/short/known.txt"))
-        .expect("what the form knows");
+    let known =
+        fs::read_to_string(root().join("core/engine/src/share_link/short/known.txt")).expect("what the form knows");
     let known: HashSet<Vec<String>> = known.lines().filter_map(prose).flat_map(runs_of_words).collect();
     let mut files: Vec<PathBuf> = ["", "bugs", "exercises"]
         .iter()

@@ -61,11 +61,28 @@ fn is_test(path: &str) -> bool {
     path.ends_with("/tests.rs") || path.contains("/tests/")
 }
 
+/// The folders of the simulator's crates, each with the crates of the project that it may use besides the protocols.
+const LAYERS: [(&str, &[&str]); 8] = [
+    ("scenario", &[]),
+    ("engine", &["scenario"]),
+    ("explain", &["scenario", "engine"]),
+    ("explore", &["scenario", "engine", "explain"]),
+    ("suite", &["scenario", "engine", "explain"]),
+    ("traces", &["scenario", "engine"]),
+    ("classroom", &["scenario", "engine", "explain"]),
+    ("sim", &["scenario", "engine", "explain", "explore", "suite", "traces", "classroom"]),
+];
+
+/// The source files of the simulator's crates.
+pub fn simulator() -> Vec<(String, String)> {
+    LAYERS.iter().flat_map(|(folder, _)| files(&format!("core/{folder}/src"), &[".rs"])).collect()
+}
+
 /// Files of the crates that may know no clock, no chance and no world outside.
 fn core() -> Vec<(String, String)> {
     let mut all = files("core/raft/src", &[".rs"]);
     all.extend(files("core/paxos/src", &[".rs"]));
-    all.extend(files("core/sim/src", &[".rs"]));
+    all.extend(simulator());
     all.retain(|(path, _)| !is_test(path));
     all
 }
@@ -124,8 +141,8 @@ fn the_core_knows_no_clock_no_chance_no_float_and_no_std() {
             }
         }
     }
-    for crate_root in ["core/raft/src/lib.rs", "core/paxos/src/lib.rs", "core/sim/src/lib.rs"] {
-        assert!(text(crate_root).contains("#![no_std]"), "{crate_root}");
+    for (path, text) in core().iter().filter(|(path, _)| path.ends_with("/lib.rs")) {
+        assert!(text.contains("#![no_std]"), "{path}");
     }
     nothing(found);
 }
@@ -205,23 +222,6 @@ fn the_page_imports_only_from_the_layers_below() {
     nothing(found);
 }
 
-/// The language defines its own words. Only the table of bugs, and the answers of programs, come from above.
-#[test]
-fn the_scenario_language_imports_no_simulation() {
-    let allowed = ["crate::scenario", "crate::text", "crate::world::broken_rules", "crate::programs::answers"];
-    // These run a scenario, or document the limits of a run.
-    let above = ["exercise.rs", "prediction.rs", "reference.rs"];
-    let mut found = Vec::new();
-    for (path, text) in files("core/sim/src/scenario", &[".rs"]) {
-        if !is_test(&path) && !above.iter().any(|file| path.ends_with(file)) {
-            let imports = code(&text).filter(|(_, line)| line.contains("use crate::"));
-            let wrong = imports.filter(|(_, line)| !allowed.iter().any(|module| line.contains(module)));
-            found.extend(wrong.map(|(number, line)| format!("{path}:{number}: {line}")));
-        }
-    }
-    nothing(found);
-}
-
 #[test]
 fn no_file_speaks_of_a_machine_or_is_left_unfinished() {
     let forbidden = ["/work/", "/root/", "/home/", "TODO", "FIXME", "dbg!("];
@@ -248,9 +248,9 @@ fn every_package_has_the_licence_of_the_workspace() {
 #[test]
 fn a_published_crate_includes_no_file_of_another_folder() {
     let mut found = Vec::new();
-    let sources = ["raft", "paxos", "sim", "library", "cli"].map(|name| files(&format!("core/{name}/src"), &[".rs"]));
-    for (path, text) in sources.concat() {
-        // `core/sim/src/a/b.rs` is 2 folders below its crate.
+    let sources = ["raft", "paxos", "library", "cli"].map(|name| files(&format!("core/{name}/src"), &[".rs"]));
+    for (path, text) in [sources.concat(), simulator()].concat() {
+        // `core/engine/src/a/b.rs` is 2 folders below its crate.
         let depth = path.matches('/').count() - 2;
         let included = text.split("include_str!(").chain(text.split("include_bytes!(")).skip(1);
         let files = included.filter_map(|rest| rest.split('"').nth(1));
@@ -266,27 +266,21 @@ fn section(manifest: &str, name: &str) -> Vec<String> {
     inside.take_while(|line| !line.starts_with('[')).filter(|line| !line.is_empty()).cloned().collect()
 }
 
-/// `raft-core <- raft-sim <- everything else`, and the core needs nobody.
+/// The crates use each other as the picture in ARCHITECTURE.md shows, and the core needs nobody.
 #[test]
 fn dependencies_run_one_way() {
     assert_eq!(section("core/raft/Cargo.toml", "dependencies"), ["serde = { workspace = true, optional = true }"]);
-    let sim = section("core/sim/Cargo.toml", "dependencies");
-    let names: Vec<&str> = sim.iter().filter_map(|line| line.split([' ', '.']).next()).collect();
-    assert_eq!(
-        names,
-        [
-            "raft-core",
-            "raft-paxos",
-            "miniz_oxide",
-            "base64",
-            "csv-core",
-            "html-escape",
-            "time",
-            "serde",
-            "serde-json-core",
-            "serde_json"
-        ]
-    );
+    let others = ["miniz_oxide", "base64", "csv-core", "html-escape", "time", "serde", "serde-json-core", "serde_json"];
+    for (folder, below) in LAYERS {
+        for line in section(&format!("core/{folder}/Cargo.toml"), "dependencies") {
+            let name = line.split([' ', '.']).next().expect("a name");
+            let is_below = name.strip_prefix("raft-sim-").is_some_and(|name| below.contains(&name));
+            assert!(
+                is_below || ["raft-core", "raft-paxos"].contains(&name) || others.contains(&name),
+                "{folder}: {name}"
+            );
+        }
+    }
     for (path, text) in core() {
         for web in ["wasm_bindgen", "web_sys", "js_sys", "leptos"] {
             assert!(!text.contains(web), "{path} knows of {web}");
@@ -372,7 +366,7 @@ fn everything_that_can_be_told_is_told_in_a_golden_script() {
         wanted.extend(note(reasons).into_iter().map(|reason| format!("{decision}/{reason}")));
     }
     wanted.extend(variants("core/paxos/src/note.rs", "Note"));
-    wanted.extend(variants("core/sim/src/world/event_log.rs", "What"));
+    wanted.extend(variants("core/engine/src/world/event_log.rs", "What"));
     // After a rejection because of its old term, the candidate adopts the newer term and is no longer a candidate.
     wanted.remove("HearsRefusal/StaleTerm");
     // A server that hears from a leader ignores vote requests and sends no rejection. A pre-vote does not use the

@@ -12,6 +12,7 @@ use std::thread;
 
 use serde_json::Value;
 
+use crate::packages::CRATES;
 use crate::run::{Outcome, cargo, command, root, run, target_dir};
 
 /// A commit that counts as released.
@@ -214,7 +215,7 @@ fn build(workspace: &Path) -> Outcome<PathBuf> {
         cargo.current_dir(workspace).args([verb, "--quiet", "--target-dir"]).arg(&built);
         // Most crates of others are the same in both workspaces: cargo builds them once.
         cargo.env("CARGO_BUILD_BUILD_DIR", target_dir());
-        for library in ["raft-core", "raft-sim"] {
+        for library in CRATES.iter().filter(|name| **name == "raft-core" || name.starts_with("raft-sim")) {
             cargo.args(SETTINGS.map(|setting| format!("--config=profile.dev.package.{library}.{setting}")));
         }
         cargo

@@ -44,7 +44,8 @@ pub fn write(packages: &[&str], target: &str, folder: &Path) -> Outcome {
         let mut heading = format!("{} {}: {}", field("name"), field("version"), field("license"));
         let texts = licence_files(Path::new(field("manifest_path")).parent().unwrap_or(root()));
         if texts.is_empty() {
-            let authors: Vec<_> = package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+            let authors: Vec<_> =
+                package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
             let authors = if authors.is_empty() { "its authors".into() } else { authors.join(", ") };
             _ = write!(heading, ", by {authors}\nThe crate has no licence file: see {}", field("repository"));
         }
@@ -70,7 +71,8 @@ fn cargo_output(arguments: &[&str]) -> Outcome<String> {
 fn licence_files(folder: &Path) -> Vec<PathBuf> {
     let is_licence = |path: &PathBuf| {
         let inside = path.strip_prefix(folder).unwrap_or(path);
-        let is_named = |part: &std::ffi::OsStr| NAMES.iter().any(|name| part.to_string_lossy().to_uppercase().starts_with(name));
+        let is_named =
+            |part: &std::ffi::OsStr| NAMES.iter().any(|name| part.to_string_lossy().to_uppercase().starts_with(name));
         let is_code = path.extension().is_some_and(|ending| ending == "rs");
         inside.iter().any(is_named) && !is_code && !UNUSED.iter().any(|unused| inside.starts_with(unused))
     };

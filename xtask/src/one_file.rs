@@ -24,6 +24,9 @@ pub fn with_cargo_alone(file: &Path) -> Outcome {
     files::copy(&root().join("www"), &page)?;
     files::copy(&root().join("docs/model.md"), &page.join("model.md"))?;
     let module = Build::Installed.folder().join("playground.wasm");
-    beside(|| bindgen::write(&tool, &module, "playground", &page), || parts::write_simulator(Build::Installed, &tool, &page))?;
+    beside(
+        || bindgen::write(&tool, &module, "playground", &page),
+        || parts::write_simulator(Build::Installed, &tool, &page),
+    )?;
     write(&page, file)
 }

@@ -9,7 +9,20 @@ use crate::run::{Outcome, cargo, command, command_line, output_of, root, run, ta
 use crate::{archive, browser, dist, files, licences, node, one_file};
 
 /// The crates that others can use, each after the crates that it needs.
-const CRATES: [&str; 5] = ["raft-core", "raft-paxos", "raft-sim", "raft-library", "raftlab"];
+pub const CRATES: [&str; 12] = [
+    "raft-core",
+    "raft-paxos",
+    "raft-sim-scenario",
+    "raft-sim-engine",
+    "raft-sim-explain",
+    "raft-sim-explore",
+    "raft-sim-suite",
+    "raft-sim-traces",
+    "raft-sim-classroom",
+    "raft-sim",
+    "raft-library",
+    "raftlab",
+];
 
 /// The file with the scenario in the README of `raftlab`.
 const SCENARIO: &str = "cluster.raft";

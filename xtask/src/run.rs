@@ -66,7 +66,10 @@ pub fn output_of(command: &mut Command) -> Option<String> {
 }
 
 /// Runs two steps at the same time.
-pub fn beside<A: Send, B>(first: impl FnOnce() -> Outcome<A> + Send, second: impl FnOnce() -> Outcome<B>) -> Outcome<(A, B)> {
+pub fn beside<A: Send, B>(
+    first: impl FnOnce() -> Outcome<A> + Send,
+    second: impl FnOnce() -> Outcome<B>,
+) -> Outcome<(A, B)> {
     thread::scope(|scope| {
         let first = scope.spawn(first);
         let second = second();

@@ -13,9 +13,15 @@ use crate::run::{Outcome, root};
 const TABLES: &str = "www/lang";
 
 /// The folders with texts of the page, and the script that shows its first card.
-const SOURCES: [&str; 7] = [
+const SOURCES: [&str; 13] = [
     "web/src",
-    "core/sim/src",
+    "core/scenario/src",
+    "core/engine/src",
+    "core/explain/src",
+    "core/explore/src",
+    "core/suite/src",
+    "core/traces/src",
+    "core/classroom/src",
     "core/library/src",
     "core/library/scenarios",
     "core/library/answers.txt",
@@ -25,7 +31,7 @@ const SOURCES: [&str; 7] = [
 
 /// The folders and names of modules in which each sentence is a text of the page.
 const SENTENCES: [(&str, &str); 3] =
-    [("web/src/", "text.rs"), ("web/src/", "common.rs"), ("explain/narration/", ".rs")];
+    [("web/src/", "text.rs"), ("web/src/", "common.rs"), ("explain/src/narration/", ".rs")];
 
 /// The code before a text of the page.
 const BEFORE: [&str; 22] = [

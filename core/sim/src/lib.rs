@@ -12,7 +12,8 @@
 //! - [`programs`]: servers that are programs in any language.
 //! - [`formats`]: share links, exports, and traces of other implementations.
 //!
-//! The module `compat` has the paths and names of version 0.1.
+//! The code is in the crates `raft-sim-…`, and can move between them. The paths of this crate stay, also those of
+//! version 0.1.
 #![no_std]
 
 extern crate alloc;
@@ -21,22 +22,36 @@ extern crate alloc;
 pub use raft_core;
 /// The protocol to compare it with.
 pub use raft_paxos;
+pub use raft_sim_classroom::possible_logs;
+pub use raft_sim_engine::{checks, metrics, timeline, world};
+pub use raft_sim_scenario::{text, value};
+#[doc(inline)]
+pub use {raft_sim_explain as explain, raft_sim_explore as explore};
 
-#[macro_use]
-pub mod text;
-pub mod value;
-mod hasher;
-pub mod scenario;
-pub mod world;
-pub mod programs;
-pub mod checks;
-pub mod metrics;
-pub mod timeline;
-pub mod explain;
-pub mod explore;
-pub mod possible_logs;
-pub mod formats;
-mod old_names;
+/// The text of a run: parser, formatter, settings and exercises.
+pub mod scenario {
+    pub use raft_sim_classroom::{exercise, prediction};
+    pub use raft_sim_scenario::*;
+}
+
+/// Programs as servers: implementations of Raft in any language, their checks and their test suite.
+pub mod programs {
+    pub use raft_sim_engine::programs::{checks, storm};
+    pub use raft_sim_scenario::programs::{answers, contract};
+    pub use raft_sim_suite::*;
+}
+
+/// A run in the formats of other programs.
+pub mod formats {
+    #[cfg(feature = "class-lists")]
+    pub use raft_sim_classroom::class_list;
+    pub use raft_sim_classroom::exam_files;
+    pub use raft_sim_engine::share_link;
+    pub use raft_sim_explain::{export, state};
+    #[doc(inline)]
+    pub use raft_sim_traces::{self as foreign_traces, decode};
+}
+
 mod compat;
 
 #[allow(deprecated, reason = "the old paths stay usable")]

@@ -61,7 +61,7 @@ impl Conduct {
     pub const PAPER: Conduct =
         Conduct { is_paper: true, rules: &RuleTable::PAPER, keeps: |state| state, speaks_early: |_, _| false };
 
-    /// With one rule of the bug lab switched off. The bugs of a disk are those of `core/sim/src/world/broken_rules.rs`, in the
+    /// With one rule of the bug lab switched off. The bugs of a disk are those of `core/scenario/src/bugs.rs`, in the
     /// words of this host.
     pub fn with(bug: &str) -> Option<Conduct> {
         // A search has one set of rules until it ends.

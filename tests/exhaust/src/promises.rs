@@ -1,4 +1,4 @@
-//! The safety properties of Figure 3, as in `core/sim/src/checks/safety.rs`, and the history that they need.
+//! The safety properties of Figure 3, as in `core/engine/src/checks/safety.rs`, and the history that they need.
 
 use raft_core::{Entry, Index, ServerId, Term};
 use raft_sim::checks::safety::SafetyProperty;

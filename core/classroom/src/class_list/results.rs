@@ -1,0 +1,283 @@
+//! The results of a class: a row for each submission.
+
+use alloc::collections::BTreeMap;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_sim_engine::share_link::LinkError;
+
+use super::{Solution, Submission};
+use crate::exercise::{Exercise, Graded, Verdict, Written};
+use crate::possible_logs::exam::{Exam, Marks, Misconception};
+
+/// The start of a solution that stands for a file without a text.
+const UNREAD: &str = "cannot read ";
+/// The maximum number of names for equal runs in one row.
+const MOST_NAMES: usize = 5;
+
+/// The results of a class.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Results {
+    rows: Vec<Row>,
+    /// The questions of the exercise that students answer with a text.
+    questions: Vec<String>,
+    /// The rows with the same run.
+    equal: BTreeMap<String, Vec<usize>>,
+    /// True if the submissions are the sheets of an exam.
+    is_exam: bool,
+}
+
+/// The frequency of a misconception in a class.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Count {
+    /// The misconception.
+    pub misconception: Misconception,
+    /// The number of students who show it.
+    pub students: usize,
+    /// The number of answers that show it.
+    pub chosen: usize,
+    /// The number of answered questions that offer such an answer.
+    pub offered: usize,
+}
+
+/// The result of one submission.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Row {
+    /// The student's name; empty if neither the list nor the solution has one.
+    pub name: String,
+    /// The verdict; `None` if nothing was submitted, and in an exam.
+    pub verdict: Option<Verdict>,
+    /// The place of the solution that counts, in the submission.
+    pub best: usize,
+    /// The student's answers and explanations.
+    pub written: Written,
+    /// The graded sheet of an exam.
+    pub marks: Option<Marks>,
+    run: Option<String>,
+    /// The number of solutions that the student submitted.
+    tries: usize,
+    /// The reason why the student's file or sheet cannot be read.
+    unread: Option<String>,
+}
+
+/// Returns the solution that stands for a file which cannot be read. Its reason has the name of the file, and what it is.
+pub fn unread(file: &str, what: &str) -> Solution {
+    Solution::Link(format!("{UNREAD}{file}: {what}"))
+}
+
+impl Results {
+    /// Grades a submission and adds its row. Of several solutions the best one counts.
+    pub fn add(&mut self, exercise: &Exercise, submission: &Submission) {
+        let graded = submission.solutions.iter().map(|solution| match solution {
+            Solution::Link(link) => exercise.grade(link),
+            Solution::Text(text) => exercise.grade_text(text),
+        });
+        let counts = graded.enumerate().min_by_key(|(_, graded)| rank(&graded.verdict));
+        let (best, author, verdict, run, written) = match counts {
+            Some((best, Graded { author, verdict, run, written })) => (best, author, Some(verdict), run, written),
+            None => (0, None, None, None, Written::default()),
+        };
+        if self.rows.is_empty() {
+            self.questions = exercise.questions();
+        }
+        self.push(submission, author, Row { verdict, best, written, run, ..Row::default() });
+    }
+
+    /// Grades the sheet of a student and adds its row. Of several sheets, the last one with the most answers counts: if
+    /// the best one did, a student could hand in every answer.
+    pub fn add_sheet(&mut self, exam: &Exam, submission: &Submission) {
+        self.is_exam = true;
+        let mut row = Row::default();
+        for (best, Solution::Link(link) | Solution::Text(link)) in submission.solutions.iter().enumerate() {
+            match exam.grade(link) {
+                Ok(new) if row.marks.as_ref().is_none_or(|old| old.sheet.answered() <= new.sheet.answered()) => {
+                    row = Row { best, run: Some(new.sheet.name()), marks: Some(new), ..Row::default() };
+                }
+                Err(why) if row.marks.is_none() => (row.best, row.unread) = (best, Some(why)),
+                _ => {}
+            }
+        }
+        self.push(submission, None, row);
+    }
+
+    fn push(&mut self, submission: &Submission, author: Option<String>, row: Row) {
+        if let Some(run) = &row.run {
+            self.equal.entry(run.clone()).or_default().push(self.rows.len());
+        }
+        let named = |name: &String| (!name.is_empty()).then(|| name.clone());
+        let name = named(&submission.name).or(author).or_else(|| named(&submission.file)).unwrap_or_default();
+        let tries = submission.solutions.len();
+        let unread = match submission.solutions.get(row.best) {
+            Some(Solution::Link(text)) if text.starts_with(UNREAD) => Some(text.clone()),
+            _ => row.unread,
+        };
+        self.rows.push(Row { name, tries, unread, ..row });
+    }
+
+    /// Returns the misconceptions that the answers to an exam show, those of the most students first.
+    pub fn misconceptions(&self) -> Vec<Count> {
+        let mut counts: Vec<Count> = Vec::new();
+        for (place, misconception) in Misconception::ALL.into_iter().enumerate() {
+            let mut count = Count { misconception, students: 0, chosen: 0, offered: 0 };
+            for marks in self.rows.iter().filter_map(|row| row.marks.as_ref()) {
+                count.students += usize::from(marks.chosen[place] > 0);
+                count.chosen += marks.chosen[place];
+                count.offered += marks.offered[place];
+            }
+            if count.chosen > 0 {
+                let rank = |count: &Count| (count.students, count.chosen);
+                counts.insert(counts.partition_point(|other| rank(other) >= rank(&count)), count);
+            }
+        }
+        counts
+    }
+
+    /// Returns the rows in the order of the submissions.
+    pub fn rows(&self) -> &[Row] {
+        &self.rows
+    }
+
+    /// Returns the number of submissions that reach the goal, or have all answers right.
+    pub fn solved(&self) -> usize {
+        self.rows.iter().filter(|row| row.word() == "solved").count()
+    }
+
+    /// Returns the questions of the exercise that students answer with a text. [`Written::answers`] has the same order.
+    pub fn questions(&self) -> &[String] {
+        &self.questions
+    }
+
+    /// Returns true if a student wrote an explanation.
+    pub fn has_explanations(&self) -> bool {
+        self.rows.iter().any(|row| !row.written.explanations.is_empty())
+    }
+
+    /// Returns the names of the other students with the same run; a student without a name has the number of the row.
+    pub fn same_run(&self, row: usize) -> Vec<String> {
+        let Some(run) = self.rows.get(row).and_then(|row| row.run.as_ref()) else { return Vec::new() };
+        let others = self.equal.get(run).into_iter().flatten().filter(|other| **other != row);
+        let name = |other: &usize| match &*self.rows[*other].name {
+            "" => format!("number {}", other + 1),
+            name => name.to_string(),
+        };
+        let mut names: Vec<String> = others.map(name).filter(|name| *name != self.rows[row].name).collect();
+        let more = names.len().saturating_sub(MOST_NAMES);
+        if more > 0 {
+            names.truncate(MOST_NAMES);
+            names.push(format!("{more} more"));
+        }
+        names
+    }
+
+    /// Returns the table for a spreadsheet: UTF-8 with a byte-order mark, which Excel needs.
+    pub fn csv(&self) -> String {
+        if self.is_exam {
+            return self.exam_csv();
+        }
+        let mut out = String::from("\u{FEFF}number,name,verdict,solved_at_us,reason,same_run_as");
+        let has_explanations = self.has_explanations();
+        let explanations = has_explanations.then_some("explanations");
+        for heading in self.questions.iter().map(String::as_str).chain(explanations) {
+            out.push_str(&format!(",{}", cell(heading)));
+        }
+        out.push('\n');
+        for (row, number) in self.rows.iter().zip(1..) {
+            let at = match row.verdict {
+                Some(Verdict::Solved(at)) => at.0.to_string(),
+                _ => String::new(),
+            };
+            let (name, reason, same) =
+                (cell(&row.name), cell(&row.reason()), cell(&self.same_run(number - 1).join("; ")));
+            out.push_str(&format!("{number},{name},{},{at},{reason},{same}", row.word()));
+            // A row without a solution has no answers.
+            let answers = (0..self.questions.len()).map(|n| row.written.answers.get(n).map_or("", String::as_str));
+            answers.for_each(|answer| out.push_str(&format!(",{}", cell(answer))));
+            if has_explanations {
+                out.push_str(&format!(",{}", cell(&row.written.explanations.join("; "))));
+            }
+            out.push('\n');
+        }
+        out
+    }
+
+    /// Returns the points, and a column for each misconception of the class.
+    fn exam_csv(&self) -> String {
+        let mut out = String::from("\u{FEFF}number,name,verdict,reason,same_sheet_as,sheet,points");
+        let counts = self.misconceptions();
+        counts.iter().for_each(|count| out += &format!(",{}", count.misconception.name()));
+        for (place, row) in self.rows.iter().enumerate() {
+            let same = cell(&self.same_run(place).join("; "));
+            out += &format!("\n{},{},{},{},{same}", place + 1, cell(&row.name), row.word(), cell(&row.reason()));
+            let Some(marks) = &row.marks else {
+                out += &",".repeat(2 + counts.len());
+                continue;
+            };
+            out += &format!(",{},{}", marks.sheet.student, marks.points);
+            counts.iter().for_each(|count| out += &format!(",{}", marks.chosen[count.misconception as usize]));
+        }
+        out + "\n"
+    }
+}
+
+impl Row {
+    /// Returns one word for the result.
+    pub fn word(&self) -> &'static str {
+        match (&self.verdict, &self.marks) {
+            (Some(verdict), _) => verdict.word(),
+            (_, Some(marks)) if marks.points == marks.sheet.answers.len() => "solved",
+            (_, Some(_)) => "graded",
+            _ if self.unread.is_some() => "unreadable",
+            _ => "missing",
+        }
+    }
+
+    /// Returns the reason in words.
+    pub fn reason(&self) -> String {
+        if let Some(marks) = &self.marks {
+            return if self.tries > 1 {
+                format!("{marks}; link {} of {}", self.best + 1, self.tries)
+            } else {
+                marks.to_string()
+            };
+        }
+        let reason = match &self.verdict {
+            _ if self.unread.is_some() => self.unread.clone().unwrap_or_default(),
+            None => "nothing was submitted".to_string(),
+            Some(Verdict::Unreadable(LinkError::Scenario(error))) => format!("line {error}"),
+            Some(verdict) => verdict.to_string(),
+        };
+        if self.tries > 1 { format!("{reason}; the best of {} solutions", self.tries) } else { reason }
+    }
+}
+
+/// Returns the rank of a verdict. The best verdict has the lowest rank.
+fn rank(verdict: &Verdict) -> u8 {
+    match verdict {
+        Verdict::Solved(_) | Verdict::RulesRight => 0,
+        Verdict::Forbidden { .. }
+        | Verdict::OverBudget { .. }
+        | Verdict::NotReached { .. }
+        | Verdict::RuleWrong { .. }
+        | Verdict::TooLong => 1,
+        Verdict::Other(_) | Verdict::Elsewhere => 2,
+        Verdict::Unreadable(_) => 3,
+    }
+}
+
+/// Quotes a cell if necessary. A spreadsheet would execute text that starts like a formula, also after a `;`, which
+/// separates cells in some countries.
+fn cell(text: &str) -> String {
+    let (mut out, mut is_start) = (String::new(), true);
+    for c in text.chars() {
+        if is_start && "=+-@＝＋－＠".contains(c) {
+            out.push('\'');
+        }
+        is_start = ";,\t\r\n".contains(c) || is_start && (c == ' ' || c == '"');
+        out.push(c);
+    }
+    if out == text && !text.contains([',', ';', '"', '\t', '\r', '\n']) {
+        return out;
+    }
+    format!("\"{}\"", out.replace('"', "\"\""))
+}

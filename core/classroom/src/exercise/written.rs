@@ -1,0 +1,60 @@
+//! The texts that a reader writes into a solution. Nobody judges them: the results show them to the teacher.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_sim_scenario::{Action, Answers, Scenario};
+
+/// The answers and explanations in a solution.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Written {
+    /// The answer to each question of the exercise that takes a text; empty without an answer.
+    pub answers: Vec<String>,
+    /// The marks and notes that the reader added: `the next leader: S3 has entry 2.`
+    pub explanations: Vec<String>,
+}
+
+impl Written {
+    /// Reads the texts in a solution of an exercise.
+    pub(super) fn of(exercise: &Scenario, solution: &Scenario) -> Written {
+        // Two questions can have the same words.
+        let mut theirs: Vec<(&str, &str)> = questions(solution).collect();
+        let mut answer_to = |question: &str| {
+            let place = theirs.iter().position(|(of, _)| *of == question)?;
+            Some(theirs.remove(place).1.to_string())
+        };
+        let answers = questions(exercise).map(|(question, _)| answer_to(question).unwrap_or_default()).collect();
+        let own = solution.steps.iter().skip(exercise.steps.len());
+        Written { answers, explanations: own.flat_map(|step| explanations(&step.actions)).collect() }
+    }
+}
+
+/// Returns the questions that take a text, with their answers.
+pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str)> {
+    scenario.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
+        Action::Ask(quiz) => match &quiz.answers {
+            Answers::Text(answer) => Some((&*quiz.question, &**answer)),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+/// Returns the marks of a step, each with the notes after it.
+fn explanations(actions: &[Action]) -> Vec<String> {
+    let mut all: Vec<String> = Vec::new();
+    let mut is_marked = false;
+    for action in actions.iter().filter(|action| action.reason().is_none()) {
+        match (action, all.last_mut()) {
+            (Action::Mark(name), _) => all.push(name.clone()),
+            (Action::Note(text), Some(last)) if is_marked => {
+                last.push_str(": ");
+                last.push_str(text);
+            }
+            (Action::Note(text), _) => all.push(text.clone()),
+            _ => continue,
+        }
+        is_marked = matches!(action, Action::Mark(_));
+    }
+    all
+}

@@ -1,0 +1,22 @@
+//! What an instructor gives to a class and gets back: exercises, exam questions, and the lists with their solutions.
+//!
+//! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
+//! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.
+//! - `class_list`: the solutions of a class, as spreadsheets, forms and mails list them (feature `class-lists`).
+//!
+//! A seed gives the same exam questions in each version, because a student's link has only a seed and the letters of
+//! the answers.
+//!
+//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+#![no_std]
+
+extern crate alloc;
+#[macro_use]
+extern crate raft_sim_scenario;
+
+pub mod exercise;
+pub mod prediction;
+pub mod possible_logs;
+pub mod exam_files;
+#[cfg(feature = "class-lists")]
+pub mod class_list;

@@ -1,0 +1,194 @@
+//! "Who can win?" and "Which entries are safe?". Both follow from the comparison of logs in an election (§5.4.1).
+
+use alloc::format;
+use alloc::string::String;
+
+use raft_core::{Position, Term};
+use raft_sim_engine::world::rng::Chance;
+
+use super::super::run::shown;
+use super::super::{Logs, Set, common, end};
+use super::Misconception::{self, *};
+use super::{Choice, Level, Question, Tested, boxes, choices, draw, entry};
+
+pub const TESTED_BY_WINNER: Tested = [
+    &[AnyLogWins, NewestLogWins, NewestLogWins, LongerLogWins],
+    &[LongerLogWins, LastTermOnly, EqualLogLoses],
+    &[RunningMajority, RunningMajority, LongerLogWins, LastTermOnly],
+];
+
+pub const TESTED_BY_SAFE: Tested =
+    [&[SafeOnAll, NewestLogWins], &[SafeOnAll, LongerLogWins], &[MajorityIsSafe, MajorityIsSafe, LongerLogWins]];
+
+/// Returns true if a log is good enough for a vote, in Raft or by a misconception.
+pub fn is_up_to_date(candidate: Position, voter: Position, belief: Option<Misconception>) -> bool {
+    match belief {
+        Some(AnyLogWins) => true,
+        Some(LongerLogWins) => candidate.index >= voter.index,
+        Some(LastTermOnly) => candidate.term >= voter.term,
+        Some(EqualLogLoses) => candidate > voter,
+        _ => candidate >= voter,
+    }
+}
+
+/// A cluster before an election.
+struct Cluster {
+    logs: Logs,
+    down: Set,
+}
+
+/// Draws a question about the possible winners.
+pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
+    let count = 3 + 2 * level as usize;
+    let down = if level == Level::Hard { 1 << draw::below(chance, count) | 1 << draw::below(chance, count) } else { 0 };
+    let cluster = Cluster { logs: draw::logs(chance, level, count, true), down };
+    let beliefs = [LongerLogWins, RunningMajority, NewestLogWins, AnyLogWins, LastTermOnly, EqualLogLoses];
+    let beliefs = if level == Level::Easy { &beliefs[..4] } else { &beliefs };
+    // Of three random logs, nearly always two can win.
+    let all_win = (0..count).all(|place| cluster.wins(place, None));
+    if level == Level::Easy && aim == NewestLogWins && !all_win {
+        return None;
+    }
+    let choices = choices(aim, beliefs, &|belief| cluster.winners(belief)).filter(|all| are_enough(all, chance))?;
+    // A candidate could already have the vote of a server that is down now, or whose log has grown since.
+    let state = match down {
+        0 => "All servers are followers".into(),
+        _ => format!("{} will stay down. All other servers are followers", cluster.logs.names(&|n| !cluster.is_up(n))),
+    };
+    let text = format!("{state}, and no message is in flight. Exactly which servers can become the next leader?");
+    let reason = cluster.tally();
+    let proof = cluster.elections("Who can win?", count - 1) + &format!("stop {} can win.\n", choices[0].text);
+    Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
+}
+
+/// Draws a question about the safe entries.
+pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
+    let count = if level == Level::Easy { 3 } else { 5 };
+    let cluster = Cluster { logs: draw::logs(chance, level, count, true), down: 0 };
+    let (logs, safe, on_majority) = (&cluster.logs, cluster.safe(None), cluster.safe(Some(MajorityIsSafe)));
+    // The next election alone decides, and only hard questions have the case of Figure 8.
+    if (safe != on_majority) != (aim == MajorityIsSafe) || !logs.later_winners().is_empty() {
+        return None;
+    }
+    let answer = |belief| format!("Up to index {}: {}", cluster.safe(belief).len(), boxes(cluster.safe(belief)));
+    let beliefs = [MajorityIsSafe, SafeOnAll, NewestLogWins, LongerLogWins];
+    let choices = choices(aim, &beliefs, &answer).filter(|all| are_enough(all, chance))?;
+    let mut reason = format!(
+        "{} can win, and their logs are equal up to index {}. They are a majority, and refuse each candidate \
+         without this part, so no leader can remove it.",
+        cluster.winners(None),
+        safe.len()
+    );
+    // The run shows the loss of the entry that looks safest.
+    let tempting = if safe == on_majority { cluster.safe(Some(NewestLogWins)) } else { on_majority };
+    let lost = tempting.get(..=safe.len());
+    let has_lost = |place| lost.is_some_and(|lost| cluster.log(place).starts_with(lost));
+    let place = (0..count).find(|place| cluster.wins(*place, None) && !has_lost(*place))?;
+    let leader = logs.servers[place].server;
+    if let Some(lost) = lost.map(end).map(entry) {
+        let holders = logs.names(&has_lost);
+        reason += &format!(" {leader} can win without the entry at {lost}, and overwrite it on {holders}.");
+    }
+    let mut proof = cluster.elections("Which entries are safe?", place);
+    proof += &format!("heartbeat {leader}\nwrite x=1 to {leader}\nwhen quiet\n");
+    for row in &logs.servers {
+        let term = logs.newest_term().0 + count as u64;
+        proof += &format!("expect {} log = {} {term}\n", row.server, shown(cluster.log(place)));
+    }
+    proof += &format!("stop {reason}\n");
+    let text = "All servers are followers, and no message is in flight. An entry is safe if every future leader will \
+                have it, whatever happens, even if it is not committed yet. Exactly which entries are safe?";
+    let reason = format!("{} So {reason}", cluster.tally());
+    Some(Question { logs: cluster.logs, text: text.into(), choices, reason, proof: Some(proof) })
+}
+
+/// Most questions have three or four answers. Some have two, or the right one would always be that of middle size.
+fn are_enough(choices: &[Choice], chance: &mut Chance) -> bool {
+    choices.len() > 2 || chance.once_in(3)
+}
+
+impl Cluster {
+    fn log(&self, place: usize) -> &[Term] {
+        &self.logs.servers[place].log
+    }
+
+    fn is_up(&self, place: usize) -> bool {
+        self.down & 1 << place == 0
+    }
+
+    fn votes(&self, place: usize, belief: Option<Misconception>) -> usize {
+        let grants = |voter| voter == place || is_up_to_date(end(self.log(place)), end(self.log(voter)), belief);
+        (0..self.logs.servers.len()).filter(|voter| self.is_up(*voter) && grants(*voter)).count()
+    }
+
+    fn wins(&self, place: usize, belief: Option<Misconception>) -> bool {
+        let all = self.logs.servers.len();
+        let running = all - self.down.count_ones() as usize;
+        let needed = match belief {
+            Some(NewestLogWins) => running,
+            Some(RunningMajority) => running / 2 + 1,
+            _ => all / 2 + 1,
+        };
+        self.is_up(place) && self.votes(place, belief) >= needed
+    }
+
+    fn winners(&self, belief: Option<Misconception>) -> String {
+        let names = self.logs.names(&|place| self.wins(place, belief));
+        if names.is_empty() { "No server".into() } else { names }
+    }
+
+    /// Explains the votes of each candidate.
+    fn tally(&self) -> String {
+        let count = self.logs.servers.len();
+        let mut text = format!(
+            "A winner needs {} of {count} votes. A server refuses a candidate whose log is less up to date than its own: the \
+             last term decides, then the length. The most votes that each candidate can get, with its own",
+            count / 2 + 1
+        );
+        let mut before = ':';
+        for place in (0..count).filter(|place| self.is_up(*place)) {
+            text += &format!("{before} {} gets {}", self.logs.servers[place].server, self.votes(place, None));
+            before = ',';
+        }
+        text + "."
+    }
+
+    /// Returns the terms of the safe entries, in Raft or by a misconception.
+    fn safe(&self, belief: Option<Misconception>) -> &[Term] {
+        let places = || 0..self.logs.servers.len();
+        if belief == Some(MajorityIsSafe) {
+            let copies = |part: &[Term]| places().filter(|place| self.log(*place).starts_with(part)).count();
+            let mut longest: &[Term] = &[];
+            for log in places().map(|place| self.log(place)) {
+                while let Some(part) = log.get(..=longest.len()).filter(|part| copies(part) > places().len() / 2) {
+                    longest = part;
+                }
+            }
+            return longest;
+        }
+        let counted = places().filter(|place| belief == Some(SafeOnAll) || self.wins(*place, belief));
+        counted.map(|place| self.log(place)).reduce(|one, other| &one[..common(one, other)]).unwrap_or_default()
+    }
+
+    /// Returns a run in which each running server starts an election, with `last` at the end. No winner changes a log.
+    fn elections(&self, title: &str, last: usize) -> String {
+        let count = self.logs.servers.len();
+        let (mut text, mut steps) = (self.logs.proof(title) + "at 0ms\n", String::new());
+        for place in (1..=count).map(|n| (last + n) % count) {
+            let (server, votes) = (self.logs.servers[place].server, self.votes(place, None));
+            if !self.is_up(place) {
+                text += &format!("crash {server}\n");
+                continue;
+            }
+            let (role, result) = match self.wins(place, None) {
+                true => ("leader", "wins. Its first messages are lost, so the logs stay the same.\ndrop all"),
+                false => ("candidate", "does not win."),
+            };
+            steps += &format!(
+                "timeout {server}\nafter 25ms\nexpect {server} is {role}\n\
+                 note {server} gets {votes} of {count} votes and {result}\nafter 75ms\n"
+            );
+        }
+        text + &steps
+    }
+}

@@ -1,0 +1,239 @@
+//! The answer to "Could these logs exist?", the typical question of an exam.
+//!
+//! All servers start in term 0 with empty logs. They follow Figure 2 of the paper, lose no data, and have no snapshots
+//! and no membership changes.
+//!
+//! - [`read`]: logs from text such as `S1: 1 1 2`.
+//! - [`backwards`]: the elections that lead to the logs.
+//! - [`contradiction`]: the reason why no run has these logs.
+//! - [`outlook`]: who can win the next election, which entries are committed, and which ones can be lost.
+//! - [`run`]: the run as a scenario.
+//! - [`exam`]: exam questions with a key.
+//!
+//! ```
+//! use raft_sim_classroom::possible_logs::Logs;
+//!
+//! let logs = Logs::read(["S1: 1", "S2: 2", "S3: 1"]).expect("three logs");
+//! assert!(logs.run().is_ok());
+//! let reason = logs.with_no_op(true).run().expect_err("a new leader's empty entry would be in a log");
+//! assert_eq!(
+//!     reason.text,
+//!     "Nobody could win term 2 with an empty log: too many servers already had newer entries, such as entry 1 of term 1 \
+//!      in S1."
+//! );
+//! ```
+
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::cell::RefCell;
+
+use raft_core::{Index, Position, ServerId, Term};
+use raft_sim_scenario::{Scenario, Start};
+
+use self::backwards::{Chain, Election, Search, Set, chains, common, end, has};
+pub use self::contradiction::{Cell, Contradiction};
+pub use self::outlook::{Candidate, Committed, Fate, Outlook};
+pub use self::read::ReadError;
+
+mod contradiction;
+pub mod exam;
+mod outlook;
+mod read;
+mod run;
+mod backwards;
+
+#[cfg(test)]
+mod tests;
+
+/// The maximum number of servers.
+pub const MOST_SERVERS: usize = backwards::MOST_SERVERS;
+/// The maximum number of entries in a log. Figure 7 of the paper has 12.
+pub const MOST_ENTRIES: usize = 12;
+/// The highest term.
+pub const MOST_TERMS: u64 = 99;
+
+/// The logs of a cluster, and what else is known about its run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Logs {
+    /// The servers of the cluster, in ascending order.
+    pub servers: Vec<ServerLog>,
+    /// True if a new leader appends an empty entry (§8). Figure 2 has no such entries.
+    pub no_op: bool,
+    /// Entries whose writes a client knows to be successful.
+    pub confirmed: Vec<Position>,
+}
+
+/// The log of a server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ServerLog {
+    /// The name of the server.
+    pub server: ServerId,
+    /// The terms of its entries from index 1.
+    pub log: Vec<Term>,
+    /// Its current term, if it is known.
+    pub term: Option<Term>,
+    /// Its vote in this term, if it is known.
+    pub vote: Option<ServerId>,
+    /// The entries up to this index are committed, as the server knows. 0 if nothing is known.
+    pub commit: Index,
+}
+
+/// A run that leads to the logs.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Origin {
+    /// The leaders of the run, in order.
+    pub leaders: Vec<(Term, ServerId)>,
+    /// The text of its scenario.
+    pub scenario: String,
+}
+
+impl Logs {
+    /// Returns the logs with which a scenario starts. Returns `None` if its `start` lines have no entries, or if the
+    /// logs are too long or too many for an answer.
+    pub fn of_start(scenario: &Scenario) -> Option<Logs> {
+        let starts = || scenario.starts.iter();
+        let is_small = scenario.servers.len() <= MOST_SERVERS && starts().all(|start| start.log.len() <= MOST_ENTRIES);
+        let all_vote = scenario.learners.is_empty() && scenario.spares.is_empty();
+        if scenario.protocol != raft_sim_scenario::Protocol::Raft
+            || !is_small
+            || !all_vote
+            || starts().all(|start| start.log.is_empty())
+        {
+            return None;
+        }
+        let log = |server: &ServerId| {
+            let start = starts().find(|start| start.server == *server);
+            let log = start.map(|start| start.log.iter().map(|(term, _)| *term).collect()).unwrap_or_default();
+            ServerLog { server: *server, log, term: None, vote: None, commit: Index(0) }
+        };
+        let committed = |start: &Start| {
+            let (term, _) = start.log.get(start.commit.0.checked_sub(1)? as usize)?;
+            Some(Position { term: *term, index: start.commit })
+        };
+        let servers = scenario.servers.iter().map(log).collect();
+        Some(Logs { servers, no_op: false, confirmed: starts().filter_map(committed).collect() })
+    }
+
+    /// Returns the same logs for a cluster whose new leaders append an empty entry, or do not.
+    #[must_use]
+    pub fn with_no_op(self, no_op: bool) -> Logs {
+        Logs { no_op, ..self }
+    }
+
+    /// Returns a run with the fewest elections that leads to these logs, or the reason why there is none.
+    pub fn run(&self) -> Result<Origin, Contradiction> {
+        let (facts, elections) = self.elections()?;
+        let leaders = elections.iter().map(|election| (election.term, self.servers[election.leader].server)).collect();
+        Ok(Origin { leaders, scenario: self.scenario(&facts, &elections) })
+    }
+
+    /// Returns the highest term of an entry or a server.
+    fn newest_term(&self) -> Term {
+        let terms = self.servers.iter().map(|row| end(&row.log).term.max(row.term.unwrap_or_default()));
+        terms.max().unwrap_or_default()
+    }
+
+    fn elections(&self) -> Result<(Facts, Vec<Election>), Contradiction> {
+        match self.static_contradiction() {
+            Some(reason) => Err(reason),
+            None => self.find(None, None).ok_or_else(|| self.contradiction()),
+        }
+    }
+
+    /// Returns the shortest run in which one entry is committed, or another one is not.
+    fn find(&self, committed: Option<Position>, open: Option<Position>) -> Option<(Facts, Vec<Election>)> {
+        let view = View::new(self);
+        let mut facts: Vec<(Option<usize>, Position)> = Vec::new();
+        facts.extend(committed.into_iter().chain(self.confirmed.iter().copied()).map(|entry| (None, entry)));
+        for (server, known) in self.servers.iter().enumerate().filter(|(_, known)| known.commit > Index(0)) {
+            facts.push((Some(server), end(&known.log[..known.commit.0 as usize])));
+        }
+        // Without a run to the logs alone, the facts need no search.
+        let any = view.search(&Facts::default(), open, &[]).run()?;
+        match facts.is_empty() {
+            true => Some((Facts::default(), any)),
+            false => view.with_facts(&facts, Facts::default(), open),
+        }
+    }
+}
+
+/// The entries that a run must commit.
+#[derive(Clone, Debug, Default)]
+struct Facts {
+    /// Entries that the leader of their term stores on a majority.
+    committed: Vec<Position>,
+    /// Servers that learn in this term that an entry is committed.
+    learns: Vec<(usize, Position, Term)>,
+}
+
+/// The logs as the search needs them.
+struct View {
+    logs: Vec<Vec<Term>>,
+    until: Vec<Option<Term>>,
+    votes: Vec<Option<usize>>,
+    chains: Vec<Chain>,
+    no_op: bool,
+}
+
+impl View {
+    fn new(logs: &Logs) -> View {
+        let terms: Vec<Vec<Term>> = logs.servers.iter().map(|server| server.log.clone()).collect();
+        let until = logs.servers.iter().map(|server| server.term).collect();
+        let place = |vote| logs.servers.iter().position(|row| row.server == vote);
+        let votes = logs.servers.iter().map(|row| row.vote.and_then(place)).collect();
+        View { chains: chains(&terms), logs: terms, until, votes, no_op: logs.no_op }
+    }
+
+    fn search<'a>(&'a self, facts: &'a Facts, open: Option<Position>, only: &'a [Term]) -> Search<'a> {
+        let Facts { committed, learns } = facts;
+        let View { logs, until, votes, no_op, .. } = self;
+        let failed = RefCell::default();
+        Search { logs, until, votes, no_op: *no_op, committed, learns, open, only, failed }
+    }
+
+    /// Chooses the term in which each fact becomes true, and returns the shortest run for the first choice that works.
+    fn with_facts(
+        &self,
+        open: &[(Option<usize>, Position)],
+        chosen: Facts,
+        must_stay_open: Option<Position>,
+    ) -> Option<(Facts, Vec<Election>)> {
+        let Some(((server, entry), rest)) = open.split_first() else {
+            let elections = self.search(&chosen, must_stay_open, &[]).run()?;
+            return Some((chosen, elections));
+        };
+        if server.is_none() && chosen.committed.iter().any(|commit| self.holds(*commit, *entry)) {
+            return self.with_facts(rest, chosen, must_stay_open);
+        }
+        self.commits_of(*entry).into_iter().find_map(|commit| {
+            let mut chosen = chosen.clone();
+            if !chosen.committed.contains(&commit) {
+                chosen.committed.push(commit);
+            }
+            chosen.learns.extend(server.map(|server| (server, *entry, commit.term)));
+            self.with_facts(rest, chosen, must_stay_open)
+        })
+    }
+
+    /// Returns true if the log that ends with `last` has an entry.
+    fn holds(&self, last: Position, entry: Position) -> bool {
+        entry.index <= last.index && self.logs.iter().any(|log| has(log, last) && has(log, entry))
+    }
+
+    /// Returns the entries with which a leader can commit an entry: the entry itself in its own term, or the first entry
+    /// of a later term (§5.4.2). All later leaders have a committed entry, and so has a majority.
+    fn commits_of(&self, entry: Position) -> Vec<Position> {
+        let mut commits = Vec::new();
+        for chain in self.chains.iter().filter(|chain| chain.term >= entry.term) {
+            let first = Position { term: chain.term, index: chain.start.index.next() };
+            let commit = if chain.term == entry.term { entry } else { first };
+            let follows = self.holds(chain.end, entry);
+            let holders = self.logs.iter().filter(|log| has(log, commit)).count();
+            let mut later = self.chains.iter().filter(|later| later.term > chain.term);
+            if follows && holders > self.logs.len() / 2 && later.all(|later| self.holds(later.end, commit)) {
+                commits.push(commit);
+            }
+        }
+        commits
+    }
+}

@@ -1,0 +1,156 @@
+//! The possible next events: who can win, which entries are committed, and which ones can be lost.
+
+use alloc::vec::Vec;
+
+use raft_core::{Position, ServerId, Term};
+use raft_sim_scenario::text::Text;
+
+use super::{Logs, View, end, has};
+
+/// The future of some logs that exist.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Outlook {
+    /// Each server in the next election.
+    pub candidates: Vec<Candidate>,
+    /// Each entry, in the order of index and term.
+    pub entries: Vec<Fate>,
+}
+
+/// A server in the next election.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Candidate {
+    /// The server.
+    pub server: ServerId,
+    /// The servers whose logs are not newer (§5.4.1), with the candidate itself. They can vote for it.
+    pub voters: Vec<ServerId>,
+    /// True if they are a majority.
+    pub can_win: bool,
+}
+
+/// An entry: is it committed, and can it be lost?
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Fate {
+    /// Its index and term.
+    pub at: Position,
+    /// The servers that have it.
+    pub servers: Vec<ServerId>,
+    /// The certainty of its commitment.
+    pub committed: Committed,
+    /// A server that lacks the entry and can win the next election, or else a later one. As the leader, it replaces the
+    /// entry on all servers.
+    pub lost_if_wins: Option<ServerId>,
+}
+
+/// The certainty with which logs show that an entry is committed: a leader has stored an entry of its own term on a
+/// majority, which is this one or one after it (§5.4.2).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Committed {
+    /// In each run that leads to these logs.
+    Yes,
+    /// In some of these runs.
+    Maybe,
+    /// In none of these runs.
+    No,
+}
+
+impl Committed {
+    /// Returns the word for tables and JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Committed::Yes => "yes",
+            Committed::Maybe => "maybe",
+            Committed::No => "no",
+        }
+    }
+}
+
+impl Logs {
+    /// Returns what can happen next. The logs must be possible.
+    pub fn outlook(&self) -> Outlook {
+        let candidates: Vec<Candidate> =
+            self.servers.iter().map(|row| self.candidate(row.server, end(&row.log))).collect();
+        let logs = self.servers.iter().flat_map(|row| (1..=row.log.len()).map(|length| end(&row.log[..length])));
+        let mut entries: Vec<Position> = logs.collect();
+        entries.sort_unstable_by_key(|entry| (entry.index, entry.term));
+        entries.dedup();
+        let view = View::new(self);
+        let next = candidates.iter().filter(|candidate| candidate.can_win).map(|candidate| candidate.server);
+        let winners: Vec<ServerId> = next.chain(self.later_winners()).collect();
+        let fate = |at: Position| {
+            let holders = self.servers.iter().filter(|row| has(&row.log, at));
+            let lacks = |winner: &ServerId| self.servers.iter().any(|row| row.server == *winner && !has(&row.log, at));
+            Fate {
+                at,
+                servers: holders.map(|row| row.server).collect(),
+                committed: self.committed(&view, at),
+                lost_if_wins: winners.iter().copied().find(lacks),
+            }
+        };
+        Outlook { entries: entries.into_iter().map(fate).collect(), candidates }
+    }
+
+    /// Returns the servers that cannot win the next election, but a later one with the same log.
+    ///
+    /// A log becomes older when a leader replaces its end by an older entry. This needs two possible leaders whose logs
+    /// differ in an entry that is not newer than the candidate's last one: one of them copies its log to the others, and
+    /// the second one replaces it only up to this entry.
+    pub(super) fn later_winners(&self) -> Vec<ServerId> {
+        let ends = || self.servers.iter().map(|row| end(&row.log));
+        let loses = |last: &Position| ends().filter(|other| other <= last).count() <= self.servers.len() / 2;
+        let (mut winners, mut next) = (Vec::new(), ends().filter(loses).max());
+        while let Some(last) = next {
+            let not_newer = |log: &[Term]| (0..=log.len()).map(|length| end(&log[..length])).rfind(|at| *at <= last);
+            let mut parts = self.servers.iter().filter(|row| end(&row.log) > last).map(|row| not_newer(&row.log));
+            let first = parts.next();
+            if parts.all(|part| Some(part) == first) {
+                break;
+            }
+            winners.extend(self.servers.iter().filter(|row| end(&row.log) == last).map(|row| row.server));
+            next = ends().filter(|other| *other < last).max();
+        }
+        winners
+    }
+
+    fn candidate(&self, server: ServerId, last: Position) -> Candidate {
+        let voters = self.servers.iter().filter(|row| row.server == server || end(&row.log) <= last);
+        let voters: Vec<ServerId> = voters.map(|row| row.server).collect();
+        Candidate { server, can_win: voters.len() > self.servers.len() / 2, voters }
+    }
+
+    fn committed(&self, view: &View, entry: Position) -> Committed {
+        if view.commits_of(entry).is_empty() || self.find(Some(entry), None).is_none() {
+            return Committed::No;
+        }
+        match self.find(None, Some(entry)) {
+            Some(_) => Committed::Maybe,
+            None => Committed::Yes,
+        }
+    }
+}
+
+impl Outlook {
+    /// Says whether an entry can be lost, and what has to happen for it.
+    pub fn loss(&self, fate: &Fate) -> Text {
+        match self.candidates.iter().find(|candidate| Some(candidate.server) == fate.lost_if_wins) {
+            Some(Candidate { server, can_win: true, .. }) => text!("yes, if {server} wins", server),
+            Some(Candidate { server, .. }) => text!("yes, if {server} wins a later election", server),
+            None => "no".into(),
+        }
+    }
+}
+
+impl Candidate {
+    /// Says whether the server can win the next election, and with which votes.
+    pub fn text(&self) -> Text {
+        let server = self.server;
+        let others = self.voters.iter().filter(|voter| **voter != server);
+        let votes = Text::list(others.clone().copied());
+        match (self.can_win, others.count()) {
+            (true, 0) => text!("{server} can win alone.", server),
+            (true, 1) => text!("{server} can win with the vote of {votes}.", server, votes),
+            (true, _) => text!("{server} can win with the votes of {votes}.", server, votes),
+            (false, 0) => text!("{server} cannot win: all others have newer logs.", server),
+            (false, _) => text!("{server} cannot win: only {votes} would vote for it.", server, votes),
+        }
+    }
+}

@@ -1,0 +1,484 @@
+//! The safety properties of Raft (Figure 3), checked from outside the servers.
+//!
+//! The checker has history variables that no server has: the leader of each term, the entries that leaders created, and
+//! the committed entries. The cost of a check does not grow with the log. The checker is part of the world, so time
+//! travel also rewinds it.
+//!
+//! In Multi-Paxos, an entry gets a new term from each new leader. Its entries are therefore compared by index and command,
+//! and Leader Append-Only and Log Matching do not apply.
+
+use alloc::collections::BTreeMap;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{
+    Chunked, Entry, Envelope, Index, Log, Membership, Payload, Position, ServerId, Term, Time, clone_by_field,
+};
+use raft_sim_scenario::protocol::Protocol;
+
+use super::lemmas::{BrokenLemma, Lemmas};
+use super::read_freshness::Freshness;
+use crate::world::kv_store::{ClientId, Request};
+pub use raft_sim_scenario::property::SafetyProperty;
+
+/// A violation of a safety property: two conflicting facts.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Violation {
+    /// The time at which it was found.
+    pub at: Time,
+    /// The two conflicting facts.
+    pub clash: Conflict,
+}
+
+/// Two conflicting facts.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Conflict {
+    /// Two leaders of one term.
+    TwoLeaders {
+        /// The term.
+        term: Term,
+        /// The first leader.
+        first: ServerId,
+        /// The second leader.
+        second: ServerId,
+    },
+    /// A leader changed its own log.
+    LeaderRewrites {
+        /// The leader.
+        leader: ServerId,
+        /// The first index that it changed.
+        from: Index,
+    },
+    /// Two different entries with the same index and term, or one entry with two different predecessors.
+    LogsDisagree {
+        /// The index and the term.
+        at: Position,
+        /// The server that stored the second entry.
+        server: ServerId,
+    },
+    /// A leader lacks an entry that was committed in an earlier term.
+    LeaderLacks {
+        /// The leader.
+        leader: ServerId,
+        /// Its term.
+        term: Term,
+        /// The entry that it lacks.
+        entry: Position,
+        /// The term in which the entry was committed.
+        committed_in: Term,
+    },
+    /// Two servers have different state machines at the same index.
+    StatesDiffer {
+        /// The index.
+        index: Index,
+        /// The server.
+        server: ServerId,
+    },
+    /// A request took effect at two indexes of the log.
+    DoneTwice {
+        /// The client.
+        client: ClientId,
+        /// The number of its request.
+        serial: u64,
+        /// The server that applied it the second time.
+        server: ServerId,
+        /// The index at which it took effect first.
+        first: Index,
+        /// The index at which it took effect again.
+        second: Index,
+    },
+    /// Two servers applied different entries at one index.
+    AppliedDifferently {
+        /// The index.
+        index: Index,
+        /// The server that applied the second entry.
+        server: ServerId,
+        /// The term of the entry that was applied first.
+        first: Term,
+        /// The term of the entry that was applied second.
+        second: Term,
+    },
+    /// A server answered a read without a write that a client knew before the request.
+    StaleRead {
+        /// The server.
+        server: ServerId,
+        /// The client that read.
+        client: ClientId,
+        /// The last index that the server had applied.
+        applied: Index,
+        /// The index of the missing write.
+        missed: Index,
+    },
+}
+
+impl Violation {
+    /// Returns the violated safety property.
+    pub fn property(&self) -> SafetyProperty {
+        match self.clash {
+            Conflict::TwoLeaders { .. } => SafetyProperty::ElectionSafety,
+            Conflict::LeaderRewrites { .. } => SafetyProperty::LeaderAppendOnly,
+            Conflict::LogsDisagree { .. } => SafetyProperty::LogMatching,
+            Conflict::LeaderLacks { .. } => SafetyProperty::LeaderCompleteness,
+            Conflict::DoneTwice { .. } => SafetyProperty::ExactlyOnce,
+            Conflict::StaleRead { .. } => SafetyProperty::ReadFreshness,
+            Conflict::StatesDiffer { .. } | Conflict::AppliedDifferently { .. } => SafetyProperty::StateMachineSafety,
+        }
+    }
+}
+
+/// The number of latest elections that are stored with the winner's log.
+const KEPT_ELECTIONS: usize = 16;
+
+/// The number of latest snapshots that are stored for comparison.
+const KEPT_IMAGES: usize = 64;
+
+/// The maximum number of stored violations. The first one matters most.
+const KEPT_VIOLATIONS: usize = 32;
+
+/// The history variables.
+#[derive(PartialEq, Eq, Hash, Debug, Default)]
+pub struct Checker {
+    protocol: Protocol,
+    /// The leaders in the order of their terms. Lists and not trees: they are short, and every copy of the world copies
+    /// them.
+    leaders: Vec<(Term, ServerId)>,
+    elections: Vec<Arc<Election>>,
+    /// For each index, the entries that leaders created, with the terms of their predecessors.
+    created: Chunked<Place>,
+    /// For each index, the entry that was applied first.
+    committed: Chunked<Committed>,
+    /// For each last index of a snapshot, the digest of its first image.
+    images: BTreeMap<Index, u64>,
+    /// For each client in order, the index at which each serial number took effect first; 0 if nowhere.
+    done: Vec<(ClientId, Chunked<Index>)>,
+    /// Rarely changes, so copies of the world share it.
+    fresh: Arc<Freshness>,
+    /// Changes only with terms, votes and configurations.
+    lemmas: Arc<Lemmas>,
+    violations: Vec<Violation>,
+}
+
+clone_by_field!(Checker { protocol, leaders, elections, created, committed, images, done, fresh, lemmas, violations });
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Election {
+    term: Term,
+    leader: ServerId,
+    log: Log,
+}
+
+/// The entries that were created at one index. There is nearly always one, which needs no memory of its own.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+struct Place {
+    first: Option<Created>,
+    more: Vec<Created>,
+}
+
+impl Place {
+    fn iter(&self) -> impl Iterator<Item = &Created> {
+        self.first.iter().chain(&self.more)
+    }
+
+    fn add(&mut self, created: Created) {
+        match &self.first {
+            None => self.first = Some(created),
+            Some(_) => self.more.push(created),
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Created {
+    term: Term,
+    previous: Term,
+    payload: Payload,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Committed {
+    entry: Entry,
+    committed_in: Term,
+}
+
+impl Checker {
+    /// Returns the checker for the properties of a protocol.
+    pub(crate) fn of(protocol: Protocol) -> Checker {
+        Checker { protocol, ..Checker::default() }
+    }
+
+    fn terms_change(&self) -> bool {
+        self.protocol == Protocol::MultiPaxos
+    }
+
+    /// Returns the violations so far, in order.
+    pub fn violations(&self) -> &[Violation] {
+        &self.violations
+    }
+
+    /// Returns the lemmas that were broken so far, in order. A broken lemma alone is not a violation.
+    pub fn broken_lemmas(&self) -> &[BrokenLemma] {
+        self.lemmas.broken_lemmas()
+    }
+
+    /// Returns the highest index that any server has committed.
+    pub fn committed(&self) -> Index {
+        Index(self.committed.end() as u64)
+    }
+
+    /// Returns the term of the committed entry at an index, even if no server has the entry any more.
+    #[doc(hidden)]
+    pub fn committed_term(&self, index: Index) -> Option<Term> {
+        self.committed_at(index).map(|committed| committed.entry.term)
+    }
+
+    /// Returns the committed entry at an index, even if no server has the entry any more.
+    #[doc(hidden)]
+    pub fn committed_entry(&self, index: Index) -> Option<&Entry> {
+        self.committed_at(index).map(|committed| &committed.entry)
+    }
+
+    /// Records the new leader of a term.
+    #[doc(hidden)]
+    pub fn elected(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
+        match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {
+            Ok(place) => {
+                let (_, first) = self.leaders[place];
+                if first != leader {
+                    self.violate(now, Conflict::TwoLeaders { term, first, second: leader });
+                }
+            }
+            Err(place) => self.leaders.insert(place, (term, leader)),
+        }
+        match self.terms_change() {
+            true => self.check_all_commits(now, term, leader, log),
+            false => self.check_newest_commit(now, term, leader, log),
+        }
+        Arc::make_mut(&mut self.lemmas).votes(now, leader, term, leader);
+        if self.elections.len() == KEPT_ELECTIONS {
+            self.elections.remove(0);
+        }
+        self.elections.push(Arc::new(Election { term, leader, log: log.clone() }));
+    }
+
+    /// Checks only the newest committed entry. Log Matching extends the result to all earlier entries.
+    fn check_newest_commit(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
+        let mut index = self.committed();
+        while let Some(committed) = self.committed_at(index)
+            && committed.committed_in >= term
+        {
+            index = index.previous();
+        }
+        // A leader has the entries that its snapshot replaced. The check of its state machine covers them.
+        let Some(committed) = self.committed_at(index).filter(|_| index >= log.base().index) else { return };
+        let (own, committed_in) = (committed.entry.term, committed.committed_in);
+        if log.term(index) != Some(own) {
+            let entry = Position { term: own, index };
+            self.violate(now, Conflict::LeaderLacks { leader, term, entry, committed_in });
+        }
+    }
+
+    /// Checks each committed entry after the leader's snapshot.
+    #[inline(never)]
+    fn check_all_commits(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
+        let lacking = Index::all(log.base().index.next()..=self.committed()).find_map(|index| {
+            let Committed { entry, committed_in } = self.committed_at(index)?;
+            (*committed_in < term && lacks_command(log, index, &entry.payload))
+                .then_some((Position { term: entry.term, index }, *committed_in))
+        });
+        if let Some((entry, committed_in)) = lacking {
+            self.violate(now, Conflict::LeaderLacks { leader, term, entry, committed_in });
+        }
+    }
+
+    fn committed_at(&self, index: Index) -> Option<&Committed> {
+        self.committed.at(usize::try_from(index.0).ok()?.checked_sub(1)?)
+    }
+
+    /// Records that a leader changed existing entries of its log.
+    pub(crate) fn rewritten(&mut self, now: Time, leader: ServerId, from: Index) {
+        self.violate(now, Conflict::LeaderRewrites { leader, from });
+    }
+
+    /// Records that a server stored an entry.
+    #[doc(hidden)]
+    pub fn stored(&mut self, now: Time, server: ServerId, at: Position, previous: Term, payload: &Payload) {
+        let Some(place) = usize::try_from(at.index.0).ok().and_then(|n| n.checked_sub(1)) else { return };
+        while self.created.end() <= place {
+            self.created.push(Place::default());
+        }
+        let is_same = |created: &&Created| {
+            if self.terms_change() { created.payload == *payload } else { created.term == at.term }
+        };
+        match self.created.at(place).and_then(|all| all.iter().find(is_same)) {
+            Some(_) if self.terms_change() => {}
+            Some(created) if created.previous == previous && created.payload == *payload => {}
+            Some(_) => self.violate(now, Conflict::LogsDisagree { at, server }),
+            None => {
+                if let Some(all) = self.created.at_mut(place) {
+                    all.add(Created { term: at.term, previous, payload: payload.clone() });
+                }
+            }
+        }
+    }
+
+    /// Records that a server applied an entry. The first server that applies it shows that it is committed.
+    #[doc(hidden)]
+    pub fn applied(&mut self, now: Time, server: ServerId, term: Term, index: Index, entry: &Entry) {
+        match self.committed_at(index) {
+            Some(known)
+                if known.entry.payload == entry.payload && (known.entry.term == entry.term || self.terms_change()) => {}
+            Some(known) => {
+                let first = known.entry.term;
+                self.violate(now, Conflict::AppliedDifferently { index, server, first, second: entry.term });
+            }
+            // Every server has a snapshot that contains this entry, and the snapshots were equal.
+            None if index <= self.committed() => {}
+            None => {
+                self.committed.push(Committed { entry: entry.clone(), committed_in: term });
+                self.check_later_leaders(now, term, Position { term: entry.term, index }, &entry.payload);
+            }
+        }
+    }
+
+    /// An old leader can commit an entry after the election of a newer leader. The newer leader must have the entry,
+    /// too.
+    fn check_later_leaders(&mut self, now: Time, committed_in: Term, entry: Position, payload: &Payload) {
+        let lacks = |election: &&Arc<Election>| {
+            let log = &election.log;
+            election.term > committed_in
+                && match self.terms_change() {
+                    true => lacks_command(log, entry.index, payload),
+                    false => entry.index >= log.base().index && log.term(entry.index) != Some(entry.term),
+                }
+        };
+        if let Some(election) = self.elections.iter().find(lacks) {
+            let conflict = Conflict::LeaderLacks { leader: election.leader, term: election.term, entry, committed_in };
+            self.violate(now, conflict);
+        }
+    }
+
+    /// Records that a server applied a request as new, and not as a retry.
+    pub(crate) fn done(&mut self, now: Time, server: ServerId, index: Index, request: &Request) {
+        let Some(client) = request.client else { return };
+        let Some(place) = usize::try_from(request.serial).ok().and_then(|serial| serial.checked_sub(1)) else { return };
+        let known = self.done.binary_search_by_key(&client, |(client, _)| *client);
+        let of_client = known.unwrap_or_else(|place| {
+            self.done.insert(place, (client, Chunked::default()));
+            place
+        });
+        let (_, done) = &mut self.done[of_client];
+        while done.len() <= place {
+            done.push(Index(0));
+        }
+        let first = done.at(place).copied().filter(|first| *first != Index(0));
+        if first.is_none()
+            && let Some(first) = done.at_mut(place)
+        {
+            *first = index;
+        }
+        if let Some(first) = first.filter(|first| *first != index && !request.operation.is_read()) {
+            let (serial, second) = (request.serial, index);
+            // All servers apply the same entries, and one request stands for the client's others.
+            let known =
+                |conflict: &Conflict| matches!(conflict, Conflict::DoneTwice { client: other, .. } if *other == client);
+            if !self.violations.iter().any(|violation| known(&violation.clash)) {
+                self.violate(now, Conflict::DoneTwice { client, serial, server, first, second });
+            }
+        }
+    }
+
+    /// Returns the requests on the disks at the start of the scenario, in the order of the log.
+    pub(crate) fn given(&self) -> impl Iterator<Item = Request> {
+        let all = self.created.iter().flat_map(Place::iter).filter_map(|created| match &created.payload {
+            Payload::Command(command) => Request::decode(command),
+            _ => None,
+        });
+        all.filter(|request| request.client.is_none())
+    }
+
+    /// Records a server's snapshot with the digest of its image.
+    pub(crate) fn imaged(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
+        let first = *self.images.entry(last.index).or_insert(image);
+        let entry = self.committed_at(last.index).map(|committed| committed.entry.term);
+        if first != image || entry.is_none_or(|term| term != last.term && !self.terms_change()) {
+            self.violate(now, Conflict::StatesDiffer { index: last.index, server });
+        }
+        if self.images.len() > KEPT_IMAGES {
+            self.images.pop_first();
+        }
+    }
+
+    /// Records a message between servers.
+    pub(crate) fn tells(&mut self, now: Time, envelope: &Envelope) {
+        if !self.lemmas.knows(envelope) {
+            Arc::make_mut(&mut self.lemmas).tells(now, envelope);
+        }
+    }
+
+    /// Records that the commit index of a running server decreases.
+    pub(crate) fn takes_back(&mut self, now: Time, server: ServerId, from: Index, to: Index) {
+        Arc::make_mut(&mut self.lemmas).takes_back(now, server, from, to);
+    }
+
+    /// Records a configuration that a server is about to apply. The first one follows the configuration at the start.
+    pub(crate) fn reconfigured(&mut self, now: Time, index: Index, start: &Membership, members: &Membership) {
+        if index > self.committed() {
+            Arc::make_mut(&mut self.lemmas).reconfigured(now, index, start, members);
+        }
+    }
+
+    /// Returns the checks of reads.
+    pub(crate) fn fresh(&mut self) -> &mut Freshness {
+        Arc::make_mut(&mut self.fresh)
+    }
+
+    /// Checks the answer of a server to a client's read, given the last index that the server has applied.
+    pub(crate) fn read(&mut self, now: Time, server: ServerId, applied: Index, read: (ClientId, u64, &Arc<str>)) {
+        let (client, serial, key) = read;
+        if let Some(missed) = self.fresh().answers(client, serial, key, applied) {
+            self.violate(now, Conflict::StaleRead { server, client, applied, missed });
+        }
+    }
+
+    /// Returns the highest index that any server has stored.
+    #[doc(hidden)]
+    pub fn stored_up_to(&self) -> Index {
+        Index(self.created.end() as u64)
+    }
+
+    /// Starts the checker in the middle of a run: all entries up to this index count as committed, with unknown
+    /// content.
+    #[doc(hidden)]
+    pub fn begin_after(&mut self, last: Index) {
+        let place = usize::try_from(last.0).unwrap_or(usize::MAX);
+        if self.committed.end() == 0 {
+            self.committed = Chunked::starting_at(place);
+        }
+        if self.created.end() == 0 {
+            self.created = Chunked::starting_at(place);
+        }
+    }
+
+    /// Removes the data before an index. All disks have a snapshot of it, so no server can store or apply these entries
+    /// again.
+    pub(crate) fn forget(&mut self, before: Index) {
+        let before = usize::try_from(before.0).unwrap_or(0).saturating_sub(1);
+        self.created.forget(before);
+        self.committed.forget(before);
+    }
+
+    fn violate(&mut self, at: Time, clash: Conflict) {
+        if self.violations.len() < KEPT_VIOLATIONS && !self.violations.iter().any(|v| v.clash == clash) {
+            self.violations.push(Violation { at, clash });
+        }
+    }
+}
+
+/// Returns true if a log has another command at an index after its snapshot, or none.
+#[inline(never)]
+fn lacks_command(log: &Log, index: Index, payload: &Payload) -> bool {
+    index > log.base().index && log.entry(index).is_none_or(|entry| entry.payload != *payload)
+}
+
+#[cfg(test)]
+mod tests;

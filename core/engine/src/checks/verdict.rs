@@ -1,0 +1,91 @@
+//! The verdict on a finished run, in addition to the expectations of its scenario.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_scenario::text::Text;
+
+use super::linearizability;
+use super::safety::{Conflict, SafetyProperty};
+use crate::world::run::Run;
+
+/// A violated safety property that no line of the scenario expects.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Unexpected {
+    /// The property.
+    pub property: SafetyProperty,
+    /// The time at which the violation was found.
+    pub at: Time,
+    /// The conflicting facts as a sentence.
+    pub facts: String,
+}
+
+impl Run {
+    /// Returns the violated safety properties that no line of the scenario expects, each once.
+    pub fn unexpected_violations(&self) -> Vec<Unexpected> {
+        let (scenario, world) = (self.scenario(), self.world());
+        let mut all: Vec<Unexpected> = Vec::new();
+        for violation in world.checker().violations() {
+            let property = violation.property();
+            if !scenario.expects_violation(property) && !all.iter().any(|known| known.property == property) {
+                all.push(Unexpected { property, at: violation.at, facts: conflict(&violation.clash).into() });
+            }
+        }
+        if !scenario.expects_violation(SafetyProperty::Linearizability)
+            && let order @ linearizability::Verdict::Broken(_) = world.linearize()
+        {
+            let (property, facts) = (SafetyProperty::Linearizability, format!("{order}."));
+            all.push(Unexpected { property, at: world.now(), facts });
+        }
+        all
+    }
+}
+
+/// Returns the conflicting facts of a violation.
+pub fn conflict(conflict: &Conflict) -> Text {
+    match conflict {
+        Conflict::TwoLeaders { term, first, second } => {
+            text!("{first} and {second} are both leaders of term {term}.", first, second, term)
+        }
+        Conflict::LeaderRewrites { leader, from } => {
+            text!("Leader {leader} changes entry {index} of its own log.", leader, index = from)
+        }
+        Conflict::LogsDisagree { at, server } => {
+            text!("{server}'s entry {entry} differs from the entry that the leader created.", server, entry = at)
+        }
+        Conflict::LeaderLacks { leader, term, entry, committed_in } => text!(
+            "{leader} is the leader of term {term} without entry {entry}, which was committed in term {committed}.",
+            leader,
+            term,
+            entry,
+            committed = committed_in
+        ),
+        Conflict::StatesDiffer { index, server } => {
+            text!("{server}'s snapshot at index {index} does not match the committed entries.", server, index)
+        }
+        Conflict::DoneTwice { client, serial, server, first, second } => text!(
+            "{server} applies {client}'s request #{serial} twice, at index {first} and at index {second}.",
+            server,
+            client,
+            serial,
+            first,
+            second
+        ),
+        Conflict::StaleRead { server, client, applied, missed } => text!(
+            "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although it was acknowledged before the read.",
+            server,
+            client,
+            applied,
+            missed
+        ),
+        Conflict::AppliedDifferently { index, server, first, second } => text!(
+            "At index {index}, {server} applies an entry of term {term}, and another server applied an entry of term {other}.",
+            index,
+            server,
+            term = second,
+            other = first
+        ),
+    }
+}

@@ -1,0 +1,354 @@
+//! The metrics of a run: the duration of elections and commits, the traffic to each follower, and the length of queues.
+//! Everything is counted when it happens, in simulated time, so the numbers are exact. They are part of the world, so
+//! they rewind with it.
+//!
+//! `docs/raftlab.md` explains each number.
+
+mod csv;
+mod election_cost;
+mod histogram;
+mod report;
+pub mod seeds;
+mod series;
+mod watch;
+
+use alloc::collections::VecDeque;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Envelope, Index, Message, RoleName, ServerId, Term, Time};
+use raft_sim_scenario::MessageKind;
+
+pub use election_cost::ElectionCost;
+pub use histogram::Histogram;
+pub use report::{ColumnReport, MessageReport, Report, ServerReport, Shape};
+pub use series::{Column, Series, ServerColumn};
+
+use crate::world::network::{Flight, Parcel};
+use crate::world::standing::Standing;
+
+/// The number of kinds of messages.
+const KINDS: usize = MessageKind::Answer as usize + 1;
+
+/// The maximum number of listed spans without a leader. Later spans count only for the total time.
+const MOST_SPANS: usize = 256;
+
+/// The metrics since a moment of the run.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Metrics {
+    since: Time,
+    tally: Tally,
+    series: Series,
+    /// The current state of the servers.
+    servers: Vec<Watched>,
+    leaderless: Option<Time>,
+    campaign: Option<Time>,
+    /// The commit index at the start of the open column.
+    committed: Index,
+    /// True if a disk write that blocks a server for long began or ended at this moment.
+    blocks: bool,
+    /// True if no metrics are needed.
+    off: bool,
+}
+
+/// The counts so far.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+struct Tally {
+    campaigns: u64,
+    elections: Histogram,
+    leaderless: Histogram,
+    spans: Arc<Vec<(Time, Time)>>,
+    commits: Histogram,
+    /// These four are the fields of [`ElectionCost`].
+    steady_commits: Histogram,
+    entries_in_votes: u64,
+    entries_sent_again: u64,
+    failed_elections: u64,
+    answers: Histogram,
+    silences: Histogram,
+    delays: Histogram,
+    kinds: [Counted; KINDS],
+    /// The writes of the load that a leader accepted, and those that no leader accepted.
+    load: [u64; 2],
+}
+
+/// The number of messages of one kind.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Counted {
+    /// The number of messages sent.
+    pub sent: u64,
+    /// Their size in bytes.
+    pub bytes: u64,
+    /// The number of messages lost.
+    pub lost: u64,
+}
+
+/// The observations of one server.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Watched {
+    id: ServerId,
+    /// The entries that it appended as a leader and does not know to be committed, with their times.
+    appended: VecDeque<(Index, Term, Time)>,
+    /// The last entry of earlier leaders in its log, at its last election.
+    inherited: Index,
+    /// The end of its log when it had committed all entries of its election.
+    steady_after: Option<Index>,
+    /// The last sign of its leader: the leader, the time, and the leader's heartbeat interval.
+    heard: Option<Heard>,
+    entries: u64,
+    bytes: u64,
+    missed: u64,
+    most_lag: u32,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct Heard {
+    leader: ServerId,
+    at: Time,
+    heartbeat: Time,
+}
+
+impl Heard {
+    /// Returns the number of missed heartbeats in a silence: none below two intervals, then one for each interval.
+    fn missed(&self, now: Time) -> u64 {
+        (now.since(self.at).0.checked_div(self.heartbeat.0).unwrap_or(0)).saturating_sub(1)
+    }
+}
+
+impl Metrics {
+    pub(crate) fn new(servers: impl Iterator<Item = ServerId>) -> Metrics {
+        let watched = |id| Watched {
+            id,
+            appended: VecDeque::new(),
+            inherited: Index(0),
+            steady_after: None,
+            heard: None,
+            entries: 0,
+            bytes: 0,
+            missed: 0,
+            most_lag: 0,
+        };
+        let servers: Vec<Watched> = servers.map(watched).collect();
+        Metrics {
+            since: Time::ZERO,
+            tally: Tally::default(),
+            series: Series::new(Time::ZERO, servers.len()),
+            servers,
+            leaderless: Some(Time::ZERO),
+            campaign: None,
+            committed: Index(0),
+            blocks: false,
+            off: false,
+        }
+    }
+
+    /// Returns the start of the count.
+    pub fn since(&self) -> Time {
+        self.since
+    }
+
+    /// Returns the durations of elections, from the first candidacy until there is a leader.
+    pub fn elections(&self) -> &Histogram {
+        &self.tally.elections
+    }
+
+    /// Returns the number of elections that were started.
+    pub fn campaigns(&self) -> u64 {
+        self.tally.campaigns
+    }
+
+    /// Returns the travel times of heartbeats.
+    pub fn heartbeat_ways(&self) -> &Histogram {
+        &self.tally.delays
+    }
+
+    /// Returns the number of missed heartbeats.
+    pub fn missed_heartbeats(&self, now: Time) -> u64 {
+        let of_one = |server: &Watched| server.missed + server.heard.map_or(0, |heard| heard.missed(now));
+        self.servers.iter().map(of_one).sum()
+    }
+
+    /// Returns the durations of commits, from the time at which a leader appends an entry until it commits it.
+    pub fn commits(&self) -> &Histogram {
+        &self.tally.commits
+    }
+
+    /// Returns the waiting times of clients, from the request until the successful answer.
+    pub fn answers(&self) -> &Histogram {
+        &self.tally.answers
+    }
+
+    /// Returns the changes over time.
+    pub fn series(&self) -> &Series {
+        &self.series
+    }
+
+    /// Returns the listed spans without a leader. The last one may not be over.
+    pub fn spans(&self, now: Time) -> impl Iterator<Item = (Time, Time)> {
+        let open = self.leaderless.map(|from| (from, now));
+        self.tally.spans.iter().copied().chain(open).filter(|(from, to)| from < to)
+    }
+
+    /// Returns the total time without a leader.
+    pub fn leaderless(&self, now: Time) -> Time {
+        let open = self.leaderless.map_or(Time::ZERO, |from| now.since(from));
+        self.tally.leaderless.sum() + open
+    }
+
+    /// Returns the longest time without a leader.
+    pub fn longest_leaderless(&self, now: Time) -> Time {
+        let open = self.leaderless.map_or(Time::ZERO, |from| now.since(from));
+        self.tally.leaderless.most().max(open)
+    }
+
+    /// Returns the number of writes of the load that no leader accepted.
+    pub fn refused_load(&self) -> u64 {
+        self.tally.load[1]
+    }
+
+    /// Returns the messages of each kind.
+    pub fn messages(&self) -> impl Iterator<Item = (MessageKind, Counted)> {
+        MessageKind::all().map(|kind| (kind, self.tally.kinds[kind as usize]))
+    }
+
+    /// Restarts the count. Elections, entries and silences in progress stay.
+    fn restart(&mut self, now: Time, committed: Index) {
+        self.since = now;
+        self.tally = Tally::default();
+        self.series = Series::new(now, self.servers.len());
+        self.committed = committed;
+        self.leaderless = self.leaderless.map(|_| now);
+        for server in &mut self.servers {
+            (server.entries, server.bytes, server.missed, server.most_lag) = (0, 0, 0, 0);
+        }
+    }
+
+    /// Returns true if the metrics are counted.
+    pub(crate) fn counts(&self) -> bool {
+        !self.off
+    }
+
+    /// Counts the entries of a message that arrives. A leader repeats its messages to a crashed server without end, so
+    /// lost ones do not count.
+    pub(crate) fn arrived(&mut self, flight: &Flight) {
+        self.tally.entries_in_votes += flight.vote.as_ref().map_or(0, |vote| vote.entries.len() as u64);
+        if let Parcel::Raft(Envelope { from, message, .. }) = &flight.parcel
+            && let Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } =
+                message
+            && !entries.is_empty()
+            && let Some(leader) = self.server_mut(*from)
+        {
+            let old = leader.inherited.0.saturating_sub(previous.index.0);
+            self.tally.entries_sent_again += old.min(entries.len() as u64);
+        }
+    }
+
+    pub(crate) fn sent(&mut self, kind: MessageKind, bytes: usize) {
+        let counted = &mut self.tally.kinds[kind as usize];
+        counted.sent += 1;
+        counted.bytes += bytes as u64;
+        self.series.open.messages += 1;
+        self.series.open.traffic += bytes as u64;
+    }
+
+    pub(crate) fn lost(&mut self, kind: MessageKind) {
+        self.tally.kinds[kind as usize].lost += 1;
+    }
+
+    /// Records the travel time of a heartbeat.
+    pub(crate) fn heartbeat(&mut self, way: Time) {
+        if !self.off {
+            self.tally.delays.add(way);
+        }
+    }
+
+    /// Records a write of the load, and whether a leader accepted it.
+    pub(crate) fn loaded(&mut self, taken: bool) {
+        self.tally.load[usize::from(!taken)] += 1;
+    }
+
+    /// Records the waiting time of a client's successful operation.
+    pub(crate) fn answered(&mut self, after: Time) {
+        if !self.off {
+            self.tally.answers.add(after);
+        }
+    }
+
+    /// Records that a server wrote entries to its disk.
+    pub(crate) fn stored(&mut self, id: ServerId, entries: usize, bytes: usize) {
+        let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
+        let (server, column) = (&mut self.servers[place], &mut self.series.open.servers[place]);
+        server.entries += entries as u64;
+        server.bytes += bytes as u64;
+        column.entries += entries as u32;
+        column.bytes += bytes as u64;
+    }
+
+    fn server_mut(&mut self, id: ServerId) -> Option<&mut Watched> {
+        self.servers.iter_mut().find(|server| server.id == id)
+    }
+
+    /// Records that a leader appended entries.
+    fn appended(&mut self, now: Time, id: ServerId, term: Term, from: Index, to: Index) {
+        let Some(server) = self.server_mut(id) else { return };
+        server.appended.extend(Index::all(from.next()..=to).map(|index| (index, term, now)));
+    }
+
+    /// Records the commit index of a server.
+    fn committed(&mut self, now: Time, id: ServerId, commit: Index, term_at: impl Fn(Index) -> Option<Term>) {
+        let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
+        let Watched { appended: waiting, steady_after, .. } = &mut self.servers[place];
+        while let Some((index, term, since)) = waiting.pop_front_if(|(index, ..)| *index <= commit) {
+            // An overwritten entry does not count, and neither does one that a snapshot has replaced.
+            if term_at(index) == Some(term) {
+                self.tally.commits.add(now.since(since));
+                if steady_after.is_some_and(|last| index > last) {
+                    self.tally.steady_commits.add(now.since(since));
+                }
+            }
+        }
+    }
+
+    /// Records a sign of a server's leader; `None` if the server has no leader or does not run.
+    fn hears(&mut self, now: Time, id: ServerId, of: Option<(ServerId, Time)>) {
+        let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
+        let server = &mut self.servers[place];
+        if let Some(heard) = &server.heard {
+            server.missed += heard.missed(now);
+            if of.is_some_and(|(leader, _)| leader == heard.leader) {
+                self.tally.silences.add(now.since(heard.at));
+            }
+        }
+        server.heard = of.map(|(leader, heartbeat)| Heard { leader, at: now, heartbeat });
+    }
+
+    /// Records the change of a server's role.
+    fn changed(&mut self, now: Time, before: Standing, after: Standing) {
+        let stands = |role| matches!(role, RoleName::PreCandidate | RoleName::Candidate);
+        if stands(after.role) {
+            self.campaign.get_or_insert(now);
+        }
+        if after.role == RoleName::Candidate && (before.role, before.term) != (after.role, after.term) {
+            self.tally.campaigns += 1;
+        }
+        self.tally.failed_elections += u64::from(before.role == RoleName::Candidate && after.leads().is_none());
+        if after.leads().is_some() {
+            self.tally.elections.add(now.since(self.campaign.take().unwrap_or(now)));
+        }
+    }
+
+    /// Records whether there is a leader now.
+    fn led(&mut self, now: Time, led: bool) {
+        match (led, self.leaderless) {
+            (true, Some(from)) => {
+                self.leaderless = None;
+                self.tally.leaderless.add(now.since(from));
+                if self.tally.spans.len() < MOST_SPANS {
+                    Arc::make_mut(&mut self.tally.spans).push((from, now));
+                }
+            }
+            (false, None) => self.leaderless = Some(now),
+            _ => {}
+        }
+    }
+}

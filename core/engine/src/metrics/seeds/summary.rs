@@ -1,0 +1,161 @@
+//! The distribution of each metric over many runs, and the number of runs with a violation or a [`Problem`].
+
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+use raft_sim_scenario::Scenario;
+#[cfg(feature = "serde")]
+use serde::Serialize;
+
+use super::measure::{MEASURES, Measure};
+use super::{Problem, ProblemKind, Sample};
+use crate::checks::safety::SafetyProperty;
+
+/// The result of many runs.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(Serialize), serde(rename_all = "camelCase"))]
+pub struct Summary {
+    /// The number of runs.
+    pub runs: usize,
+    /// The metrics that at least one run has, in the order of [`MEASURES`].
+    pub metrics: Vec<Spread>,
+    /// The violated safety properties.
+    pub violations: Vec<SummedViolation>,
+    /// The problems, by line.
+    pub problems: Vec<SummedProblem>,
+}
+
+/// The distribution of one metric.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(Serialize), serde(rename_all = "camelCase"))]
+pub struct Spread {
+    /// The name of the metric.
+    pub metric: &'static str,
+    /// The number of runs with a value.
+    pub runs: usize,
+    /// The number of runs with a value above 0.
+    pub above_zero: usize,
+    /// The lowest value.
+    pub min: Ranked,
+    /// The median: the lowest value that half of the runs do not exceed.
+    pub p50: Ranked,
+    /// The lowest value that 90 of 100 runs do not exceed.
+    pub p90: Ranked,
+    /// The lowest value that 99 of 100 runs do not exceed.
+    pub p99: Ranked,
+    /// The highest value.
+    pub max: Ranked,
+}
+
+/// A value, and the lowest seed that has it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[cfg_attr(feature = "serde", derive(Serialize))]
+pub struct Ranked {
+    /// The value.
+    pub value: u64,
+    /// The seed.
+    pub seed: u64,
+}
+
+/// A safety property that some runs violate.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(Serialize), serde(rename_all = "camelCase"))]
+pub struct SummedViolation {
+    /// The property.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub property: SafetyProperty,
+    /// Its name in scenarios.
+    #[cfg_attr(feature = "serde", serde(rename = "property"))]
+    pub name: &'static str,
+    /// True if the scenario is about this violation.
+    #[cfg_attr(feature = "serde", serde(rename = "expected"))]
+    pub is_expected: bool,
+    /// The number of runs.
+    pub runs: usize,
+    /// The lowest seed.
+    pub seed: u64,
+}
+
+/// A problem that some runs have.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(Serialize))]
+pub struct SummedProblem {
+    /// The number of runs.
+    pub runs: usize,
+    /// The lowest seed.
+    pub seed: u64,
+    /// The problem of that run.
+    #[cfg_attr(feature = "serde", serde(flatten))]
+    pub first: Problem,
+}
+
+impl Summary {
+    /// Summarises runs of a scenario in ascending order of their seeds.
+    pub fn of(scenario: &Scenario, samples: &[Sample]) -> Summary {
+        let mut violations: BTreeMap<SafetyProperty, SummedViolation> = BTreeMap::new();
+        let mut problems: BTreeMap<(Option<u32>, ProblemKind), SummedProblem> = BTreeMap::new();
+        for Sample { seed, violations: violated, problems: found, .. } in samples {
+            for property in violated.iter().copied() {
+                let is_expected = scenario.expects_violation(property);
+                let first = SummedViolation { property, name: property.name(), is_expected, runs: 0, seed: *seed };
+                violations.entry(property).or_insert(first).runs += 1;
+            }
+            for (place, problem) in found.iter().enumerate() {
+                let is_same = |other: &Problem| (other.line, other.kind) == (problem.line, problem.kind);
+                if !found[..place].iter().any(is_same) {
+                    let first = || SummedProblem { runs: 0, seed: *seed, first: problem.clone() };
+                    problems.entry((problem.line, problem.kind)).or_insert_with(first).runs += 1;
+                }
+            }
+        }
+        Summary {
+            runs: samples.len(),
+            metrics: MEASURES.iter().filter_map(|measure| Spread::of(measure, samples)).collect(),
+            violations: violations.into_values().collect(),
+            problems: problems.into_values().collect(),
+        }
+    }
+
+    /// Returns true if no run has a failed step or expectation, or a violation that the scenario does not expect.
+    pub fn is_well(&self) -> bool {
+        self.problems.iter().all(|problem| problem.first.kind == ProblemKind::Late)
+            && self.violations.iter().all(|violation| violation.is_expected)
+    }
+}
+
+impl Spread {
+    /// Returns the distribution of a metric; `None` if no run has a value.
+    pub fn of(measure: &Measure, samples: &[Sample]) -> Option<Spread> {
+        let values = samples.iter().filter_map(|run| Some(Ranked { value: (measure.of)(run)?, seed: run.seed }));
+        let mut values: Vec<Ranked> = values.collect();
+        values.sort_unstable();
+        let first_with = |value| values.partition_point(|ranked| ranked.value < value);
+        // The nearest rank: the value of a run, and never a mean of two.
+        let quantile = |percent: usize| {
+            let rank = (values.len() * percent).div_ceil(100).saturating_sub(1);
+            values.get(rank).map(|ranked| values[first_with(ranked.value)])
+        };
+        Some(Spread {
+            metric: measure.name,
+            runs: values.len(),
+            above_zero: values.len() - first_with(1),
+            min: quantile(0)?,
+            p50: quantile(50)?,
+            p90: quantile(90)?,
+            p99: quantile(99)?,
+            max: quantile(100)?,
+        })
+    }
+
+    /// Returns the run with the highest value. `None` if all runs have the same value, because then no run is worse than
+    /// the others.
+    pub fn worst(&self) -> Option<Ranked> {
+        let is_worse = if self.runs == 1 { self.max.value > 0 } else { self.max.value > self.min.value };
+        is_worse.then_some(self.max)
+    }
+
+    /// Returns the median, p90, p99 and the highest value.
+    pub fn quantiles(&self) -> [Ranked; 4] {
+        [self.p50, self.p90, self.p99, self.max]
+    }
+}

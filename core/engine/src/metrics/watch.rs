@@ -1,0 +1,178 @@
+//! The observations from which a world computes its metrics.
+
+use raft_core::{Index, RoleName, Rules, ServerId, Time};
+
+use super::{Column, Metrics, ServerColumn};
+use crate::world::World;
+use crate::world::node_host::{Condition, Host, Server};
+use crate::world::progress::Progress;
+use crate::world::standing::Standing;
+
+impl World {
+    /// Returns the metrics.
+    pub fn metrics(&self) -> &Metrics {
+        &self.metrics
+    }
+
+    /// Restarts the metrics.
+    pub(crate) fn measure_anew(&mut self) {
+        self.metrics.restart(self.now, self.checker.committed());
+    }
+
+    /// Stops the metrics, for callers that try many worlds.
+    #[doc(hidden)]
+    pub fn measure_no_more(&mut self) {
+        self.metrics = Metrics { off: true, ..Metrics::new(core::iter::empty()) };
+        self.progress = Progress::default();
+    }
+
+    /// Records that a disk write of a server begins or ends, if it blocks the server for long.
+    pub(crate) fn measure_block(&mut self, id: ServerId) {
+        self.metrics.blocks |= !self.metrics.off && self.is_blocked_for_long(id);
+    }
+
+    /// Completes the columns that end before a time.
+    pub(crate) fn turn_columns(&mut self, until: Time) {
+        if self.metrics.off {
+            return;
+        }
+        // After a write, a server handles all that waited for its disk. Only the result counts.
+        if until > self.now && core::mem::take(&mut self.metrics.blocks) {
+            self.look_around();
+        }
+        while self.metrics.series.turns() <= until {
+            self.turn_column();
+        }
+    }
+
+    fn turn_column(&mut self) {
+        let gauges = self.gauges(self.metrics.series.turns());
+        let committed = self.checker.committed();
+        let Metrics { series, servers, committed: before, .. } = &mut self.metrics;
+        series.open.committed = (committed.0 - before.0) as u32;
+        *before = committed;
+        for (server, gauges) in servers.iter_mut().zip(&gauges.servers) {
+            server.most_lag = server.most_lag.max(gauges.lag);
+        }
+        series.turn(&gauges);
+    }
+
+    /// Returns the state at a time before the next event.
+    pub(crate) fn gauges(&self, at: Time) -> Column {
+        let committed = self.checker.committed();
+        let of_server = |server: &Server| {
+            let (writes, inbox) = match &server.host {
+                Host::Up(process) => (process.disk.unsynced.len(), 0),
+                Host::Paused(process, inbox) => (process.disk.unsynced.len(), inbox.len()),
+                Host::Down(_) => (0, 0),
+            };
+            let lag = committed.0.saturating_sub(server.log().last_index().0) as u32;
+            ServerColumn { lag, writes: writes as u32, inbox: inbox as u32, ..ServerColumn::default() }
+        };
+        let moving = self.queue.arrivals().count();
+        let wishes = self.clients.iter().map(|client| client.wishes.len() + usize::from(client.current.is_some()));
+        Column {
+            in_flight: (moving + self.network.held.len()) as u32,
+            queue: self.network.longest_queue(at),
+            wishes: wishes.sum::<usize>() as u32,
+            servers: self.servers.iter().map(of_server).collect(),
+            ..Column::default()
+        }
+    }
+
+    /// Records a step of a server. `sign` is the server whose message showed that there is a leader.
+    pub(crate) fn measure(&mut self, id: ServerId, before: Standing, after: Standing, sign: Option<ServerId>) {
+        if self.metrics.off {
+            return;
+        }
+        let now = self.now;
+        if after.leads().is_some()
+            && before != after
+            && let Some(leader) = self.metrics.server_mut(id)
+        {
+            let empty = u64::from(self.settings.no_op());
+            if before.leads() != after.leads() {
+                // Only a leader of Multi-Paxos gets entries with its election.
+                (leader.inherited, leader.steady_after) =
+                    (before.last.max(Index(after.last.0.saturating_sub(empty))), None);
+            }
+            if after.commit.0 >= leader.inherited.0 + empty {
+                leader.steady_after.get_or_insert(after.last);
+            }
+            let from = before.last.max(leader.inherited);
+            self.metrics.appended(now, id, after.term, from, after.last);
+        }
+        if after.commit > before.commit
+            && let Some(server) = self.servers.iter().find(|server| server.id == id)
+        {
+            self.metrics.committed(now, id, after.commit, |index| server.log().term(index));
+        }
+        let follows = if after.role == RoleName::Follower { after.leader } else { None };
+        if let Some(leader) = follows.filter(|leader| sign == Some(*leader)) {
+            let heartbeat = self.settings.heartbeat(leader);
+            self.metrics.hears(now, id, Some((leader, heartbeat)));
+        } else if follows != before.leader {
+            self.metrics.hears(now, id, None);
+        }
+        self.record_progress(id, before, after);
+        let changed = (before.role, before.term) != (after.role, after.term);
+        if changed {
+            self.metrics.changed(now, before, after);
+        }
+        if changed || before.members != after.members {
+            self.look_around();
+        }
+    }
+
+    /// Records which servers lead, are candidates, or run.
+    pub(crate) fn look_around(&mut self) {
+        if self.metrics.off {
+            return;
+        }
+        let led = self.servers.iter().any(|server| self.is_in_charge(server));
+        self.metrics.led(self.now, led);
+        self.progress.led(self.now, led);
+        let stands = |server: &Server| {
+            let role = server.view().map(|view| view.role);
+            server.is_up() && matches!(role, Some(RoleName::PreCandidate | RoleName::Candidate))
+        };
+        if !self.servers.iter().any(stands) {
+            self.metrics.campaign = None;
+        }
+        for server in &self.servers {
+            if !server.runs() {
+                self.metrics.hears(self.now, server.id, None);
+            }
+            if server.condition() == Condition::Down
+                && let Some(watched) = self.metrics.server_mut(server.id)
+            {
+                watched.appended.clear();
+            }
+        }
+    }
+
+    /// Returns true if a server leads, works, and is connected to the majority that it needs.
+    fn is_in_charge(&self, leader: &Server) -> bool {
+        let Some(view) = leader.view().filter(|view| view.role == RoleName::Leader) else { return false };
+        let works = |id: ServerId| {
+            let runs = self.server(id).is_some_and(Server::runs);
+            runs && !self.is_blocked_for_long(id)
+        };
+        let reaches = |id: ServerId| {
+            works(id) && (id == leader.id || !(self.is_cut(leader.id, id) || self.is_cut(id, leader.id)))
+        };
+        works(leader.id) && view.members.tally(&Rules::PAPER, reaches).agreed
+    }
+
+    /// Returns true if a disk write blocks a server for longer than the shortest election timeout of the others. For the
+    /// clients and the other servers, it is then the same as a paused server. A shorter write only makes it slow.
+    fn is_blocked_for_long(&self, id: ServerId) -> bool {
+        let blocked = self.blocked_time(id);
+        if blocked == Time::ZERO {
+            return false;
+        }
+        let timeout = |server: &Server| server.pace().lasts(self.settings.election_timeout(server.id).start);
+        let others = self.servers.iter().filter(|server| server.id != id).map(timeout).min();
+        blocked > others.or_else(|| self.server(id).map(timeout)).unwrap_or_default()
+    }
+}

@@ -1,0 +1,6 @@
+//! The checks of servers that are programs. They use only what a program does and reports.
+
+pub mod checks;
+pub(crate) mod majority;
+pub(crate) mod elections;
+pub mod storm;

@@ -1,0 +1,161 @@
+//! Keyframes: copies of a run at some of its events. Every event of the run is close to one of them.
+
+use alloc::boxed::Box;
+use alloc::collections::VecDeque;
+use alloc::vec::Vec;
+
+use crate::world::run::Run;
+
+/// The maximum number of keyframes. A long run keeps so many: each new one replaces an old one.
+const MOST: usize = 512;
+
+/// The approximate maximum of memory that only keyframes use, in bytes.
+const MOST_BYTES: usize = 24 << 20;
+
+/// The initial distance between keyframes, in events. Expensive events count more. A shorter distance costs a fifth of
+/// the simulation time with nine servers, and makes a seek faster by at most half a millisecond.
+const FIRST_SPACING: u64 = 256;
+
+/// The distance in events that counts as long.
+const LONG_WAY: u64 = 2_048;
+
+/// The number of additional keyframes shortly before the current event. They make steps back fast.
+const MOST_NEAR: usize = 8;
+
+/// A copy of the run at one of its events.
+#[derive(Clone, Debug)]
+pub(super) struct Keyframe {
+    /// It is boxed, because a list of keyframes moves them when it loses one.
+    pub(super) run: Box<Run>,
+    /// The number of records before it.
+    pub(super) records: usize,
+    bytes: usize,
+    effort: u64,
+}
+
+impl Keyframe {
+    pub(super) fn new(run: &Run, records: usize) -> Keyframe {
+        let world = run.world();
+        Keyframe { run: Box::new(run.clone()), records, bytes: world.bytes_of_a_clone(), effort: world.effort() }
+    }
+
+    pub(super) fn events(&self) -> u64 {
+        self.run.world().events()
+    }
+}
+
+/// The keyframes of a run. Their distance grows with its length. Some additional ones are close together.
+#[derive(Clone, Debug)]
+pub(super) struct Keyframes {
+    /// The keyframes in order; the first one is the start of the run.
+    all: Vec<Keyframe>,
+    spacing: u64,
+    bytes: usize,
+    /// The additional keyframes in order. No gap between them is longer than the initial distance.
+    near: VecDeque<Keyframe>,
+}
+
+impl Keyframes {
+    /// Creates the list with the start of the run.
+    pub(super) fn new(start: Keyframe) -> Keyframes {
+        Keyframes { bytes: start.bytes, all: alloc::vec![start], spacing: FIRST_SPACING, near: VecDeque::new() }
+    }
+
+    /// Returns the number of events at the latest keyframe.
+    pub(super) fn latest(&self) -> u64 {
+        self.all.last().map_or(0, Keyframe::events)
+    }
+
+    /// Adds a keyframe after an event if the distance is large enough.
+    pub(super) fn pass(&mut self, run: &Run, records: impl Fn() -> usize) {
+        let effort = run.world().effort();
+        if self.all.last().is_none_or(|last| effort >= last.effort + self.spacing) {
+            let keyframe = Keyframe::new(run, records());
+            self.bytes += keyframe.bytes;
+            self.all.push(keyframe);
+            while self.all.len() > MOST || (self.bytes > MOST_BYTES && self.all.len() > MOST_NEAR) {
+                self.thin_out();
+            }
+        } else if self.spacing > FIRST_SPACING {
+            self.pass_near(run, records);
+        }
+    }
+
+    /// Removes the first keyframe whose neighbours are close enough to each other. Without one, the distance doubles.
+    fn thin_out(&mut self) {
+        match self.all.windows(3).position(|three| three[2].effort <= three[0].effort + self.spacing) {
+            Some(before) => self.bytes -= self.all.remove(before + 1).bytes,
+            None => self.spacing *= 2,
+        }
+    }
+
+    fn pass_near(&mut self, run: &Run, records: impl Fn() -> usize) {
+        let (effort, spacing) = (run.world().effort(), self.near_spacing());
+        match (self.near.front(), self.near.back()) {
+            (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + spacing => return,
+            (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + 2 * spacing => {}
+            // The run continues at another place.
+            _ => self.near.clear(),
+        }
+        if self.near.len() == MOST_NEAR {
+            self.near.pop_front();
+        }
+        self.near.push_back(Keyframe::new(run, records()));
+    }
+
+    fn near_spacing(&self) -> u64 {
+        (self.spacing / MOST_NEAR as u64).max(FIRST_SPACING)
+    }
+
+    /// Returns the last keyframe for which the condition holds. It also holds for all earlier ones.
+    pub(super) fn last(&self, before: impl Fn(&Run) -> bool) -> &Keyframe {
+        let far = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
+        let near = self.near.partition_point(|keyframe| before(&keyframe.run)).checked_sub(1);
+        let far = &self.all[far];
+        near.map(|place| &self.near[place]).filter(|near| near.events() > far.events()).unwrap_or(far)
+    }
+
+    /// Returns the last keyframe for which the condition holds. If the distance from there to `than` is long, returns a
+    /// later one between them.
+    pub(super) fn earlier<'k>(&'k self, than: &'k Keyframe, before: impl Fn(&Run) -> bool) -> &'k Keyframe {
+        let far = than.effort.saturating_sub(self.spacing.max(LONG_WAY));
+        let on_the_way = self.all.partition_point(|keyframe| keyframe.effort < far);
+        let early = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
+        let found = self.all.get(early.max(on_the_way)).unwrap_or(than);
+        if found.events() < than.events() { found } else { than }
+    }
+
+    /// Removes the keyframes after this number of events, because the run changes there.
+    pub(super) fn cut(&mut self, events: u64, rewrite: impl Fn(&mut Run)) {
+        self.near.clear();
+        self.all.retain(|keyframe| keyframe.events() <= events);
+        self.all.iter_mut().for_each(|keyframe| rewrite(&mut keyframe.run));
+        self.bytes = self.all.iter().map(|keyframe| keyframe.bytes).sum();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::sync::Arc;
+
+    use super::*;
+    use crate::world::event_log::Trace;
+    use raft_sim_scenario::parse;
+
+    #[test]
+    fn each_event_of_a_long_run_is_close_to_a_keyframe() {
+        const EVENTS: u64 = 300_000;
+        let scenario = parse("raft 1\nservers 5\nset load 10/s\n").expect("a scenario").scenario;
+        let mut trace = Trace::silent();
+        let mut run = Run::new(Arc::new(scenario), &mut trace);
+        let mut keyframes = Keyframes::new(Keyframe::new(&run, 0));
+        while run.world().events() < EVENTS && run.step(&mut trace) {
+            keyframes.pass(&run, || 0);
+        }
+        assert_eq!(keyframes.all.len(), MOST);
+        assert!(keyframes.spacing > FIRST_SPACING);
+        let way = |event: u64| event - keyframes.last(|run| run.world().events() <= event).events();
+        let longest = (0..EVENTS).map(way).max();
+        assert!(longest < Some(EVENTS / 100), "a seek repeats {longest:?} events");
+    }
+}

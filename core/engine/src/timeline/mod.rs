@@ -1,0 +1,417 @@
+//! Time travel: the scenario defines the run, and the timeline caches its states.
+//!
+//! Keyframes are copies of the run at some events. They share most of their memory. To reach any moment, the timeline
+//! starts at the nearest earlier keyframe and replays events. An action in the past starts a new branch, and the old
+//! branch is kept.
+
+pub mod compare;
+pub mod election_sampling;
+
+mod keyframes;
+mod recent;
+pub mod go_to;
+
+// The name in version 0.1.
+#[doc(hidden)]
+pub use go_to as search;
+
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, MAX_STEPS, Scenario, Step, Trigger};
+
+use keyframes::{Keyframe, Keyframes};
+use recent::Recent;
+
+use crate::world::actions::ActError;
+use crate::world::event_log::{Record, Trace, What};
+use crate::world::run::Run;
+
+/// The maximum number of stored branches.
+pub const MOST_BRANCHES: usize = 16;
+
+/// The length of the recent past whose records are always available, unless the replay is too long. The pictures show
+/// this time.
+const REACH: Time = Time::millis(1_500);
+
+/// The number of events between two removals of old records.
+const SLICE: usize = 8_192;
+
+/// The longest run that a timeline plays.
+pub const LONGEST: Time = Time::seconds(24 * 60 * 60);
+
+/// A run with access to each of its moments.
+#[derive(Clone, Debug)]
+pub struct Timeline {
+    run: Run,
+    keyframes: Keyframes,
+    recent: Recent,
+    /// The records before the first event.
+    opening: Arc<[Record]>,
+    end: Time,
+    branches: Vec<Branch>,
+    /// The name that the reader gave to this branch; empty without one.
+    name: String,
+    listening: Trace,
+    silent: Trace,
+}
+
+/// A stored branch: a run that continued differently.
+#[derive(Clone, Debug)]
+pub struct Branch {
+    /// Its scenario.
+    pub scenario: Arc<Scenario>,
+    /// The time at which the branches separate.
+    pub from: Time,
+    /// The latest time that was shown.
+    pub end: Time,
+    /// The name that the reader gave to it; empty without one.
+    pub name: String,
+}
+
+/// The reason why an action was refused.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Refused {
+    /// It cannot be done now.
+    Impossible(ActError),
+    /// The scenario is full.
+    TooManySteps,
+}
+
+impl Refused {
+    /// Returns the reason as a clause.
+    pub fn text(&self) -> Text {
+        match self {
+            Refused::Impossible(error) => error.text(),
+            Refused::TooManySteps => text!("a scenario has at most {count} steps", count = MAX_STEPS),
+        }
+    }
+}
+
+impl core::fmt::Display for Refused {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        f.write_str(&self.text())
+    }
+}
+
+impl Timeline {
+    /// Creates the run of a scenario at its start.
+    pub fn new(scenario: Scenario) -> Timeline {
+        let mut listening = Trace::new();
+        let run = Run::new(Arc::new(scenario), &mut listening);
+        let opening: Arc<[Record]> = listening.drain().collect();
+        Timeline {
+            keyframes: Keyframes::new(Keyframe::new(&run, opening.len())),
+            run,
+            recent: Recent::after(0, opening.len(), &opening),
+            opening,
+            end: Time::ZERO,
+            branches: Vec::new(),
+            name: String::new(),
+            listening,
+            silent: Trace::silent(),
+        }
+    }
+
+    /// Returns the run at the current moment.
+    pub fn run(&self) -> &Run {
+        &self.run
+    }
+
+    /// Returns the scenario that leads to the current moment. A link contains it.
+    pub fn scenario(&self) -> &Arc<Scenario> {
+        self.run.scenario()
+    }
+
+    /// Returns the current time.
+    pub fn now(&self) -> Time {
+        self.run.world().now()
+    }
+
+    /// Returns the number of events until now.
+    pub fn events(&self) -> u64 {
+        self.run.world().events()
+    }
+
+    /// Returns the latest time that was shown.
+    pub fn end(&self) -> Time {
+        self.end
+    }
+
+    /// Returns the stored records. They end at the latest event of the last replay. [`Timeline::first_record`] returns
+    /// the number of the first one.
+    pub fn all_records(&self) -> &[Record] {
+        self.recent.all()
+    }
+
+    /// Returns the number of records before those that are stored.
+    pub fn first_record(&self) -> usize {
+        self.recent.first()
+    }
+
+    /// Returns the records until now, as far back as they are stored.
+    pub fn records(&self) -> &[Record] {
+        &self.recent.all()[..self.recent.until(self.events())]
+    }
+
+    /// Returns the number of records until now, including those that are no longer stored.
+    pub fn place(&self) -> usize {
+        self.recent.first() + self.recent.until(self.events())
+    }
+
+    /// Returns the records until now, from a place on.
+    pub fn records_from(&self, place: usize) -> &[Record] {
+        self.records().get(place.saturating_sub(self.recent.first())..).unwrap_or_default()
+    }
+
+    /// Moves to a time. A long replay takes time; see [`Timeline::approach`].
+    pub fn seek(&mut self, time: Time) {
+        while !self.approach(time, SLICE) {}
+    }
+
+    /// Moves towards a time by at most `budget` events. Returns true if it has reached the time.
+    pub fn approach(&mut self, time: Time, budget: usize) -> bool {
+        let time = time.min(LONGEST);
+        if time < self.now() {
+            let near = time.since(REACH);
+            self.restore(|run| run.world().now() <= time, |run| run.world().now() <= near);
+        } else if self.keyframes.latest() > self.events() {
+            self.jump_ahead(time);
+        }
+        for _ in 0..budget {
+            if self.run.next_due().is_none_or(|due| due > time) {
+                self.run.advance(time, 1, &mut self.silent);
+                self.end = self.end.max(time);
+                return true;
+            }
+            self.happen();
+        }
+        false
+    }
+
+    /// Moves to the next event. Returns false if there is none.
+    pub fn step(&mut self) -> bool {
+        if self.run.next_due().is_none_or(|due| due > LONGEST) {
+            return false;
+        }
+        self.happen()
+    }
+
+    /// Moves back to the moment before the last event. Returns false at the start.
+    pub fn back(&mut self) -> bool {
+        match self.events().checked_sub(1) {
+            Some(events) => {
+                self.seek_event(events);
+                true
+            }
+            None if self.now() > Time::ZERO => {
+                self.seek(Time::ZERO);
+                true
+            }
+            None => false,
+        }
+    }
+
+    /// Moves to the moment after an event, or to the last event if there are fewer.
+    pub fn seek_event(&mut self, event: u64) {
+        if event < self.events() || event == 0 {
+            let near = event.saturating_sub(SLICE as u64 / 16);
+            self.restore(|run| run.world().events() <= event, |run| run.world().events() <= near);
+        }
+        while self.events() < event && self.step() {}
+    }
+
+    /// Executes an action now. In the past this starts a new branch and keeps the old one. The remaining steps of the
+    /// script are removed.
+    pub fn act(&mut self, action: Action) -> Result<(), Refused> {
+        // An action comes after all events of the same time, here and in the replay.
+        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.happen() {}
+        let mut scenario = self.run.scenario_until_now();
+        if scenario.steps.len() >= MAX_STEPS {
+            return Err(Refused::TooManySteps);
+        }
+        scenario.steps.push(Step { trigger: Trigger::At(self.now()), actions: alloc::vec![action.clone()] });
+        // The action is tried on a copy, so an impossible action changes nothing.
+        self.run.world().clone().act(&action, &mut Trace::silent()).map_err(Refused::Impossible)?;
+        if self.run.is_halted() {
+            // The failed step is not part of the new scenario, so its effects must not remain.
+            let now = self.now();
+            self.begin_anew(scenario);
+            self.seek(now);
+            return Ok(());
+        }
+        self.fork(scenario);
+        self.happen();
+        Ok(())
+    }
+
+    /// Adds a text for people at the current time: a mark or a note. The run has the same events as before, so this
+    /// starts no branch, and the later steps stay. Returns the latest time that was shown. The later part must be
+    /// simulated again.
+    pub fn annotate(&mut self, text: Action) -> Result<Time, Refused> {
+        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.happen() {}
+        let end = self.end;
+        if self.run.is_halted() {
+            // The script has ended with a failed step. A new step replaces it.
+            return self.act(text).map(|()| end);
+        }
+        if self.scenario().steps.len() >= MAX_STEPS {
+            return Err(Refused::TooManySteps);
+        }
+        let scenario = self.run.with_action_now(text);
+        self.rewrite(scenario);
+        self.happen();
+        Ok(end)
+    }
+
+    /// Replaces the scenario by one that differs only in its texts, and moves to the moment after `event`, which has the
+    /// first difference. Returns the latest time that was shown. The later part must be simulated again.
+    pub fn revise(&mut self, scenario: Scenario, event: u64) -> Time {
+        let end = self.end;
+        self.seek_event(event.saturating_sub(1));
+        self.rewrite(scenario);
+        self.happen();
+        end
+    }
+
+    /// Replaces the scenario and starts at its beginning. The branches are kept.
+    pub fn begin_anew(&mut self, scenario: Scenario) {
+        let branches = core::mem::take(&mut self.branches);
+        *self = Timeline::new(scenario);
+        self.branches = branches;
+    }
+
+    fn fork(&mut self, scenario: Scenario) {
+        let now = self.now();
+        if self.end > now {
+            if self.branches.len() == MOST_BRANCHES {
+                // A branch with a name is removed last: the user named it on purpose.
+                let oldest = self.branches.iter().position(|branch| branch.name.is_empty()).unwrap_or_default();
+                self.branches.remove(oldest);
+            }
+            let name = core::mem::take(&mut self.name);
+            self.branches.push(Branch { scenario: self.run.scenario().clone(), from: now, end: self.end, name });
+        }
+        self.rewrite(scenario);
+    }
+
+    /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
+    fn rewrite(&mut self, scenario: Scenario) {
+        let (now, events) = (self.now(), self.events());
+        let scenario = Arc::new(scenario);
+        self.keyframes.cut(events, |run| run.rewrite(scenario.clone()));
+        self.run.rewrite(scenario.clone());
+        self.recent.cut(events);
+        self.end = now;
+    }
+
+    /// Returns the stored branches, oldest first.
+    pub fn branches(&self) -> &[Branch] {
+        &self.branches
+    }
+
+    /// Names a stored branch, or the current one for `None`.
+    pub fn rename(&mut self, place: Option<usize>, name: &str) {
+        let named = match place {
+            Some(place) => self.branches.get_mut(place).map(|branch| &mut branch.name),
+            None => Some(&mut self.name),
+        };
+        if let Some(named) = named {
+            *named = name.into();
+        }
+    }
+
+    /// Returns the name of the current branch.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// Switches to a stored branch at the moment where it separates. The current branch is stored.
+    pub fn take_branch(&mut self, place: usize) -> bool {
+        let Some((end, from)) = self.switch(place) else { return false };
+        self.seek(end);
+        self.seek(from);
+        true
+    }
+
+    /// Switches to a stored branch at its start. The current branch is stored. Returns the latest time that was shown
+    /// of the branch, and the time at which it separates; the caller moves there.
+    pub fn switch(&mut self, place: usize) -> Option<(Time, Time)> {
+        if place >= self.branches.len() {
+            return None;
+        }
+        let taken = self.branches.remove(place);
+        let mut branches = core::mem::take(&mut self.branches);
+        let name = core::mem::take(&mut self.name);
+        branches.push(Branch { scenario: self.run.scenario().clone(), from: taken.from, end: self.end, name });
+        *self = Timeline::new(Scenario::clone(&taken.scenario));
+        (self.branches, self.name) = (branches, taken.name);
+        Some((taken.end, taken.from))
+    }
+
+    /// Removes a stored branch and returns it, so that the caller can undo this.
+    pub fn drop_branch(&mut self, place: usize) -> Option<Branch> {
+        (place < self.branches.len()).then(|| self.branches.remove(place))
+    }
+
+    /// Adds a removed branch again if there is room.
+    pub fn put_branch(&mut self, place: usize, branch: Branch) {
+        if self.branches.len() < MOST_BRANCHES {
+            self.branches.insert(place.min(self.branches.len()), branch);
+        }
+    }
+
+    /// Executes one event and records it if it has no records yet.
+    fn happen(&mut self) -> bool {
+        let news = self.recent.ends_with(self.events());
+        let trace = if news { &mut self.listening } else { &mut self.silent };
+        if !self.run.step(trace) {
+            return false;
+        }
+        if news {
+            self.recent.add(self.run.world().events(), self.listening.drain());
+        }
+        self.end = self.end.max(self.now());
+        let Timeline { keyframes, run, recent, .. } = self;
+        keyframes.pass(run, || recent.first() + recent.until(run.world().events()));
+        true
+    }
+
+    /// Returns to the last keyframe for which the condition holds. If the recent past has no records there, returns to
+    /// an earlier keyframe.
+    fn restore(&mut self, before: impl Fn(&Run) -> bool, not_too_near: impl Fn(&Run) -> bool) {
+        let nearest = self.keyframes.last(before);
+        let early = self.keyframes.earlier(nearest, not_too_near);
+        let keyframe = if self.recent.covers(early.events()) { nearest } else { early };
+        if !self.recent.covers(keyframe.events()) {
+            self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);
+        }
+        self.run = Run::clone(&keyframe.run);
+    }
+
+    /// Moves to the last keyframe before a future time if it is nearer than the current moment.
+    fn jump_ahead(&mut self, time: Time) {
+        let nearest = self.keyframes.last(|run| run.world().now() <= time);
+        if nearest.events() <= self.events() {
+            return;
+        }
+        if self.recent.covers(nearest.events()) {
+            self.run = Run::clone(&nearest.run);
+            return;
+        }
+        let near = time.since(REACH);
+        let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= near);
+        if keyframe.events() > self.events() {
+            self.run = Run::clone(&keyframe.run);
+            self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);
+        }
+    }
+}
+
+/// Returns true if a record reports only normal operation.
+pub fn is_routine(what: &What) -> bool {
+    matches!(what, What::Heartbeats(_) | What::Arrived(_) | What::Synced(_))
+}

@@ -1,0 +1,205 @@
+//! Clients. Each client sends one operation after another, finds the leader, and retries.
+
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Chunked, Index, ServerId, Time};
+
+use super::event_queue::Event;
+use super::kv_store::{ClientId, Operation, Outcome, Token};
+
+/// The number of attempts after which a client gives up.
+pub const MOST_ATTEMPTS: u32 = 20;
+
+/// The maximum number of attempts for one operation, including retries.
+pub const MOST_TRIES: u32 = 10_000;
+
+/// The time that a client waits when no server knows a leader.
+pub const PATIENCE: Time = Time::millis(50);
+
+/// A client of the cluster.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Client {
+    /// Its name.
+    pub id: ClientId,
+    /// The number of its operations so far.
+    #[doc(hidden)]
+    pub serial: u64,
+    /// The next operations, in order.
+    #[doc(hidden)]
+    pub wishes: VecDeque<Wish>,
+    /// The operation that it has sent and that has no answer yet.
+    #[doc(hidden)]
+    pub current: Option<Attempt>,
+    /// The server that it considers the leader.
+    pub(crate) leader: Option<ServerId>,
+    pub(crate) history: Chunked<Call>,
+    /// The keys that it set with a time to live: their fencing tokens and values.
+    pub(crate) tokens: BTreeMap<Arc<str>, (Index, Option<Arc<str>>)>,
+    /// The events that wait while it is paused; `None` while it runs.
+    pub(crate) inbox: Option<Vec<Event>>,
+}
+
+/// An operation that a client will send.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Wish {
+    /// The operation.
+    pub operation: Operation,
+    /// The server to ask; `None` for the leader.
+    pub server: Option<ServerId>,
+}
+
+/// An operation in progress at a client.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Attempt {
+    /// The operation.
+    pub wish: Wish,
+    /// The server that was asked last.
+    pub asked: ServerId,
+    /// The number of attempts.
+    pub tries: u32,
+    /// True if an earlier attempt may have taken effect, although no answer arrived.
+    pub maybe: bool,
+    /// True if the last attempt has no answer yet.
+    pub open: bool,
+    /// The maximum number of attempts before the client gives up.
+    pub(crate) most: u32,
+    /// The time at which the client stops waiting for the answer, and the place of that event in the queue.
+    #[doc(hidden)]
+    pub timeout: (Time, u64),
+}
+
+/// One operation of a client's history.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Call {
+    /// The operation.
+    pub operation: Operation,
+    /// Its serial number. A manual retry is a new call with the serial number of the first one.
+    pub serial: u64,
+    /// The number of attempts, including earlier calls with this number.
+    pub tries: u32,
+    /// The time of the first request.
+    pub invoked: Time,
+    /// The time and the result, if the client has one.
+    pub result: Option<(Time, Verdict)>,
+}
+
+/// The result of an operation, as the client knows it.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Verdict {
+    /// The operation was applied.
+    Ok(Outcome),
+    /// The operation was not applied and never will be.
+    Failed,
+    /// The operation was refused because the session expired. It is unknown whether an earlier attempt was applied.
+    Expired,
+    /// The outcome is unknown: the operation may or may not be applied, now or later.
+    Unknown,
+}
+
+impl Attempt {
+    pub(crate) fn first(wish: Wish, asked: ServerId) -> Attempt {
+        let timeout = (Time::ZERO, 0);
+        Attempt { wish, asked, tries: 0, maybe: false, open: false, most: MOST_ATTEMPTS, timeout }
+    }
+}
+
+impl Client {
+    pub(crate) fn new(id: ClientId) -> Client {
+        Client {
+            id,
+            serial: 0,
+            wishes: VecDeque::new(),
+            current: None,
+            leader: None,
+            history: Chunked::default(),
+            tokens: BTreeMap::new(),
+            inbox: None,
+        }
+    }
+
+    /// Returns true if it is paused.
+    pub fn is_paused(&self) -> bool {
+        self.inbox.is_some()
+    }
+
+    /// Returns the locks that it believes to hold, with their fencing tokens. A lock may have expired since.
+    pub fn locks(&self) -> impl Iterator<Item = (&str, Index)> {
+        self.tokens.iter().map(|(key, (token, _))| (&**key, *token))
+    }
+
+    /// Returns an operation as the client sends it: with its fencing token.
+    pub(crate) fn with_token(&self, mut operation: Operation) -> Operation {
+        if let Operation::SetWith { token: Some(Token { key, index }), .. } = &mut operation {
+            *index = Some(self.tokens.get(key).map_or(Index(0), |(token, _)| *token));
+        }
+        operation
+    }
+
+    /// Updates the locks that it believes to hold.
+    pub(crate) fn learn(&mut self, operation: &Operation, outcome: &Outcome) {
+        let key = operation.key();
+        match (operation, outcome) {
+            (_, Outcome::Token(token)) => {
+                self.tokens.insert(key.clone(), (*token, operation.on(None).0));
+            }
+            (Operation::SetWith { token: Some(token), .. }, Outcome::OldToken) => _ = self.tokens.remove(&token.key),
+            (_, Outcome::Value(value)) if self.tokens.get(key).is_none_or(|(_, own)| own == value) => {}
+            (_, Outcome::Value(_)) => _ = self.tokens.remove(key),
+            // A write without `ttl` ends the time to live of its key.
+            (_, Outcome::Done | Outcome::Mismatch(_)) => _ = self.tokens.remove(key),
+            _ => {}
+        }
+    }
+
+    /// Returns the operation in progress.
+    pub fn waits_for(&self) -> Option<&Attempt> {
+        self.current.as_ref()
+    }
+
+    /// Returns all calls, oldest first.
+    pub fn history(&self) -> impl Iterator<Item = &Call> {
+        self.history.iter()
+    }
+
+    /// Returns the latest calls, at most `most`, oldest first.
+    pub fn latest(&self, most: usize) -> impl Iterator<Item = &Call> {
+        self.history.iter_from(self.history.len().saturating_sub(most))
+    }
+
+    /// Returns the calls of one request: the first call and its manual retries.
+    pub fn calls(&self, serial: u64) -> impl Iterator<Item = &Call> {
+        let first = self.place(|call| call.serial < serial);
+        self.history.iter_from(first).take_while(move |call| call.serial == serial)
+    }
+
+    /// Returns the operation that was in progress at a time.
+    pub fn call_at(&self, at: Time) -> Option<&Call> {
+        let call = self.history.at(self.place(|call| call.invoked <= at).checked_sub(1)?)?;
+        call.result.as_ref().is_none_or(|(ended, _)| *ended >= at).then_some(call)
+    }
+
+    /// Returns the number of calls for which the condition holds. These calls come first.
+    fn place(&self, before: impl Fn(&Call) -> bool) -> usize {
+        let (mut low, mut high) = (0, self.history.len());
+        while low < high {
+            let middle = low + (high - low) / 2;
+            match self.history.at(middle).is_some_and(&before) {
+                true => low = middle + 1,
+                false => high = middle,
+            }
+        }
+        low
+    }
+
+    /// Returns its latest call.
+    pub fn last_call(&self) -> Option<&Call> {
+        self.history.last()
+    }
+
+    pub(crate) fn last_call_mut(&mut self) -> Option<&mut Call> {
+        let last = self.history.len().checked_sub(1)?;
+        self.history.at_mut(last)
+    }
+}

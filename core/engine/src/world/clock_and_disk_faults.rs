@@ -1,0 +1,122 @@
+//! Faults of disks and clocks. Raft does not tolerate lost disk data. A clock with a wrong speed is allowed.
+//!
+//! A server reads its disk only when it starts. A running server that loses data therefore crashes first and stays down
+//! until it is restarted.
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Durable, Entry, HardState, Index, Log, Membership, Payload, Position, ServerId, Time};
+use raft_sim_scenario::Who;
+
+use super::actions::ActError;
+use super::event_log::{Trace, What};
+use super::event_queue::Event;
+use super::node_host::{Alarm, Armed, Host, Server};
+use crate::world::World;
+pub use raft_sim_scenario::clock::Pace;
+
+/// Faults of disks.
+impl World {
+    /// `wipe S1`: the disk becomes the disk of a new server.
+    pub(crate) fn wipe(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.resolve(who)?;
+        self.stop(id, trace)?;
+        // A server outside the first configuration starts without a configuration.
+        let first = self.members_at_start();
+        let members = if first.contains(id) { first.clone() } else { Membership::default() };
+        self.on_disk(id, |disk| *disk = Durable::new(members));
+        if let Some(server) = self.server_mut(id) {
+            server.stored = None;
+        }
+        self.write(&mut trace.pages, || What::Wiped(id));
+        Ok(())
+    }
+
+    /// `lose S1 last 2`: the disk loses the last entries of its log.
+    pub(crate) fn lose(&mut self, who: Who, count: u32, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.resolve(who)?;
+        let span = |log: &Log| {
+            let (base, last) = (log.base().index, log.last_index());
+            let first = Index(last.0.saturating_sub(count.into()).max(base.0)).next();
+            (first <= last).then_some((first, last))
+        };
+        let (first, last) =
+            self.server(id).and_then(|server| span(&server.disk().log)).ok_or(ActError::NothingToLose(id))?;
+        self.stop(id, trace)?;
+        self.on_disk(id, |disk| disk.log.truncate(first));
+        self.write(&mut trace.pages, || What::LostEntries { server: id, first, last });
+        Ok(())
+    }
+
+    /// `forget-vote S1`: the disk keeps the term and loses the vote of that term.
+    pub(crate) fn forget_vote(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.resolve(who)?;
+        let state = self.server(id).map(|server| server.disk().state).unwrap_or_default();
+        let Some(vote) = state.voted_for else { return Err(ActError::NoVote(id)) };
+        self.stop(id, trace)?;
+        self.on_disk(id, |disk| disk.state.voted_for = None);
+        self.write(&mut trace.pages, || What::ForgotVote { server: id, vote, term: state.term });
+        Ok(())
+    }
+
+    /// `force-new-cluster S1`: an entry that no leader appended makes the server the only member of the cluster.
+    pub(crate) fn force_new_cluster(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.resolve(who)?;
+        self.stop(id, trace)?;
+        let disk = self.server(id).map(Server::disk).ok_or(ActError::NoServer(id))?;
+        let (term, previous) = (disk.state.term.next(), disk.log.last());
+        let payload = Payload::Membership(Arc::new(Membership::with_learners([id], [])));
+        let at = Position { term, index: previous.index.next() };
+        self.checker.stored(self.now, id, at, previous.term, &payload);
+        self.on_disk(id, |disk| {
+            disk.state = HardState { term, voted_for: Some(id) };
+            disk.log.append(Entry { term, payload });
+        });
+        self.write(&mut trace.pages, || What::IsOnlyMember(id));
+        self.restart(Who::Server(id), trace)
+    }
+
+    /// Crashes a server if it runs.
+    fn stop(&mut self, id: ServerId, trace: &mut Trace) -> Result<(), ActError> {
+        if self.server(id).is_some_and(Server::is_up) { self.crash(Who::Server(id), trace) } else { Ok(()) }
+    }
+
+    pub(super) fn on_disk(&mut self, id: ServerId, change: impl FnOnce(&mut Durable)) {
+        if let Some(Server { host: Host::Down(disk), .. }) = self.server_mut(id) {
+            change(disk);
+        }
+    }
+}
+
+/// Faults of clocks.
+impl World {
+    /// `clock S1 x1.5`: changes the speed of a clock. The remaining time of running timers changes with it.
+    pub(crate) fn clock(&mut self, who: Who, pace: Pace, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.resolve(who)?;
+        let now = self.now;
+        let Some(server) = self.server_mut(id) else { return Err(ActError::NoServer(id)) };
+        let before = core::mem::replace(&mut server.pace, pace);
+        let armed: Vec<(Alarm, Armed)> =
+            server.process().into_iter().flat_map(|process| process.timers.all()).collect();
+        for (timer, armed) in armed {
+            // This timer fired while its server was paused, and waits there.
+            if self.queue.remove(&(armed.due, armed.key)).is_none() {
+                continue;
+            }
+            let since = Time(now.0.saturating_sub(before.instead_of(pace, now.since(armed.since)).0));
+            let due = now + before.instead_of(pace, armed.due.since(now));
+            let key = self.schedule(due, Event::Timer(id, timer));
+            if let Some(process) = self.server_mut(id).and_then(Server::process_mut) {
+                *process.timers.of(timer) = Some(Armed { since, due, key });
+            }
+        }
+        for place in self.queue.expiries(id) {
+            if let Some(event) = self.queue.remove(&place) {
+                self.schedule(now + before.instead_of(pace, place.0.since(now)), event);
+            }
+        }
+        self.write(&mut trace.pages, || What::ClockRuns(id, pace));
+        Ok(())
+    }
+}

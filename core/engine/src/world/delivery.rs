@@ -1,0 +1,237 @@
+//! The delivery of messages: departure, arrival and loss.
+
+use alloc::sync::Arc;
+
+use raft_core::{Input, Time};
+use raft_paxos::Vote;
+use raft_sim_scenario::network_limits::{MOST_IN_FLIGHT, MOST_IN_SPAN, MOST_IN_SPAN_LATER};
+use raft_sim_scenario::programs::contract::Input::Message;
+use raft_sim_scenario::{self as scenario, MessageKind, Settings};
+
+use super::event_log::{MessageSummary, Trace, Trip, What};
+use super::event_queue::Event;
+use super::kv_store::{Operation, Request};
+use super::network::{Flight, Full, Loss, Parcel, Place};
+use super::node_host::{Host, Server};
+use super::rng::Purpose;
+use crate::world::World;
+
+/// The time over which the network counts messages.
+pub(super) const SPAN: Time = Time::millis(100);
+
+/// The most messages in this time that a write of the load can cause for each server.
+const MOST_OF_A_WRITE: u64 = 10;
+
+/// So many messages in this time are certainly not too many.
+const FEW: u64 = 100;
+
+/// A message with more entries counts as several.
+const ENTRIES_OF_A_MESSAGE: usize = 64;
+
+/// Delivery of messages.
+impl World {
+    /// Returns the time at which the network first dropped a message because too many were in flight.
+    pub fn full_since(&self) -> Option<Time> {
+        self.network.full.map(|full| full.since)
+    }
+
+    /// Reports once that the network drops messages.
+    pub(crate) fn report_full_network(&mut self, trace: &mut Trace) {
+        if let Some(full) = self.network.full.as_mut().filter(|full| !full.is_reported) {
+            full.is_reported = true;
+            self.write(&mut trace.pages, || What::DropsSurplus);
+        }
+    }
+
+    #[inline(always)]
+    pub(crate) fn send(&mut self, from: Place, to: Place, parcel: Parcel) {
+        self.send_with(from, to, parcel, None);
+    }
+
+    pub(super) fn send_with(&mut self, from: Place, to: Place, parcel: Parcel, vote: Option<Arc<Vote>>) {
+        let nth = self.network.ordinal(from, to, self.now);
+        let who = [from.number(), to.number()];
+        let between_servers = from.server().is_some() && to.server().is_some();
+        let percent = if between_servers { self.settings_between(from, to).duplicate_percent } else { 0 };
+        let twice = self.setup.random.happens(percent, Purpose::Duplicate, who, self.now, nth);
+        let copy = twice.then(|| parcel.clone());
+        self.dispatch(from, to, parcel, vote.clone(), 2 * nth);
+        if let Some(copy) = copy {
+            self.dispatch(from, to, copy, vote, 2 * nth + 1);
+        }
+    }
+
+    pub(crate) fn next_flight(&mut self) -> u64 {
+        self.flights += 1;
+        self.flights
+    }
+
+    fn dispatch(&mut self, from: Place, to: Place, parcel: Parcel, vote: Option<Arc<Vote>>, nth: u64) {
+        if self.is_full(&parcel) {
+            self.network.full.get_or_insert(Full { since: self.now, is_reported: false });
+            return;
+        }
+        let id = self.next_flight();
+        let who = [from.number(), to.number()];
+        let between_servers = matches!((from, to), (Place::Server(_), Place::Server(_)));
+        let manual = self.settings.network() == scenario::Network::Manual;
+        // With a manual network only the messages between servers wait. Clients' messages arrive at once.
+        let way = if manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
+        let percent = self.settings_between(from, to).loss_percent;
+        let lost = if self.network.is_cut(from, to) {
+            Some(Loss::Cut)
+        } else {
+            self.setup.random.happens(percent, Purpose::Loss, who, self.now, nth).then_some(Loss::Chance)
+        };
+        let left = self.leaves(from, to, &parcel, vote.as_deref());
+        let is_ordered = self.settings_between(from, to).ordered_links;
+        let due = self.network.in_order(from, to, parcel.lane(), is_ordered, left + way);
+        let half = self.now + Time(due.since(self.now).0 / 2);
+        let by_hand = manual && between_servers && lost.is_none();
+        let held = by_hand.then_some(half);
+        let mut flight =
+            Arc::new(Flight { id, from, to, sent: self.now, due, held, lost, waited: false, parcel, vote });
+        if self.metrics.counts() {
+            self.metrics.sent(flight.kind(), flight.size());
+        }
+        if !by_hand && lost.is_none() && self.network.holds.iter().any(|hold| hold.matches(&flight)) {
+            Arc::make_mut(&mut flight).held = Some(half);
+        }
+        if flight.held.is_some() {
+            self.network.held.push(flight);
+        } else {
+            self.schedule(flight.ends(), Event::Arrival(flight));
+        }
+    }
+
+    /// Returns true if the network drops a message because the servers send too many.
+    #[inline]
+    fn is_full(&mut self, parcel: &Parcel) -> bool {
+        if self.queue.arriving() + self.network.held.len() >= MOST_IN_FLIGHT {
+            return true;
+        }
+        let sent = self.network.sent_lately(self.now, 1);
+        if sent <= FEW {
+            return false;
+        }
+        let sent = self.network.sent_lately(self.now, (parcel.entries() / ENTRIES_OF_A_MESSAGE) as u64);
+        if sent <= MOST_IN_SPAN_LATER {
+            return false;
+        }
+        // The load is a number of writes per second.
+        let of_load = u64::from(self.settings.all().load) * SPAN.0 / 1_000_000 * MOST_OF_A_WRITE;
+        let most = MOST_IN_SPAN + of_load * self.servers.len() as u64;
+        self.network.is_flooded |= sent > most;
+        self.network.is_flooded
+    }
+
+    fn travel_time(&self, from: Place, to: Place, nth: u64) -> Time {
+        let (set, random, who) = (self.settings_between(from, to), self.setup.random, [from.number(), to.number()]);
+        if set.latency_slow > Time::ZERO && random.happens(set.slow_share, Purpose::SlowMessage, who, self.now, nth) {
+            return set.latency_slow;
+        }
+        random.time(&set.latency, Purpose::Latency, who, self.now, nth)
+    }
+
+    /// Returns the time at which the last byte of a message has left. A link transmits one message after another.
+    fn leaves(&mut self, from: Place, to: Place, parcel: &Parcel, vote: Option<&Vote>) -> Time {
+        let rate = match (from.server(), to.server()) {
+            (Some(from), Some(to)) => self.settings.bandwidth(from, to),
+            _ => 0,
+        };
+        let size = vote.map_or_else(|| parcel.size(), Vote::size) as u64;
+        // This cannot overflow: every message is far smaller than a terabyte.
+        match (size * 1_000_000).checked_div(rate.into()) {
+            Some(micros) => self.network.queue_up(from, to, parcel.lane(), self.now, Time(micros)),
+            None => self.now,
+        }
+    }
+
+    pub(crate) fn arrive(&mut self, flight: Arc<Flight>, trace: &mut Trace) {
+        let kind = flight.kind();
+        // A message that waits at a paused server has already crossed the network. A later cut does not affect it.
+        let cut = (!flight.waited && self.network.is_cut(flight.from, flight.to)).then_some(Loss::Cut);
+        if let Some(loss) = flight.lost.or(cut).or_else(|| self.receiver_down(flight.to)) {
+            self.metrics.lost(kind);
+            return self.write(&mut trace.pages, || What::Lost(flight.trip(), loss));
+        }
+        if let Place::Server(id) = flight.to
+            && let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id)
+        {
+            let trip = flight.trip();
+            inbox.push(Event::Arrival(Arc::new(Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) })));
+            return self.write(&mut trace.pages, || What::Waits(trip));
+        }
+        if let Place::Client(id) = flight.to
+            && self.client(id).is_some_and(|client| client.is_paused())
+        {
+            let trip = flight.trip();
+            let waits = Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) };
+            self.wait_for_client(id, Event::Arrival(Arc::new(waits)));
+            return self.write(&mut trace.pages, || What::Waits(trip));
+        }
+        if let Place::Server(id) = flight.to
+            && let Some(until) = self.blocked_until(id)
+        {
+            if !flight.waited {
+                self.write(&mut trace.pages, || What::WaitsForDisk(flight.trip()));
+            }
+            let waits = Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) };
+            _ = self.schedule(until, Event::Arrival(Arc::new(waits)));
+            return;
+        }
+        if kind == MessageKind::Heartbeat {
+            self.metrics.heartbeat(self.now.since(flight.sent));
+        } else if self.metrics.counts() {
+            self.metrics.arrived(&flight);
+        }
+        self.write(&mut trace.pages, || What::Arrived(flight.trip()));
+        let Flight { from, to, parcel, vote, .. } = Arc::unwrap_or_clone(flight);
+        if let Some(vote) = vote {
+            return self.settle_paxos(vote.to, Some(raft_paxos::Input::Vote(vote)), trace);
+        }
+        match (to, parcel) {
+            (Place::Server(id), Parcel::Raft(envelope)) => self.feed(id, Input::Message(envelope), trace),
+            (Place::Server(id), Parcel::Request { serial, tries, operation }) => {
+                if let Place::Server(from) = from
+                    && let Operation::Set { value: body, .. } = operation
+                {
+                    self.give(id, Message { from, body }, trace);
+                } else if let Place::Client(client) = from {
+                    let sessions = (self.setup.in_force.habits.sessions)(self.settings.sessions());
+                    let request = Request { client: Some(client), serial, operation, sessions };
+                    self.request(id, client, tries, request, trace);
+                }
+            }
+            (Place::Client(id), Parcel::Answer { serial, tries, reply }) => {
+                self.client_hears(id, serial, tries, reply, trace);
+            }
+            _ => {}
+        }
+    }
+
+    fn receiver_down(&self, to: Place) -> Option<Loss> {
+        match to {
+            Place::Server(id) => self.server(id).is_none_or(|server| !server.is_up()).then_some(Loss::Down),
+            Place::Client(_) => None,
+        }
+    }
+}
+
+impl Flight {
+    /// Returns the data of the message that its line in the story needs.
+    pub fn trip(&self) -> Trip {
+        let gist = self.vote.as_deref().map_or_else(|| MessageSummary::of(&self.parcel), MessageSummary::of_vote);
+        Trip { id: self.id, from: self.from, to: self.to, kind: self.kind(), sent: self.sent, gist }
+    }
+}
+
+impl World {
+    /// Returns the settings for a message from one place to another. Messages of clients have the global ones.
+    fn settings_between(&self, from: Place, to: Place) -> &Settings {
+        match (from, to) {
+            (Place::Server(from), Place::Server(to)) => self.settings.of_link(from, to),
+            _ => self.settings.all(),
+        }
+    }
+}

@@ -1,0 +1,255 @@
+//! A digest of a world that is the same on every machine: native or wasm, debug or release.
+//!
+//! Share links contain the digest. Its fields and their order are therefore frozen (version 1). It describes the
+//! visible state and not how the code stores it, so a later version of the code gives the same digest for the same run.
+
+use alloc::string::ToString;
+use core::hash::{Hash, Hasher};
+
+use raft_core::{Entry, HardState, Log, Membership, Message, Payload, Position, RoleName, VoteRefusal};
+use raft_sim_scenario::Protocol;
+use raft_sim_scenario::clock::Pace;
+
+use super::client::{Client, Verdict};
+use super::network::{Flight, Parcel, Reply};
+use super::node_host::{Condition, Server};
+use crate::world::World;
+pub use raft_sim_scenario::hasher::Digest;
+
+/// Returns the digest of a world, version 1.
+pub(crate) fn of_world(world: &World) -> u64 {
+    let mut digest = FrozenFields(Digest::new());
+    digest.word(world.now().0);
+    world.servers().iter().for_each(|server| {
+        digest.server(server);
+        digest.configuration(server, world.members_at_start());
+        digest.limits(server);
+    });
+    world.flights().into_iter().for_each(|flight| digest.flight(flight));
+    world.clients().iter().for_each(|client| digest.client(client));
+    world.network.cuts.iter().for_each(|cut| cut.hash(&mut digest.0));
+    if world.protocol() == Protocol::MultiPaxos {
+        digest.words(&[26]);
+    }
+    for bug in world.bugs() {
+        digest.words(&[22]);
+        digest.0.write(bug.name().as_bytes());
+    }
+    for edited in world.edited_rules() {
+        digest.words(&[23]);
+        digest.0.write(edited.to_string().as_bytes());
+    }
+    digest.0.finish()
+}
+
+/// A digest that takes the parts of a world in the frozen form.
+struct FrozenFields(Digest);
+
+impl FrozenFields {
+    fn word(&mut self, word: u64) {
+        self.0.word(word);
+    }
+
+    fn server(&mut self, server: &Server) {
+        self.word(u64::from(server.id.0));
+        self.word(match server.condition() {
+            Condition::Up => 0,
+            Condition::Paused => 1,
+            Condition::Down => 2,
+        });
+        self.log(server.log());
+        self.state(server.disk().state);
+        self.word(server.disk().log.last_index().0);
+        let Some(view) = server.view() else { return };
+        self.word(match view.role {
+            RoleName::Follower => 0,
+            RoleName::Candidate => 1,
+            RoleName::Leader => 2,
+            RoleName::PreCandidate => 3,
+        });
+        self.state(HardState { term: view.term, voted_for: view.voted_for });
+        self.word(view.leader.map_or(0, |leader| u64::from(leader.0)));
+        self.word(view.commit.0);
+        self.word(view.applied.0);
+        view.votes.iter().for_each(|vote| self.word(u64::from(vote.0)));
+        view.followers.iter().for_each(|progress| {
+            self.word(progress.matched.0);
+            self.word(progress.next.0);
+        });
+        self.word(server.election_timer().map_or(0, |(_, due)| due.0));
+        self.word(server.heartbeat_timer().map_or(0, |(_, due)| due.0));
+        // Fields of newer features are written only if they are in use: older runs keep their digest.
+        for (_, due) in server.other_timers() {
+            self.word(due.0);
+        }
+        if view.reads > 0 || view.read_lease.is_some() || server.pending_reads() > 0 {
+            self.words(&[19, view.reads as u64, u64::from(view.read_lease.is_some()), server.pending_reads() as u64]);
+        }
+        if server.pace() != Pace::TRUE {
+            self.words(&[20, server.pace().as_percent().into()]);
+        }
+        for (key, value) in server.store().into_iter().flat_map(|store| store.iter()) {
+            self.0.write(key.as_bytes());
+            self.0.write(value.as_bytes());
+        }
+        for (client, serial, answer) in server.store().into_iter().flat_map(|store| store.sessions()) {
+            if answer.is_none() {
+                self.words(&[21, client.0.into(), serial]);
+            }
+        }
+    }
+
+    /// Adds the keys that expire.
+    fn limits(&mut self, server: &Server) {
+        for (key, limit) in server.store().into_iter().flat_map(|store| store.limits()) {
+            self.words(&[24, limit.ttl.0, limit.token.0, limit.written.0]);
+            self.0.write(key.as_bytes());
+        }
+    }
+
+    /// Adds the configuration of a server if it differs from the configuration at the start.
+    fn configuration(&mut self, server: &Server, at_start: &Membership) {
+        if let Some(view) = server.view().filter(|view| view.members != at_start) {
+            self.members(view.members);
+            self.word(view.joining.map_or(0, |joining| u64::from(joining.0)));
+        }
+    }
+
+    fn state(&mut self, state: HardState) {
+        self.word(state.term.0);
+        self.word(state.voted_for.map_or(0, |to| u64::from(to.0)));
+    }
+
+    fn log(&mut self, log: &Log) {
+        self.word(log.last_index().0);
+        if log.base() != Position::default() {
+            self.words(&[log.base().index.0, log.base().term.0]);
+        }
+        log.iter().for_each(|entry| self.entry(entry));
+    }
+
+    fn entry(&mut self, entry: &Entry) {
+        self.word(entry.term.0);
+        match &entry.payload {
+            Payload::Noop => self.word(0),
+            Payload::Command(command) => {
+                self.0.write(command.bytes());
+                if command.len() != command.bytes().len() {
+                    self.words(&[command.len() as u64]);
+                }
+            }
+            Payload::Membership(membership) => self.members(membership),
+        }
+    }
+
+    fn members(&mut self, membership: &Membership) {
+        for set in [&membership.voters, &membership.outgoing, &membership.learners] {
+            self.word(set.len() as u64);
+            set.iter().for_each(|id| self.word(u64::from(id.0)));
+        }
+    }
+
+    /// Adds a field of a later version as its length and its words. The first word is a tag from 10 on.
+    fn words(&mut self, words: &[u64]) {
+        self.word(words.len() as u64);
+        words.iter().for_each(|word| self.word(*word));
+    }
+
+    fn flight(&mut self, flight: &Flight) {
+        self.word(flight.from.number());
+        self.word(flight.to.number());
+        self.word(flight.sent.0);
+        self.word(flight.due.0);
+        self.word(flight.held.map_or(0, |held| held.0 + 1));
+        self.word(u64::from(flight.lost.is_some()));
+        if let Some(vote) = &flight.vote {
+            self.words(&[27, vote.first.0, vote.is_last.into(), vote.snapshot.is_some().into()]);
+            vote.entries.iter().for_each(|entry| self.entry(entry));
+        }
+        match &flight.parcel {
+            Parcel::Raft(envelope) => {
+                self.word(envelope.term.0);
+                self.message(&envelope.message);
+            }
+            Parcel::Request { serial, .. } => {
+                self.word(*serial);
+                flight.parcel.of_program().into_iter().for_each(|body| self.0.write(body.as_bytes()));
+            }
+            Parcel::Answer { serial, reply, .. } => {
+                self.word(*serial);
+                self.word(u64::from(matches!(reply, Reply::Outcome(_))));
+            }
+        }
+    }
+
+    fn message(&mut self, message: &Message) {
+        let words = match message {
+            Message::RequestVote { last, transfer } => {
+                if *transfer {
+                    self.word(1);
+                }
+                [1, last.index.0, last.term.0]
+            }
+            Message::RequestPreVote { next, last } => [6, next.0, last.index.0],
+            Message::PreVoteReply { next, refused } => [7, next.0, why(refused)],
+            Message::TimeoutNow => [8, 0, 0],
+            Message::RequestVoteReply { refused } => [2, why(refused), 0],
+            Message::AppendEntries { previous, entries, commit, .. } => {
+                entries.iter().for_each(|entry| self.entry(entry));
+                [3, previous.index.0, commit.0]
+            }
+            Message::AppendAccepted { matched, .. } => [4, matched.0, 0],
+            Message::AppendRefused { previous, last, .. } => [5, previous.0, last.0],
+            newer => return self.newer_message(newer),
+        };
+        words.into_iter().for_each(|word| self.word(word));
+    }
+
+    fn newer_message(&mut self, message: &Message) {
+        match message {
+            Message::InstallSnapshot { last, offset, piece, .. } => {
+                self.words(&[9, last.index.0, last.term.0, *offset as u64, piece.len() as u64]);
+            }
+            Message::PieceAccepted { last, received, .. } => self.words(&[10, last.index.0, *received as u64]),
+            Message::ReadIndex { id } => self.words(&[11, id.0]),
+            Message::ReadIndexReply { id, index } => self.words(&[12, id.0, index.map_or(0, |index| index.0 + 1)]),
+            Message::Heartbeat { commit, sent, .. } => self.words(&[13, commit.0, sent.map_or(0, |sent| sent.0 + 1)]),
+            Message::HeartbeatReply { verified, .. } => self.words(&[14, verified.0]),
+            Message::StreamOpen { epoch, last } => self.words(&[15, *epoch, last.index.0, last.term.0]),
+            Message::StreamReset { epoch, at } => self.words(&[16, *epoch, at.index.0, at.term.0]),
+            Message::StreamEntries { epoch, previous, entries, commit } => {
+                entries.iter().for_each(|entry| self.entry(entry));
+                self.words(&[17, *epoch, previous.index.0, commit.0]);
+            }
+            Message::StreamAck { epoch, matched } => self.words(&[18, *epoch, matched.0]),
+            _ => {}
+        }
+    }
+
+    fn client(&mut self, client: &Client) {
+        if client.is_paused() {
+            self.words(&[25, client.id.0.into()]);
+        }
+        for call in client.history() {
+            self.word(call.invoked.0);
+            self.word(match &call.result {
+                None => 0,
+                Some((_, Verdict::Ok(_))) => 1,
+                Some((_, Verdict::Failed)) => 2,
+                Some((_, Verdict::Unknown)) => 3,
+                Some((_, Verdict::Expired)) => 4,
+            });
+        }
+    }
+}
+
+fn why(refused: &Option<VoteRefusal>) -> u64 {
+    match refused {
+        None => 0,
+        Some(VoteRefusal::StaleTerm { .. }) => 1,
+        Some(VoteRefusal::AlreadyVoted { .. }) => 2,
+        Some(VoteRefusal::LogBehind { .. }) => 3,
+        Some(VoteRefusal::HearsLeader { .. }) => 4,
+        Some(VoteRefusal::Removed { .. }) => 5,
+    }
+}

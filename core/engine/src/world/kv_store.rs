@@ -1,0 +1,304 @@
+//! The replicated state machine: a small key-value store with client sessions (§8, thesis §6.3).
+
+use alloc::collections::BTreeMap;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Command, Index, Time};
+
+pub use raft_sim_scenario::operation::{ClientId, Operation, Outcome, Sessions, Token};
+
+/// One command in the log: the client, the serial number of the request, and the operation.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Request {
+    /// The client; `None` for entries from the `start` line of a scenario.
+    pub client: Option<ClientId>,
+    /// The number of the client's operation. A retry has the same number (thesis §6.3).
+    pub serial: u64,
+    /// The operation.
+    pub operation: Operation,
+    /// The treatment of retries of this command.
+    pub sessions: Sessions,
+}
+
+/// The store of one server. It depends only on the applied prefix of the log.
+///
+/// Clones share their memory until one of them changes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Store {
+    pub(crate) values: Arc<BTreeMap<Arc<str>, Arc<str>>>,
+    pub(crate) sessions: Arc<BTreeMap<ClientId, Session>>,
+    /// The keys that expire.
+    pub(crate) limits: Arc<BTreeMap<Arc<str>, Limit>>,
+}
+
+/// The time to live of a key.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Limit {
+    /// The time from the last write until the key expires.
+    pub ttl: Time,
+    /// The fencing token: the index of the write that created the key. A client that takes its own lock again keeps its
+    /// token.
+    pub token: Index,
+    /// The index of the last write.
+    pub written: Index,
+}
+
+/// A client session in the store (thesis §6.3).
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Session {
+    /// The serial number of the last applied command.
+    pub(crate) serial: u64,
+    /// The answer to the client. An expired session has only its number: it distinguishes a retry, which must not be
+    /// applied again, from a new command.
+    pub(crate) answer: Option<Answered>,
+}
+
+/// The last answer of a session.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Answered {
+    pub(crate) outcome: Outcome,
+    /// The log index of the command that used the session last.
+    pub(crate) used: Index,
+}
+
+/// The result of a command.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Applied {
+    /// The answer to the client.
+    pub outcome: Outcome,
+    /// True if the command was applied now, and false if it was recognised as a retry.
+    pub done: bool,
+}
+
+impl Store {
+    /// Applies the command at this index of the log. A repeated serial number returns the first answer again (thesis
+    /// §6.3).
+    pub fn apply(&mut self, index: Index, request: &Request) -> Applied {
+        let client = request.client.filter(|_| request.sessions != Sessions::Off);
+        if let Some(session) = client.and_then(|client| self.sessions.get(&client))
+            && session.serial >= request.serial
+        {
+            let answer = session.answer.as_ref().map(|answer| answer.outcome.clone());
+            let recognised = Applied { outcome: answer.unwrap_or(Outcome::Expired), done: false };
+            self.keep(index, request, recognised.outcome.clone());
+            return recognised;
+        }
+        let outcome = self.execute(index, &request.operation);
+        self.keep(index, request, outcome.clone());
+        Applied { outcome, done: true }
+    }
+
+    fn execute(&mut self, index: Index, operation: &Operation) -> Outcome {
+        if !self.allows(operation) {
+            return Outcome::OldToken;
+        }
+        let key = operation.key();
+        let current = self.values.get(key);
+        let (value, outcome) = operation.on(current);
+        if current != value.as_ref() {
+            let values = Arc::make_mut(&mut self.values);
+            match value {
+                Some(value) => values.insert(key.clone(), value),
+                None => values.remove(key),
+            };
+        }
+        if outcome == Outcome::Done { self.limit(index, operation) } else { outcome }
+    }
+
+    /// Returns false for a write whose fencing token is not valid, and for the removal of a key that was written again.
+    fn allows(&self, operation: &Operation) -> bool {
+        match operation {
+            Operation::SetWith { token: Some(Token { key, index }), .. } => {
+                self.limits.get(key).is_some_and(|limit| Some(limit.token) == *index)
+            }
+            Operation::Expire { key, written } => self.limits.get(key).is_some_and(|limit| limit.written == *written),
+            _ => true,
+        }
+    }
+
+    /// Starts the time to live of a key, starts it again, or ends it: after a write without `ttl` the key stays.
+    fn limit(&mut self, index: Index, operation: &Operation) -> Outcome {
+        let (key, known) = (operation.key(), self.limits.get(operation.key()));
+        let Some(ttl) = operation.ttl() else {
+            if known.is_some() {
+                Arc::make_mut(&mut self.limits).remove(key);
+            }
+            return Outcome::Done;
+        };
+        let same = known.filter(|_| matches!(operation, Operation::Lock { .. }));
+        let token = same.map_or(index, |limit| limit.token);
+        Arc::make_mut(&mut self.limits).insert(key.clone(), Limit { ttl, token, written: index });
+        Outcome::Token(token)
+    }
+
+    /// Stores the last answer to a client, and removes the answers that were used least recently.
+    fn keep(&mut self, index: Index, request: &Request, outcome: Outcome) {
+        let Some(client) = request.client.filter(|_| request.sessions != Sessions::Off) else { return };
+        let sessions = Arc::make_mut(&mut self.sessions);
+        let session = sessions.entry(client).or_insert(Session { serial: 0, answer: None });
+        if session.serial < request.serial {
+            *session = Session { serial: request.serial, answer: Some(Answered { outcome, used: index }) };
+        } else if let Some(answer) = &mut session.answer {
+            answer.used = index;
+        }
+        let Sessions::Latest(most) = request.sessions else { return };
+        while sessions.values().filter(|session| session.answer.is_some()).count() > usize::from(most) {
+            let oldest =
+                sessions.values_mut().min_by_key(|session| session.answer.as_ref().map_or(Index(u64::MAX), |a| a.used));
+            let Some(oldest) = oldest else { return };
+            oldest.answer = None;
+        }
+    }
+
+    /// Returns the store without its sessions.
+    pub(crate) fn without_sessions(&self) -> Store {
+        Store { values: self.values.clone(), limits: self.limits.clone(), ..Store::default() }
+    }
+
+    /// Returns the value of a key.
+    pub fn value(&self, key: &str) -> Option<&str> {
+        self.values.get(key).map(|v| &**v)
+    }
+
+    /// Returns the clients with a session, each with the serial number of its last applied command, and the answer if
+    /// it is still stored.
+    pub fn sessions(&self) -> impl Iterator<Item = (ClientId, u64, Option<&Outcome>)> {
+        self.sessions
+            .iter()
+            .map(|(client, session)| (*client, session.serial, session.answer.as_ref().map(|answer| &answer.outcome)))
+    }
+
+    /// Returns the keys that expire.
+    pub fn limits(&self) -> impl Iterator<Item = (&Arc<str>, &Limit)> {
+        self.limits.iter()
+    }
+
+    /// Returns all keys and values in order.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.values.iter().map(|(k, v)| (&**k, &**v))
+    }
+}
+
+/// The bit for [`Sessions::Off`] in the first number of a command.
+const OFF: u32 = 1 << 31;
+
+/// The position of the number of sessions in the first number of a command; 0 means all. The client's number has the
+/// bits below.
+const KEPT_AT: u32 = 8;
+
+impl Request {
+    /// Encodes the command for the log: client and sessions, serial number, then the words of the operation. Operations
+    /// of later versions begin with an empty word, which no key can be. A command that is shorter than `size` counts as
+    /// `size` bytes.
+    pub fn encode(&self, size: u32) -> Command {
+        let client = self.client.map_or(0, |client| client.0);
+        let first = match self.sessions {
+            Sessions::All => client,
+            Sessions::Latest(most) => client | u32::from(most) << KEPT_AT,
+            Sessions::Off => client | OFF,
+        };
+        let mut bytes = Vec::with_capacity(24);
+        bytes.extend_from_slice(&first.to_le_bytes());
+        bytes.extend_from_slice(&self.serial.to_le_bytes());
+        let number = |n: Option<u64>| n.map(|n| n.to_string()).unwrap_or_default();
+        let words: &[&str] = match &self.operation {
+            Operation::Set { key, value } => &[key, value],
+            Operation::Get { key } => &[key],
+            Operation::Cas { key, expected, value } => &[key, expected, value],
+            Operation::Append { key, value } => &["", key, value],
+            Operation::Delete { key } => &["", key],
+            Operation::SetWith { key, value, ttl, token } => {
+                let lock = token.as_ref().map_or("", |token| &token.key);
+                let index = token.as_ref().and_then(|token| token.index);
+                &["", "", "set", key, value, &number(ttl.map(|ttl| ttl.0)), lock, &number(index.map(|index| index.0))]
+            }
+            Operation::Lock { key, owner, ttl } => {
+                &["", "", "lock", key, &number(Some(owner.0.into())), &number(Some(ttl.0))]
+            }
+            Operation::Expire { key, written } => &["", "", "expire", key, &number(Some(written.0))],
+        };
+        for (n, word) in words.iter().enumerate() {
+            if n > 0 {
+                bytes.push(0);
+            }
+            bytes.extend_from_slice(word.as_bytes());
+        }
+        Command::standing_for(&bytes, size)
+    }
+
+    /// Decodes the output of [`Request::encode`]; `None` for other bytes.
+    pub fn decode(command: &Command) -> Option<Request> {
+        let (first, rest) = command.bytes().split_first_chunk::<4>()?;
+        let (serial, words) = rest.split_first_chunk::<8>()?;
+        let words: Vec<Arc<str>> = words
+            .split(|byte| *byte == 0)
+            .map(|word| core::str::from_utf8(word).map(Arc::from))
+            .collect::<Result<_, _>>()
+            .ok()?;
+        let operation = match words.as_slice() {
+            [first, second, word, rest @ ..] if first.is_empty() && second.is_empty() => with_time(word, rest)?,
+            [later, key] if later.is_empty() => Operation::Delete { key: key.clone() },
+            [later, key, value] if later.is_empty() => Operation::Append { key: key.clone(), value: value.clone() },
+            [key] => Operation::Get { key: key.clone() },
+            [key, value] => Operation::Set { key: key.clone(), value: value.clone() },
+            [key, expected, value] => {
+                Operation::Cas { key: key.clone(), expected: expected.clone(), value: value.clone() }
+            }
+            _ => return None,
+        };
+        let first = u32::from_le_bytes(*first);
+        let client = first & ((1 << KEPT_AT) - 1);
+        let sessions = match first & !OFF {
+            _ if first & OFF != 0 => Sessions::Off,
+            few if few >> KEPT_AT == 0 => Sessions::All,
+            few => Sessions::Latest(u16::try_from(few >> KEPT_AT).ok()?),
+        };
+        Some(Request {
+            client: (client > 0).then_some(ClientId(client)),
+            serial: u64::from_le_bytes(*serial),
+            operation,
+            sessions,
+        })
+    }
+}
+
+/// Decodes an operation on a key that expires, from its name and its other words.
+fn with_time(name: &str, words: &[Arc<str>]) -> Option<Operation> {
+    let number = |word: &str| word.parse::<u64>().ok();
+    Some(match (name, words) {
+        ("set", [key, value, ttl, lock, index]) => {
+            let token = Token { key: lock.clone(), index: number(index).map(Index) };
+            let token = Some(token).filter(|token| !token.key.is_empty());
+            Operation::SetWith { key: key.clone(), value: value.clone(), ttl: number(ttl).map(Time), token }
+        }
+        ("lock", [key, owner, ttl]) => Operation::Lock {
+            key: key.clone(),
+            owner: ClientId(u32::try_from(number(owner)?).ok()?),
+            ttl: Time(number(ttl)?),
+        },
+        ("expire", [key, written]) => Operation::Expire { key: key.clone(), written: Index(number(written)?) },
+        _ => return None,
+    })
+}
+
+/// Returns the text of a log cell: `x=1`, or `·` for a no-op.
+pub fn caption(payload: &raft_core::Payload) -> String {
+    match payload {
+        raft_core::Payload::Noop => String::from("·"),
+        raft_core::Payload::Membership(_) => String::from("⚙"),
+        raft_core::Payload::Command(command) => match Request::decode(command) {
+            Some(request) => match request.operation {
+                // The cell has no room for the rest.
+                Operation::SetWith { key, value, .. } => alloc::format!("{key}={value}"),
+                Operation::Lock { key, owner, .. } => alloc::format!("{key}={owner}"),
+                operation => alloc::format!("{operation}"),
+            },
+            None => String::from("?"),
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,340 @@
+//! The network between servers and clients: messages in flight, cut links and held messages.
+//!
+//! The page draws the deliveries of the world's event queue. There is no second list of messages.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Envelope, Message, ServerId, Time, clone_by_field};
+use raft_paxos::Vote;
+use raft_sim_scenario::MessageKind;
+
+use super::delivery::SPAN;
+use super::kv_store::{ClientId, Operation, Outcome};
+
+/// An end of a link.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Place {
+    /// A server.
+    Server(ServerId),
+    /// A client.
+    Client(ClientId),
+}
+
+/// The content of a message.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Parcel {
+    /// A message of Raft. Multi-Paxos has the same ones: see [`Flight::vote`].
+    Raft(Envelope),
+    /// A client's request. Without an attempt, it is a [message of a program](Parcel::from_program).
+    Request {
+        /// The client's serial number.
+        serial: u64,
+        /// The number of attempts of the client for this request, from 1.
+        tries: u32,
+        /// The operation.
+        operation: Operation,
+    },
+    /// A server's answer.
+    Answer {
+        /// The serial number of the request.
+        serial: u64,
+        /// The number of the attempt that is answered.
+        tries: u32,
+        /// The answer.
+        reply: Reply,
+    },
+}
+
+/// A queue of messages on a link. A link transmits the messages of one lane one after another.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Lane {
+    /// Requests and their replies.
+    Messages,
+    /// The entries of a stream. They are sent in small frames, so other messages do not wait for them.
+    Stream,
+}
+
+impl Parcel {
+    /// Returns the message of a program, with the kind of Raft's message that it resembles.
+    ///
+    /// It has no variant of its own: programs that use this crate match all variants of version 0.1.
+    pub(crate) fn from_program(kind: MessageKind, body: Arc<str>) -> Parcel {
+        let serial = MessageKind::all().take_while(|other| *other != kind).count() as u64;
+        Parcel::Request { serial, tries: 0, operation: Operation::Set { key: "message".into(), value: body } }
+    }
+
+    /// Returns the message of a program, as the program wrote it.
+    pub fn of_program(&self) -> Option<&Arc<str>> {
+        match self {
+            Parcel::Request { tries: 0, operation: Operation::Set { value, .. }, .. } => Some(value),
+            _ => None,
+        }
+    }
+
+    /// Returns the approximate size on the wire in bytes.
+    pub fn size(&self) -> usize {
+        match self {
+            Parcel::Raft(envelope) => envelope.message.size(),
+            Parcel::Request { .. } | Parcel::Answer { .. } => self.of_program().map_or(64, |body| body.len()),
+        }
+    }
+
+    /// Returns the number of its entries.
+    pub(crate) fn entries(&self) -> usize {
+        match self {
+            Parcel::Raft(Envelope {
+                message: Message::AppendEntries { entries, .. } | Message::StreamEntries { entries, .. },
+                ..
+            }) => entries.len(),
+            _ => 0,
+        }
+    }
+
+    /// Returns the lane that carries it.
+    pub fn lane(&self) -> Lane {
+        match self {
+            Parcel::Raft(Envelope { message: Message::StreamEntries { .. }, .. }) => Lane::Stream,
+            _ => Lane::Messages,
+        }
+    }
+}
+
+/// The answer of a server to a client.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Reply {
+    /// The command was applied, with this outcome.
+    Outcome(Outcome),
+    /// This server is not the leader. It may know the leader.
+    NotLeader(Option<ServerId>),
+}
+
+/// The reason why a message is lost.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Loss {
+    /// Random loss.
+    Chance,
+    /// The link is cut.
+    Cut,
+    /// The receiver is down.
+    Down,
+    /// Dropped manually.
+    Dropped,
+}
+
+/// A message in flight.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Flight {
+    /// The number of the message, unique in the run.
+    pub id: u64,
+    /// The sender.
+    pub from: Place,
+    /// The receiver.
+    pub to: Place,
+    /// The time at which it was sent.
+    pub sent: Time,
+    /// The time at which it arrives, unless it is lost or held.
+    pub due: Time,
+    /// The time at which the message was stopped, if it is held. It gives the position of the message.
+    pub held: Option<Time>,
+    /// The reason for its loss, if it will be lost. The message disappears before it arrives.
+    pub lost: Option<Loss>,
+    /// True if the message reached a paused server and waits there.
+    pub waited: bool,
+    /// The content.
+    pub parcel: Parcel,
+    /// The entries that a granted vote carries in Multi-Paxos.
+    pub vote: Option<Arc<Vote>>,
+}
+
+impl Flight {
+    /// Returns the approximate size on the wire in bytes.
+    pub fn size(&self) -> usize {
+        self.vote.as_ref().map_or_else(|| self.parcel.size(), |vote| vote.size())
+    }
+
+    /// Returns its kind.
+    pub fn kind(&self) -> MessageKind {
+        match &self.parcel {
+            Parcel::Raft(envelope) => envelope.message.kind().into(),
+            Parcel::Request { serial, tries: 0, .. } => {
+                MessageKind::all().nth(*serial as usize).unwrap_or(MessageKind::Request)
+            }
+            Parcel::Request { .. } => MessageKind::Request,
+            Parcel::Answer { .. } => MessageKind::Answer,
+        }
+    }
+
+    /// Returns its progress at a time, in thousandths of the distance.
+    pub fn progress(&self, now: Time) -> u64 {
+        let at = self.held.unwrap_or(now).since(self.sent).0;
+        let way = self.due.since(self.sent).0;
+        at.saturating_mul(1_000).checked_div(way).map_or(500, |part| part.min(1_000))
+    }
+
+    /// Returns the time of its next event: it arrives, or it is lost.
+    pub fn ends(&self) -> Time {
+        match self.lost {
+            Some(_) => self.sent + Time(self.due.since(self.sent).0 * 6 / 10),
+            None => self.due,
+        }
+    }
+}
+
+/// A rule that holds messages from now on.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Hold {
+    /// The link, or `None` for all links.
+    pub link: Option<(Place, Place)>,
+    /// The kind of message, or `None` for all kinds.
+    pub kind: Option<MessageKind>,
+}
+
+impl Hold {
+    /// Returns true if the rule applies to a message.
+    pub fn matches(&self, flight: &Flight) -> bool {
+        self.link.is_none_or(|link| link == (flight.from, flight.to))
+            && self.kind.is_none_or(|kind| kind == flight.kind())
+    }
+}
+
+/// The state of the network without the messages in flight.
+#[derive(PartialEq, Eq, Hash, Debug, Default)]
+pub struct Network {
+    /// The cut links, by direction.
+    pub cuts: BTreeSet<(ServerId, ServerId)>,
+    /// The rules that hold new messages.
+    pub holds: Vec<Hold>,
+    /// The held messages in sending order.
+    pub held: Vec<Arc<Flight>>,
+    /// The time until which a lane of a link is busy with earlier messages.
+    busy: BTreeMap<(Place, Place, Lane), Time>,
+    /// The arrival of the last message on each lane that keeps its order.
+    last_arrivals: BTreeMap<(Place, Place, Lane), Time>,
+    /// The time of the last messages, with the number of messages on each link at that time. It gives several messages
+    /// on one link at one time different random numbers.
+    sent_at: Time,
+    sent_now: Vec<((Place, Place), u64)>,
+    /// The end of the time in which messages are counted, and their number so far.
+    lately: (Time, u64),
+    /// True if the servers once sent more messages than the network carries.
+    pub(crate) is_flooded: bool,
+    /// The first message that was dropped because there were too many.
+    pub(crate) full: Option<Full>,
+}
+
+/// The time at which the network had too many messages.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Full {
+    pub(crate) since: Time,
+    /// True if the event log contains it.
+    pub(crate) is_reported: bool,
+}
+
+clone_by_field!(Network { cuts, holds, held, busy, last_arrivals, sent_at, sent_now, lately, is_flooded, full });
+
+impl Network {
+    /// Returns true if a link is cut in this direction.
+    pub fn is_cut(&self, from: Place, to: Place) -> bool {
+        match (from, to) {
+            (Place::Server(from), Place::Server(to)) => self.cuts.contains(&(from, to)),
+            _ => false,
+        }
+    }
+
+    /// Returns true if the network holds a message, or will hold new ones.
+    pub(crate) fn is_held_up(&self) -> bool {
+        !self.holds.is_empty() || !self.held.is_empty()
+    }
+
+    /// Returns the time at which a message has left that takes this long to send: after all earlier messages on its
+    /// lane.
+    pub(crate) fn queue_up(&mut self, from: Place, to: Place, lane: Lane, now: Time, takes: Time) -> Time {
+        let free = self.busy.entry((from, to, lane)).or_default();
+        *free = now.max(*free) + takes;
+        *free
+    }
+
+    /// Returns the remaining time of the longest queue in front of a link.
+    pub(crate) fn longest_queue(&self, now: Time) -> Time {
+        self.busy.values().map(|free| free.since(now)).max().unwrap_or(Time::ZERO)
+    }
+
+    /// Returns the arrival of a message that would arrive at `due`. On an ordered link, and on a stream, a message
+    /// arrives after the one before it. Other messages can overtake each other.
+    pub(crate) fn in_order(&mut self, from: Place, to: Place, lane: Lane, is_ordered: bool, due: Time) -> Time {
+        if !is_ordered && lane != Lane::Stream {
+            return due;
+        }
+        let last = self.last_arrivals.entry((from, to, lane)).or_default();
+        *last = due.max(*last);
+        *last
+    }
+
+    /// Counts messages, and returns their number in the current [`SPAN`].
+    #[inline]
+    pub(crate) fn sent_lately(&mut self, now: Time, messages: u64) -> u64 {
+        if now >= self.lately.0 {
+            self.lately = (now + SPAN, 0);
+        }
+        self.lately.1 += messages;
+        self.lately.1
+    }
+
+    /// Counts the messages of one link at one instant, from 0.
+    pub(crate) fn ordinal(&mut self, from: Place, to: Place, now: Time) -> u64 {
+        if self.sent_at != now {
+            self.sent_at = now;
+            self.sent_now.clear();
+        }
+        match self.sent_now.iter_mut().find(|(link, _)| *link == (from, to)) {
+            Some((_, count)) => {
+                *count += 1;
+                *count - 1
+            }
+            None => {
+                self.sent_now.push(((from, to), 1));
+                0
+            }
+        }
+    }
+}
+
+/// Returns the links that a partition into `groups` cuts.
+#[doc(hidden)]
+pub fn links_between(groups: &[Vec<ServerId>]) -> BTreeSet<(ServerId, ServerId)> {
+    let group_of = |id: &ServerId| groups.iter().position(|group| group.contains(id));
+    let all = || groups.iter().flatten().copied();
+    let links = all().flat_map(|from| all().map(move |to| (from, to)));
+    links.filter(|(from, to)| group_of(from) != group_of(to)).collect()
+}
+
+impl Place {
+    /// Returns the server, or `None` for a client.
+    pub fn server(self) -> Option<ServerId> {
+        match self {
+            Place::Server(id) => Some(id),
+            Place::Client(_) => None,
+        }
+    }
+
+    /// Returns the number that identifies it in random numbers.
+    pub(crate) fn number(self) -> u64 {
+        match self {
+            Place::Server(id) => u64::from(id.0),
+            Place::Client(id) => 1_000 + u64::from(id.0),
+        }
+    }
+}
+
+verbatim!(Place);
+
+impl core::fmt::Display for Place {
+    fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        match self {
+            Place::Server(id) => id.fmt(f),
+            Place::Client(id) => id.fmt(f),
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! Servers that are programs in any language. Their inputs and effects are those of [`raft_sim_scenario::programs::contract`]; the
+//! network, disks, clocks and clients are those of every server.
+//!
+//! A program handles one input at a time. Its effects happen in their order. A write without a number makes the server
+//! wait for its disk: later effects and inputs follow after the write.
+//!
+//! The world does not talk to programs. It looks for an answer among the [`Answers`], and stops with a [`Question`] if
+//! there is none.
+
+mod answers;
+mod effects;
+mod inputs;
+
+use alloc::collections::BTreeMap;
+use alloc::sync::Arc;
+
+use raft_core::{Command, Image, Index, Payload, Position, RoleName, ServerId};
+use raft_sim_scenario::programs::answers::{Answers, Question, Reply};
+use raft_sim_scenario::programs::contract::Feature;
+
+use super::event_log::Trace;
+use super::event_queue::Event;
+use super::node_host::{Condition, Server};
+use super::participant::Program;
+use super::voter_changes::Changes;
+use crate::programs::checks::{Checks, Problem, Progress};
+use crate::programs::elections::Elections;
+use crate::programs::majority::Majority;
+use crate::programs::storm::Storms;
+use crate::world::World;
+
+/// The most inputs of one run.
+pub const MOST_INPUTS: usize = 200_000;
+
+/// The state machines by their snapshots: the last index, and the data for the program.
+type Snapshots = BTreeMap<(Index, Arc<str>), (Image, Progress)>;
+
+/// The part of a world that only programs need.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Outside {
+    pub(crate) answers: Answers,
+    /// The input without an answer. Until then, nothing happens.
+    pub(crate) question: Option<Question>,
+    /// The first mistake of a program. Then the programs stop.
+    pub(crate) problem: Option<Problem>,
+    /// The server that answered a client last.
+    pub(crate) answered: Option<ServerId>,
+    /// The changes of the voters that the operator wants.
+    pub(crate) changes: Changes,
+    starts: u64,
+    inputs: usize,
+    requests: u64,
+    checks: Checks,
+    majority: Majority,
+    elections: Elections,
+    storms: Storms,
+    /// The commands by their text.
+    commands: Arc<BTreeMap<Arc<str>, Command>>,
+    /// The contents of entries, as far as the answers show them.
+    entries: Arc<BTreeMap<Position, Payload>>,
+    /// The state machines that the programs got as snapshots.
+    snapshots: Arc<Snapshots>,
+}
+
+impl Outside {
+    /// Returns the state before the first server starts.
+    pub(crate) fn new(answers: Answers, voters: &[ServerId]) -> Outside {
+        Outside {
+            answers,
+            question: None,
+            problem: None,
+            answered: None,
+            changes: Changes::default(),
+            starts: 0,
+            inputs: 0,
+            requests: 0,
+            checks: Checks::default(),
+            majority: Majority::of(voters),
+            elections: Elections::default(),
+            storms: Storms::default(),
+            commands: Arc::default(),
+            entries: Arc::default(),
+            snapshots: Arc::default(),
+        }
+    }
+}
+
+/// The state that others read.
+impl World {
+    /// Returns the input without an answer. Until a program answers it, nothing happens.
+    pub fn question(&self) -> Option<&Question> {
+        self.outside.as_ref()?.question.as_ref()
+    }
+
+    /// Returns the first mistake of a program.
+    pub fn problem(&self) -> Option<&Problem> {
+        self.outside.as_ref()?.problem.as_ref()
+    }
+
+    /// Returns the answers so far.
+    pub fn answers(&self) -> Answers {
+        self.outside.as_ref().map(|outside| outside.answers.clone()).unwrap_or_default()
+    }
+
+    /// Adds the answer to a question.
+    pub(crate) fn add_answer(&mut self, question: &Question, reply: Reply) {
+        if let Some(outside) = &mut self.outside {
+            outside.answers.add(question.inputs, reply);
+        }
+    }
+
+    /// Returns true if the next event of the queue gives work to one server at most, and ends with it.
+    pub(crate) fn can_wait_in_next(&self) -> bool {
+        // A server that finishes a change lets the operator ask another server for the next one.
+        let has_next_change = self.outside.as_ref().is_some_and(|outside| outside.changes.are_waiting());
+        let event = self.queue.first().map(|(_, event)| event).filter(|_| !has_next_change);
+        matches!(event, Some(Event::Arrival(_) | Event::Timer(..) | Event::Synced(..) | Event::ClientTimeout(_)))
+    }
+
+    /// Answers the open question, and lets its server go on.
+    pub(crate) fn answer_question(&mut self, reply: Reply, trace: &mut Trace) {
+        let Some(question) = self.outside.as_mut().and_then(|outside| outside.question.take()) else { return };
+        self.add_answer(&question, reply);
+        let Question { server, input, inputs } = question;
+        self.ask_program(server, input, inputs, trace);
+        self.proceed(server, trace);
+        self.report_full_network(trace);
+    }
+
+    /// Returns true if every running program handles an optional input.
+    pub fn supports(&self, feature: Feature) -> bool {
+        self.up().filter_map(|id| self.program(id)).all(|program| program.supports.contains(&feature))
+    }
+
+    /// Returns the running servers, in ascending order.
+    pub fn up(&self) -> impl Iterator<Item = ServerId> + '_ {
+        self.servers.iter().filter(|server| server.condition() == Condition::Up).map(|server| server.id)
+    }
+
+    /// Returns all servers, in ascending order.
+    pub fn ids(&self) -> impl Iterator<Item = ServerId> + '_ {
+        self.servers.iter().map(|server| server.id)
+    }
+
+    /// Returns the servers that are down or paused, each with the action that repairs it.
+    pub fn broken(&self) -> impl Iterator<Item = (ServerId, &'static str)> + '_ {
+        self.servers.iter().filter_map(|server| match server.condition() {
+            Condition::Up => None,
+            Condition::Paused => Some((server.id, "resume")),
+            Condition::Down => Some((server.id, "restart")),
+        })
+    }
+
+    /// Returns a running server that still believes that it leads, although another server leads a later term.
+    pub fn outdated_leader(&self) -> Option<ServerId> {
+        let leader = self.leader()?;
+        let leads =
+            |id: &ServerId| self.server(*id).and_then(Server::view).is_some_and(|view| view.role == RoleName::Leader);
+        self.up().find(|id| *id != leader && leads(id))
+    }
+
+    /// Returns true if a running server has set one of Raft's two timers: `election` or `heartbeat`.
+    pub fn has_timer(&self, id: ServerId, timer: &str) -> bool {
+        let server = self.server(id).filter(|server| server.condition() == Condition::Up);
+        server.is_some_and(|server| match timer {
+            "election" => server.election_timer().is_some(),
+            _ => server.heartbeat_timer().is_some(),
+        })
+    }
+
+    /// Returns the running program of a server.
+    pub(crate) fn program(&self, id: ServerId) -> Option<&Program> {
+        self.server(id)?.process()?.node.program()
+    }
+
+    pub(crate) fn program_mut(&mut self, id: ServerId) -> Option<&mut Program> {
+        self.process_mut(id)?.node.program_mut()
+    }
+
+    /// Returns the latest index of the snapshots on a server's disk, if its state machine lacks it. The state machine is
+    /// empty after a restart.
+    #[doc(hidden)]
+    pub fn unrestored(&self, id: ServerId) -> Option<Index> {
+        let saved = self.server(id)?.stored.as_ref()?.saved;
+        (self.program(id)?.progress.index < saved).then_some(saved)
+    }
+}

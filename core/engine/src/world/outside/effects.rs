@@ -1,0 +1,302 @@
+//! The effects of the programs: messages, timers, disk writes, applied commands and answers to clients.
+
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{
+    Answer as Told, HardState, Image, Index, Payload, Position, ProposalId, ReadAnswer, RoleName, ServerId, Snapshot,
+    Term, Timer, Token, Write,
+};
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::programs::contract::{Effect, Fault, Feature, Input, Report, kind as kind_of, quoted_kind};
+
+use crate::programs::checks::{Problem, Unchecked};
+use crate::programs::storm::Repeated;
+use crate::world::event_log::{Trace, What};
+use crate::world::kv_store::{Operation, Request};
+use crate::world::network::{Parcel, Place, Reply};
+use crate::world::node_host::{Alarm, Host, Server, Waiting};
+use crate::world::participant::{Asked, Program, Stored, Writing};
+use crate::world::{World, asker};
+
+impl World {
+    pub(super) fn carry_out_effect(&mut self, id: ServerId, effect: Effect, trace: &mut Trace) -> Result<(), Problem> {
+        match effect {
+            Effect::Send { to, kind, body } => {
+                if to == id || self.server(to).is_none() {
+                    let text = alloc::format!("The program sends a message to server {}. {}", to.0, self.others(id));
+                    return Err(Problem::Program { server: id, fault: Fault { kind: "unknown receiver", text } });
+                }
+                let now = self.now;
+                if self.outside.as_mut().is_some_and(|outside| outside.storms.count(now, id, Repeated::Messages(to))) {
+                    self.storm(id, Repeated::Messages(to), &body, trace);
+                    return Ok(());
+                }
+                let kind = kind.unwrap_or_else(|| MessageKind::like(&kind_of(&body)));
+                self.send(Place::Server(id), Place::Server(to), Parcel::from_program(kind, body));
+            }
+            Effect::SetTimer { timer, after } => {
+                let alarm = self.stop_timer(id, &timer);
+                self.arm(id, alarm, &after);
+            }
+            Effect::StopTimer(timer) => _ = self.stop_timer(id, &timer),
+            Effect::Write { id: number, data } => {
+                let Some(program) = self.program_mut(id) else { return Ok(()) };
+                program.written += 1;
+                let token = Token(program.written);
+                program.writes.push_back(Writing { token, id: number, data });
+                let state = HardState { term: program.promise.term, voted_for: program.promise.vote };
+                if let Some(token) = self.persist(id, token, Write::State(state), &mut trace.pages) {
+                    self.written(id, token);
+                }
+            }
+            Effect::Apply { index, command } => {
+                let applied = self.apply_command(id, index, &command, trace);
+                return applied.map_err(|problem| self.with_cause(id, problem));
+            }
+            Effect::Restore { index, data } => return self.restore_program(id, index, data),
+            Effect::Answer(request) => return self.answer_request(id, request, trace),
+            Effect::Reject { id: request, leader } => self.reject_request(id, request, leader),
+        }
+        Ok(())
+    }
+
+    fn others(&self, id: ServerId) -> String {
+        let others = self.servers.iter().filter(|server| server.id != id).map(|server| server.id.0.to_string());
+        alloc::format!("The other servers are {}.", others.collect::<Vec<_>>().join(", "))
+    }
+
+    /// Stops a timer, also if it fired while the server was busy.
+    fn stop_timer(&mut self, id: ServerId, timer: &Arc<str>) -> Alarm {
+        let Some(program) = self.program_mut(id) else { return Alarm::from(Timer::Election) };
+        program.inputs.retain(|input| !matches!(input, Input::Timer(name) if name == timer));
+        let alarm = program.alarm(timer);
+        self.disarm(id, alarm);
+        alarm
+    }
+
+    /// A write of a program is on disk, and so is every write before it.
+    pub(super) fn written(&mut self, id: ServerId, token: Token) {
+        let Some(Server { host: Host::Up(process) | Host::Paused(process, _), stored, .. }) = self.server_mut(id)
+        else {
+            return;
+        };
+        if let Some(program) = process.node.program_mut() {
+            program.finish_writes(stored.get_or_insert_default(), |write| write.token <= token);
+        }
+    }
+
+    fn apply_command(
+        &mut self,
+        id: ServerId,
+        index: Index,
+        command: &Arc<str>,
+        trace: &mut Trace,
+    ) -> Result<(), Problem> {
+        let unrestored = self.unrestored(id).filter(|saved| index > *saved);
+        let place = self.servers.iter().position(|server| server.id == id);
+        let (Some(outside), Some(process)) =
+            (&mut self.outside, place.and_then(|place| self.servers[place].process_mut()))
+        else {
+            return Ok(());
+        };
+        let Some(encoded) = outside.commands.get(command).cloned() else {
+            return Err(Problem::UnknownCommand { server: id, command: command.clone() });
+        };
+        if let Some(snapshot) = unrestored {
+            return Err(Problem::NotRestored { server: id, snapshot });
+        }
+        let (Some(program), Some(request)) = (process.node.program_mut(), Request::decode(&encoded)) else {
+            return Ok(());
+        };
+        let committed = outside.majority.apply(id, &program.report, index);
+        match outside.checks.apply(id, &mut program.progress, index, command) {
+            // An entry that is not committed is the reason for another command.
+            Ok(()) | Err(Problem::AppliedDifferently { .. }) if committed.is_err() => committed?,
+            applied => applied?,
+        }
+        let payload = Payload::Command(encoded);
+        program.learn(index, &payload);
+        let term = program.log.term(index).unwrap_or_default();
+        if term > Term(0) {
+            Arc::make_mut(&mut outside.entries).insert(Position { term, index }, payload);
+        }
+        let is_it = |asked: &Asked| matches!(asked, Asked::Command(_, text) if text == command);
+        let asked: Vec<ProposalId> = program
+            .requests
+            .extract_if(.., |_, asked| is_it(asked))
+            .filter_map(|(_, asked)| if let Asked::Command(proposal, _) = asked { Some(proposal) } else { None })
+            .collect();
+        let applied = process.store.apply(index, &request);
+        let first = process.applied.next();
+        process.applied = index;
+        for proposal in asked {
+            self.answer(id, proposal, Told::Appended(Position { term, index }));
+        }
+        if let Operation::Expire { written, .. } = request.operation {
+            self.expired(written, &applied.outcome);
+        }
+        if applied.done && request.operation.ttl().is_some() {
+            self.measure_ttl(id, index);
+        }
+        let waiting = self.process_mut(id).and_then(|process| process.waiting.remove(&index));
+        if let Some(Waiting { client, serial, tries, .. }) = waiting {
+            let parcel = Parcel::Answer { serial, tries, reply: Reply::Outcome(applied.outcome) };
+            self.send(Place::Server(id), Place::Client(client), parcel);
+        }
+        self.write(&mut trace.pages, || What::Applied { server: id, first: first.min(index), last: index });
+        if let Some(raft_core::Input::Compact(index, image)) = self.due_snapshot(id, index) {
+            self.save(id, index, image);
+        }
+        Ok(())
+    }
+
+    /// Adds the message after which a server applied an entry that is not committed, if its sender lacks the entry.
+    fn with_cause(&self, id: ServerId, mut problem: Problem) -> Problem {
+        let Problem::NotCommitted { index, term, cause, .. } = &mut problem else { return problem };
+        let Some(program) = self.program(id) else { return problem };
+        let Some(Input::Message { from, body }) = &program.last else { return problem };
+        let Some(Report { role, term: now, log: Some(log), .. }) = self.program(*from).map(|sender| &sender.report)
+        else {
+            return problem;
+        };
+        let (theirs, message) = (log.term(*index), quoted_kind(body));
+        if *now != program.report.term || *index < log.first || theirs == Some(*term) {
+            return problem;
+        }
+        *cause = match (role, program.report.role) {
+            (Some(RoleName::Leader), _) => Some(Unchecked::OfLeader { leader: *from, message, theirs }),
+            (_, Some(RoleName::Leader)) => Some(Unchecked::OfFollower { from: *from, message }),
+            _ => None,
+        };
+        problem
+    }
+
+    /// Gives a program a snapshot of its state machine.
+    pub(super) fn save(&mut self, id: ServerId, index: Index, image: Image) {
+        let Some(process) = self.process_mut(id) else { return };
+        let values = process.store.iter().map(|(key, value)| alloc::format!("{key}={value}"));
+        let sessions = process.store.sessions().map(|(client, serial, _)| alloc::format!("{client}#{serial}"));
+        let data: Arc<str> = values.chain(sessions).collect::<Vec<_>>().join(" ").into();
+        let Some(program) = process.node.program_mut().filter(|program| program.supports.contains(&Feature::Snapshot))
+        else {
+            return;
+        };
+        program.saved = index;
+        program.inputs.push_back(Input::Snapshot { index, data: data.clone() });
+        let progress = program.progress;
+        if let Some(server) = self.server_mut(id) {
+            server.stored.get_or_insert_default().saved = index;
+        }
+        if let Some(outside) = &mut self.outside {
+            Arc::make_mut(&mut outside.snapshots).insert((index, data), (image, progress));
+        }
+    }
+
+    fn restore_program(&mut self, id: ServerId, index: Index, data: Arc<str>) -> Result<(), Problem> {
+        let known = self.outside.as_ref().and_then(|outside| outside.snapshots.get(&(index, data)).cloned());
+        let Some((image, progress)) = known else { return Err(Problem::UnknownSnapshot { server: id, index }) };
+        let Some(program) = self.program_mut(id) else { return Ok(()) };
+        let applied = program.progress.index;
+        if index < applied {
+            return Err(Problem::RestoredOld { server: id, index, applied });
+        }
+        // A snapshot that the program has not seen yet is older.
+        program.inputs.retain(|input| !matches!(input, Input::Snapshot { .. }));
+        (program.progress, program.saved) = (progress, index);
+        let last = Position { term: program.log.term(index).unwrap_or_default(), index };
+        let membership = program.members.clone();
+        self.restore(id, &Snapshot { last, membership, image });
+        if let Some(server) = self.server_mut(id) {
+            server.stored.get_or_insert_default().saved = index;
+        }
+        Ok(())
+    }
+
+    /// A program answers a read, or says that a change is committed.
+    fn answer_request(&mut self, id: ServerId, request: u64, trace: &mut Trace) -> Result<(), Problem> {
+        let unrestored = self.unrestored(id);
+        let Some(asked) = self.program_mut(id).and_then(|program| program.requests.remove(&request)) else {
+            return Ok(());
+        };
+        match asked {
+            Asked::Read(read) => {
+                if let Some(snapshot) = unrestored {
+                    return Err(Problem::NotRestored { server: id, snapshot });
+                }
+                self.read_found(id, read, ReadAnswer::At(Index(0)));
+            }
+            Asked::Change => self.change_done(trace),
+            Asked::Command(..) => {
+                let text = alloc::format!(
+                    "The program answers request {request}, which is a command. A client gets the answer to a command \
+                     when the server applies it: use \"answer\" only for \"read\" and \"change\"."
+                );
+                return Err(Problem::Program { server: id, fault: Fault { kind: "answer to a command", text } });
+            }
+        }
+        Ok(())
+    }
+
+    fn reject_request(&mut self, id: ServerId, request: u64, leader: Option<ServerId>) {
+        let Some(program) = self.program_mut(id) else { return };
+        // A command that the program declines later can be in its log, and take effect.
+        let is_late = !matches!(program.last, Some(Input::Command { id: last, .. }) if last == request);
+        match program.requests.remove(&request) {
+            Some(Asked::Command(proposal, _)) => {
+                if let Some((client, _, serial)) = asker(proposal).filter(|_| is_late) {
+                    self.may_arrive_later(client, serial);
+                }
+                self.answer(id, proposal, Told::NotLeader(leader));
+            }
+            Some(Asked::Read(read)) => self.read_found(id, read, ReadAnswer::NotLeader(leader)),
+            Some(Asked::Change) => self.change_declined(leader),
+            None => {}
+        }
+    }
+}
+
+impl Program {
+    /// Returns the place of a timer. New names get a new one.
+    fn alarm(&mut self, timer: &Arc<str>) -> Alarm {
+        let own = [Timer::Election, Timer::Heartbeat].into_iter().find(|own| name_of(*own) == &**timer);
+        if let Some(own) = own {
+            return own.into();
+        }
+        let place = self.timers.iter().position(|known| known == timer).unwrap_or_else(|| {
+            self.timers.push(timer.clone());
+            self.timers.len() - 1
+        });
+        Alarm::further(place)
+    }
+
+    pub(super) fn name(&self, alarm: Alarm) -> Arc<str> {
+        match alarm.timer() {
+            Ok(timer) => name_of(timer).into(),
+            Err(place) => self.timers.get(place).cloned().unwrap_or_default(),
+        }
+    }
+
+    /// Finishes the first writes for which the condition holds.
+    pub(crate) fn finish_writes(&mut self, stored: &mut Stored, is_done: impl Fn(&Writing) -> bool) {
+        while let Some(write) = self.writes.pop_front_if(|write| is_done(write)) {
+            for (key, value) in write.data {
+                match value {
+                    Some(value) => stored.data.insert(key, value),
+                    None => stored.data.remove(&key),
+                };
+            }
+            self.inputs.extend(write.id.map(Input::Written));
+        }
+    }
+}
+
+/// Returns the name of a timer in the protocol with programs.
+fn name_of(timer: Timer) -> &'static str {
+    match timer {
+        Timer::Election => "election",
+        Timer::Heartbeat => "heartbeat",
+        _ => "",
+    }
+}

@@ -1,0 +1,195 @@
+//! The inputs of the programs: what happens to a server, until its program has to answer.
+
+use alloc::boxed::Box;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Command, Durable, HardState, ProposalId, ServerId};
+use raft_sim_scenario::programs::answers::{History, Question};
+use raft_sim_scenario::programs::contract::{Input, Start};
+use raft_sim_scenario::text::Text;
+
+use super::MOST_INPUTS;
+use crate::programs::checks::Problem;
+use crate::programs::storm::{Repeated, Storm};
+use crate::world::World;
+use crate::world::event_log::{Failure, Trace, What};
+use crate::world::kv_store::Request;
+use crate::world::node_host::{Alarm, Host, Server};
+use crate::world::participant::{Asked, Participant, Program};
+
+impl World {
+    /// Returns the program of a server that starts, with its first input.
+    pub(crate) fn new_program(&mut self, id: ServerId) -> Option<Program> {
+        if self.outside.is_some() { self.start_program(id) } else { None }
+    }
+
+    // Apart from its caller: the first visit of the page loads no code for programs.
+    #[inline(never)]
+    fn start_program(&mut self, id: ServerId) -> Option<Program> {
+        let first = self.setup.members.clone();
+        let outside = self.outside.as_mut()?;
+        outside.starts += 1;
+        let inputs = History::new(outside.starts);
+        let members = outside.changes.members(&first);
+        let stored = self.server_mut(id)?.stored.get_or_insert_default();
+        let (data, promise) = (stored.data.clone().into_iter().collect(), stored.promise);
+        let mut program = Program::new(id, inputs, promise, members);
+        program.inputs.push_back(Input::Start(Start {
+            server: id,
+            voters: if first.contains(id) { first.voters } else { Vec::new() },
+            disk: data,
+            election_timeout: self.settings.election_timeout(id),
+            heartbeat: self.settings.heartbeat(id),
+        }));
+        Some(program)
+    }
+
+    /// Gives a program the input that a server of this project gets.
+    pub(crate) fn instruct(&mut self, id: ServerId, input: Option<raft_core::Input>, trace: &mut Trace) {
+        use raft_core::Input as Own;
+        match input {
+            Some(Own::Persisted(token)) => self.written(id, token),
+            Some(Own::TimerFired(timer)) => return self.ring(id, timer.into(), trace),
+            Some(Own::Propose(proposal, command)) => self.command(id, proposal, command),
+            Some(Own::Read(read)) => {
+                if let Some(request) = self.request_of(id, Asked::Read(read)) {
+                    self.add_input(id, Input::Read { id: request });
+                }
+            }
+            Some(Own::Compact(index, image)) => self.save(id, index, image),
+            _ => {}
+        }
+        self.proceed(id, trace);
+    }
+
+    fn add_input(&mut self, id: ServerId, input: Input) {
+        if let Some(program) = self.program_mut(id) {
+            program.inputs.push_back(input);
+        }
+    }
+
+    /// Gives an input to a server.
+    pub(crate) fn give(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
+        self.add_input(id, input);
+        self.proceed(id, trace);
+    }
+
+    /// A timer of a program fires.
+    pub(crate) fn ring(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
+        let now = self.now;
+        let Some(timer) = self.program(id).map(|program| program.name(alarm)) else { return };
+        let Some(outside) = &mut self.outside else { return };
+        if outside.storms.count(now, id, Repeated::Timer(timer.clone())) {
+            return self.storm(id, Repeated::Timer(timer), "", trace);
+        }
+        self.give(id, Input::Timer(timer), trace);
+    }
+
+    pub(super) fn storm(&mut self, id: ServerId, action: Repeated, body: &str, trace: &mut Trace) {
+        let last = self.program(id).and_then(|program| program.last.as_ref());
+        self.fail(Problem::Storm(Storm::new(id, action, body, last)), trace);
+    }
+
+    /// Numbers a request at a server.
+    pub(crate) fn request_of(&mut self, id: ServerId, asked: Asked) -> Option<u64> {
+        let outside = self.outside.as_mut()?;
+        outside.requests += 1;
+        outside.storms.request();
+        let request = outside.requests;
+        self.program_mut(id)?.requests.insert(request, asked);
+        Some(request)
+    }
+
+    fn command(&mut self, id: ServerId, proposal: ProposalId, command: Command) {
+        let Some(Request { client, serial, operation, .. }) = Request::decode(&command) else { return };
+        let text: Arc<str> = match client {
+            Some(client) => alloc::format!("{client}#{serial} {operation}").into(),
+            None => operation.to_string().into(),
+        };
+        if let Some(outside) = &mut self.outside {
+            Arc::make_mut(&mut outside.commands).entry(text.clone()).or_insert(command);
+        }
+        if let Some(request) = self.request_of(id, Asked::Command(proposal, text.clone())) {
+            self.add_input(id, Input::Command { id: request, command: text });
+        }
+    }
+
+    /// The operator wants other voters.
+    pub(crate) fn ask_for_voters(&mut self, id: ServerId, voters: Vec<ServerId>, trace: &mut Trace) {
+        if let Some(outside) = &mut self.outside {
+            outside.majority.voters_change();
+        }
+        if let Some(request) = self.request_of(id, Asked::Change) {
+            self.give(id, Input::Change { id: request, voters }, trace);
+        }
+    }
+
+    /// Lets a server do what it can do now.
+    pub(crate) fn proceed(&mut self, id: ServerId, trace: &mut Trace) {
+        while self.question().is_none() && self.problem().is_none() {
+            let Some(Server { host: Host::Up(process), stored: Some(stored), .. }) = self.server_mut(id) else {
+                return;
+            };
+            let Participant::Program(program) = &mut process.node else { return };
+            if program.is_writing() {
+                return;
+            }
+            if let Some(effect) = program.effects.pop_front() {
+                if let Err(problem) = self.carry_out_effect(id, effect, trace) {
+                    self.fail(problem, trace);
+                }
+                continue;
+            }
+            if program.writes.is_empty() {
+                // Everything that it reported must survive a crash now.
+                stored.promise = program.promise;
+                let Durable { state, log, .. } = &mut process.disk.durable;
+                *state = HardState { term: program.promise.term, voted_for: program.promise.vote };
+                if (log.base(), log.last()) != (program.log.base(), program.log.last()) {
+                    log.clone_from(&program.log);
+                }
+            }
+            let Some(input) = program.inputs.pop_front() else { return };
+            let inputs = program.inputs_so_far.after(&input);
+            self.ask_program(id, input, inputs, trace);
+        }
+    }
+
+    /// Looks for the answer to an input, which is the last one of `inputs`.
+    pub(super) fn ask_program(&mut self, id: ServerId, input: Input, inputs: History, trace: &mut Trace) {
+        let Some(outside) = &mut self.outside else { return };
+        let Some(reply) = outside.answers.after(inputs) else {
+            outside.question = Some(Question { server: id, input, inputs });
+            return;
+        };
+        outside.inputs += 1;
+        let is_endless = outside.inputs > MOST_INPUTS;
+        let Some(program) = self.program_mut(id) else { return };
+        program.inputs_so_far = inputs;
+        let before = program.last.replace(input.clone());
+        if is_endless {
+            let last = before.as_ref().map_or_else(String::new, Input::in_words);
+            return self.fail(Problem::Endless { inputs: MOST_INPUTS, server: id, last }, trace);
+        }
+        match &*reply {
+            Err(fault) => self.fail(Problem::Program { server: id, fault: fault.clone() }, trace),
+            Ok(answer) => {
+                if let Err(problem) = self.answered_by(id, &input, answer, trace) {
+                    self.fail(problem, trace);
+                }
+            }
+        }
+    }
+
+    /// Stops the programs because of a mistake.
+    fn fail(&mut self, problem: Problem, trace: &mut Trace) {
+        let Some(outside) = self.outside.as_mut().filter(|outside| outside.problem.is_none()) else { return };
+        let text = problem.to_string();
+        outside.problem = Some(problem);
+        let (at, found) = (self.now, Text::verbatim(text.trim_end_matches('.')));
+        let failure = Failure { step: 0, action: None, at, what: text, text: found.clone(), found };
+        self.write(&mut trace.pages, || What::Fails(Box::new(failure)));
+    }
+}

@@ -1,0 +1,344 @@
+//! The part of a server that decides: the Raft or the Multi-Paxos of this project, or a program that runs outside.
+//!
+//! Conditions, metrics and pictures read all in the same way. A program shows only what it reports, so its state can
+//! lack parts.
+
+use alloc::boxed::Box;
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::ops::RangeInclusive;
+
+use raft_core::{
+    Brief, Config, Entry, Index, Log, Membership, Node, Outbox, Payload, Position, ProposalId, ReadId, RoleName,
+    ServerId, Term, Token, View,
+};
+use raft_sim_scenario::programs::answers::History;
+use raft_sim_scenario::programs::contract::{Effect, Feature, Input, Report, Terms};
+
+use crate::programs::checks::{Progress, Promise};
+
+/// The part of a server that decides.
+#[derive(PartialEq, Eq, Hash, Debug)]
+#[allow(clippy::large_enum_variant, reason = "it is in a box already")]
+pub enum Participant {
+    /// The Raft of this project.
+    Raft(Node),
+    /// The Multi-Paxos of this project.
+    Paxos(Box<raft_paxos::Node>),
+    /// A program in any language.
+    Program(Box<Program>),
+}
+
+impl Clone for Participant {
+    fn clone(&self) -> Participant {
+        match self {
+            Participant::Raft(node) => Participant::Raft(node.clone()),
+            Participant::Paxos(node) => clone_paxos(node),
+            Participant::Program(program) => Participant::Program(program.clone()),
+        }
+    }
+
+    fn clone_from(&mut self, other: &Participant) {
+        match (self, other) {
+            (Participant::Raft(node), Participant::Raft(other)) => node.clone_from(other),
+            (here, other) => *here = other.clone(),
+        }
+    }
+}
+
+impl Participant {
+    /// Returns the Raft of this project.
+    pub(crate) fn raft(&self) -> Option<&Node> {
+        match self {
+            Participant::Raft(node) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// Returns the program.
+    pub(crate) fn program(&self) -> Option<&Program> {
+        match self {
+            Participant::Program(program) => Some(program),
+            _ => None,
+        }
+    }
+
+    /// Returns the program.
+    pub(crate) fn program_mut(&mut self) -> Option<&mut Program> {
+        match self {
+            Participant::Program(program) => Some(program),
+            _ => None,
+        }
+    }
+
+    #[inline]
+    pub fn role(&self) -> RoleName {
+        match self {
+            Participant::Raft(node) => node.role(),
+            Participant::Paxos(node) => brief_of(node).role,
+            Participant::Program(program) => program.role(),
+        }
+    }
+
+    #[inline]
+    pub fn brief(&self) -> Brief {
+        match self {
+            Participant::Raft(node) => node.brief(),
+            Participant::Paxos(node) => brief_of(node),
+            Participant::Program(program) => program.brief(),
+        }
+    }
+
+    pub(crate) fn view(&self) -> View<'_> {
+        self.view_in_place()
+    }
+
+    #[inline(always)]
+    pub fn view_in_place(&self) -> View<'_> {
+        match self {
+            Participant::Raft(node) => node.view_in_place(),
+            Participant::Paxos(node) => node.view(),
+            Participant::Program(program) => program.view(),
+        }
+    }
+
+    #[inline]
+    pub fn log(&self) -> &Log {
+        match self {
+            Participant::Raft(node) => node.log(),
+            Participant::Paxos(node) => node.log(),
+            Participant::Program(program) => &program.log,
+        }
+    }
+
+    pub(crate) fn needs_commit_at_start(&self) -> bool {
+        self.raft().is_some_and(Node::needs_commit_at_start)
+    }
+
+    /// Changes the settings. A program decides these things itself.
+    pub(crate) fn configure(&mut self, config: Config, out: &mut Outbox) {
+        match self {
+            Participant::Raft(node) => node.configure(config, out),
+            Participant::Paxos(node) => node.configure(config),
+            Participant::Program(_) => {}
+        }
+    }
+
+    pub(crate) fn share_log(&mut self, first: Index, run: &Arc<[Entry]>) {
+        match self {
+            Participant::Raft(node) => node.share_log(first, run),
+            Participant::Paxos(node) => node.share_log(first, run),
+            Participant::Program(program) => program.log.share(first, run),
+        }
+    }
+}
+
+// Apart from their callers: the first visit of the page loads no code for Multi-Paxos.
+#[inline(never)]
+fn clone_paxos(node: &raft_paxos::Node) -> Participant {
+    Participant::Paxos(Box::new(node.clone()))
+}
+
+#[inline(never)]
+fn brief_of(node: &raft_paxos::Node) -> Brief {
+    let View { role, term, leader, last, commit, members_index, .. } = node.view();
+    Brief { role, term, leader, last, commit, members_index }
+}
+
+/// A running program: what it reported, and what it still has to do.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Program {
+    id: ServerId,
+    /// Everything that it got since its start.
+    pub(crate) inputs_so_far: History,
+    /// The inputs that wait.
+    pub(crate) inputs: VecDeque<Input>,
+    /// The input that it got last.
+    pub(crate) last: Option<Input>,
+    /// The effects that are still to be done.
+    pub(crate) effects: VecDeque<Effect>,
+    /// The unfinished writes, the oldest first.
+    pub(crate) writes: VecDeque<Writing>,
+    /// The number of its writes.
+    pub(crate) written: u64,
+    /// The requests without an answer.
+    pub(crate) requests: BTreeMap<u64, Asked>,
+    pub(crate) supports: Vec<Feature>,
+    /// The names of its timers beside those of Raft.
+    pub(crate) timers: Vec<Arc<str>>,
+    pub(crate) report: Report,
+    /// The term and vote that it reported last.
+    pub(crate) promise: Promise,
+    pub(crate) progress: Progress,
+    /// The index of the latest snapshot in its state machine.
+    pub(crate) saved: Index,
+    /// The entries of its log, as far as they are known.
+    pub(crate) log: Log,
+    /// The leader of its term, if it hears from one.
+    pub(crate) leader: Option<ServerId>,
+    /// The votes that reached it as a candidate.
+    pub(crate) votes: Vec<ServerId>,
+    pub(crate) members: Arc<Membership>,
+}
+
+/// A write of a program on its way to the disk.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Writing {
+    pub(crate) token: Token,
+    /// The number for [`Input::Written`]. Without it the server waits.
+    pub(crate) id: Option<u64>,
+    pub(crate) data: Vec<(Arc<str>, Option<Arc<str>>)>,
+}
+
+/// A request that a program has not answered.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Asked {
+    /// A command for the log.
+    Command(ProposalId, Arc<str>),
+    /// A read without an entry in the log.
+    Read(ReadId),
+    /// Other voters.
+    Change,
+}
+
+/// The disk of a program. A crash leaves it as it is.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Stored {
+    /// JSON by key.
+    pub(crate) data: BTreeMap<Arc<str>, Arc<str>>,
+    /// The term and vote that a crash must not change.
+    pub(crate) promise: Promise,
+    /// The index of the latest snapshot.
+    pub(crate) saved: Index,
+}
+
+impl Program {
+    /// Returns a program before its first input.
+    pub(crate) fn new(id: ServerId, inputs_so_far: History, promise: Promise, members: Arc<Membership>) -> Program {
+        Program {
+            id,
+            inputs_so_far,
+            inputs: VecDeque::new(),
+            last: None,
+            effects: VecDeque::new(),
+            writes: VecDeque::new(),
+            written: 0,
+            requests: BTreeMap::new(),
+            supports: Vec::new(),
+            timers: Vec::new(),
+            report: Report::default(),
+            promise,
+            progress: Progress::default(),
+            saved: Index(0),
+            log: Log::default(),
+            leader: None,
+            votes: Vec::new(),
+            members,
+        }
+    }
+
+    /// Returns true if it waits for its disk and handles no inputs.
+    pub(crate) fn is_writing(&self) -> bool {
+        self.writes.iter().any(|write| write.id.is_none())
+    }
+
+    fn role(&self) -> RoleName {
+        self.report.role.unwrap_or(RoleName::Follower)
+    }
+
+    fn term(&self) -> Term {
+        self.report.term.unwrap_or_default()
+    }
+
+    /// Returns the leader of its term, if it knows one.
+    fn leader(&self) -> Option<ServerId> {
+        match self.role() {
+            RoleName::Leader => Some(self.id),
+            RoleName::Follower => self.leader,
+            _ => None,
+        }
+    }
+
+    fn brief(&self) -> Brief {
+        Brief {
+            role: self.role(),
+            term: self.term(),
+            leader: self.leader(),
+            last: self.log.last(),
+            commit: self.progress.index,
+            members_index: Index(0),
+        }
+    }
+
+    /// Returns its state in the form of a server of this project. It does not report its commit index: the last applied
+    /// entry is certainly committed.
+    // Apart from its caller: the first visit of the page loads no code for programs.
+    #[inline(never)]
+    fn view(&self) -> View<'_> {
+        let is_candidate = matches!(self.role(), RoleName::Candidate | RoleName::PreCandidate);
+        View {
+            id: self.id,
+            role: self.role(),
+            term: self.term(),
+            voted_for: self.report.vote.flatten(),
+            leader: self.leader(),
+            last: self.log.last(),
+            durable: self.log.last_index(),
+            commit: self.progress.index,
+            applied: self.progress.index,
+            in_touch: false,
+            transfer: None,
+            votes: if is_candidate { &self.votes } else { &[] },
+            followers: &[],
+            members: &self.members,
+            members_index: Index(0),
+            snapshot: Position { term: self.log.term(self.saved).unwrap_or_default(), index: self.saved },
+            joining: None,
+            reads: 0,
+            read_lease: None,
+            stream: None,
+        }
+    }
+
+    /// Follows a reported log. `known` has the contents of the entries. Returns the indexes of the new entries, and the
+    /// first removed position with the last removed index.
+    pub(crate) fn follow(
+        &mut self,
+        terms: &Terms,
+        known: impl Fn(Position) -> Payload,
+    ) -> (RangeInclusive<Index>, Option<(Position, Index)>) {
+        let before = terms.first.previous();
+        if before != self.log.base().index {
+            let term = self.log.term(before).unwrap_or_default();
+            self.log.compact(Position { term, index: before });
+        }
+        let places = terms.terms.iter().zip(terms.first.0..);
+        let new = places.clone().find(|(term, index)| self.log.term(Index(*index)) != Some(**term));
+        let first = new.map_or(terms.last().next(), |(_, index)| Index(index));
+        let last = self.log.last_index();
+        let removed = (first <= last).then(|| self.log.position(first)).flatten().map(|from| (from, last));
+        if removed.is_some() {
+            self.log.truncate(first);
+        }
+        for (term, index) in places.skip((first.0 - terms.first.0) as usize) {
+            let payload = known(Position { term: *term, index: Index(index) });
+            self.log.append(Entry { term: *term, payload });
+        }
+        (first..=self.log.last_index(), removed)
+    }
+
+    /// Learns the content of an entry.
+    pub(crate) fn learn(&mut self, index: Index, payload: &Payload) {
+        if self.log.entry(index).is_none_or(|entry| entry.payload == *payload) {
+            return;
+        }
+        let later: Vec<Entry> =
+            Index::all(index..=self.log.last_index()).filter_map(|at| self.log.entry(at).cloned()).collect();
+        self.log.truncate(index);
+        for (entry, place) in later.into_iter().zip(0..) {
+            let payload = if place == 0 { payload.clone() } else { entry.payload };
+            self.log.append(Entry { payload, ..entry });
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! The host of a server that runs Multi-Paxos. It executes the effects that Raft does not have, and passes on the others.
+
+use alloc::boxed::Box;
+use alloc::collections::VecDeque;
+use alloc::sync::Arc;
+
+use raft_core::{Durable, Index, Membership, ServerId, Sink};
+use raft_paxos::{Effect, Input, Node, Outbox};
+use raft_sim_scenario::Who;
+
+use super::actions::ActError;
+use super::event_log::{Trace, What};
+use super::network::{Parcel, Place};
+use super::participant::Participant;
+use super::standing::{Standing, sign_of};
+use crate::world::World;
+
+// No function here is part of its caller: the first visit of the page loads no code for Multi-Paxos.
+impl World {
+    /// Returns a server that starts from this disk. Its first effects are in the outbox.
+    #[inline(never)]
+    pub(super) fn new_paxos(&mut self, id: ServerId, disk: &Durable, commit: Index, trace: &mut Trace) -> Participant {
+        let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
+        let node = Node::start(id, self.config_of(id), disk.clone(), commit, &mut out);
+        self.pass_on(id, &mut out, trace);
+        Participant::Paxos(Box::new(node))
+    }
+
+    /// Gives a server an input, and those that follow at once, and executes its effects.
+    #[inline(never)]
+    pub(super) fn settle_paxos(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
+        let (rules, broken) = (self.setup.in_force.paxos(), self.checker.violations().len());
+        let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
+        let mut inputs = VecDeque::from_iter(input);
+        loop {
+            self.carry_out(id, trace);
+            inputs.extend(trace.inputs.drain(..).map(Input::Common));
+            let (Some(input), Some(process)) = (inputs.pop_front(), self.process_mut(id)) else { break };
+            let sign = if let Input::Common(input) = &input { sign_of(input) } else { None };
+            let before = Standing::of(&process.node);
+            let Participant::Paxos(node) = &mut process.node else { break };
+            node.step(input, &rules, &mut out);
+            let after = Standing::of(&process.node);
+            self.stepped(id, before, after, sign, trace);
+            self.pass_on(id, &mut out, trace);
+        }
+        self.report_violations(broken, trace);
+    }
+
+    /// Executes votes and notes, each after the effects before it. The effects after the last one stay in the outbox.
+    fn pass_on(&mut self, id: ServerId, out: &mut Outbox, trace: &mut Trace) {
+        for effect in out.effects.drain(..) {
+            match effect {
+                Effect::Common(effect) => trace.outbox.push(effect),
+                Effect::Vote(vote) => {
+                    self.carry_out(id, trace);
+                    self.checker.tells(self.now, &vote.envelope());
+                    self.send_with(
+                        Place::Server(id),
+                        Place::Server(vote.to),
+                        Parcel::Raft(vote.envelope()),
+                        Some(vote),
+                    );
+                }
+                Effect::Note(note) => {
+                    self.carry_out(id, trace);
+                    trace.marks.add_paxos(id, &note);
+                    self.write(&mut trace.pages, || What::Paxos(id, note));
+                }
+            }
+        }
+    }
+
+    /// Restarts one server with a member less, as an operator does who edits its configuration file. Only a bug allows
+    /// this.
+    #[inline(never)]
+    pub(super) fn edit_members(&mut self, id: ServerId, removed: ServerId, trace: &mut Trace) -> Result<(), ActError> {
+        self.crash(Who::Server(id), trace)?;
+        self.on_disk(id, |disk| {
+            let others = disk.snapshot.membership.voters.iter().copied();
+            disk.snapshot.membership =
+                Arc::new(Membership::of(others.filter(|other| *other != removed || *other == id)));
+        });
+        self.restart(Who::Server(id), trace)
+    }
+}

@@ -1,0 +1,67 @@
+//! The time of the cluster's last progress, for the detection of stalls.
+
+use alloc::vec;
+use alloc::vec::Vec;
+
+use raft_core::{ServerId, Time};
+use raft_sim_scenario::Action;
+
+use super::standing::Standing;
+use crate::world::World;
+
+/// The time of the last progress. No digest contains it.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Progress {
+    /// The time of the last action on the cluster.
+    pub(crate) disturbed: Time,
+    /// The time since which there is no leader with a connected majority.
+    pub(crate) leaderless: Option<Time>,
+    /// The last time at which a leader committed, started to lead or received its first uncommitted entry, or at which
+    /// another server stored an entry.
+    pub(crate) stalled: Time,
+    /// For each server in order: the last time at which it made progress or had all committed entries.
+    pub(crate) learned: Vec<Time>,
+}
+
+impl Progress {
+    pub(crate) fn new(servers: usize) -> Progress {
+        Progress { leaderless: Some(Time::ZERO), learned: vec![Time::ZERO; servers], ..Progress::default() }
+    }
+
+    /// Records whether there is a leader now.
+    pub(crate) fn led(&mut self, now: Time, led: bool) {
+        self.leaderless = if led { None } else { self.leaderless.or(Some(now)) };
+    }
+
+    /// Records an action on the cluster.
+    pub(crate) fn acted(&mut self, now: Time, action: &Action) {
+        match action {
+            Action::Request { .. } | Action::Retry(_) | Action::Snapshot(_) | Action::Expect { .. } => {}
+            Action::PauseClient(_) | Action::ResumeClient(_) => {}
+            Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) => {}
+            _ => self.disturbed = now,
+        }
+    }
+}
+
+impl World {
+    /// Records a step of a server.
+    pub(crate) fn record_progress(&mut self, id: ServerId, before: Standing, after: Standing) {
+        let (begins, commits) = (before.leads() != after.leads(), after.commit > before.commit);
+        if !begins && !commits && before.last == after.last {
+            return;
+        }
+        let (now, leads) = (self.now, after.leads().is_some());
+        // A follower that stores missing entries makes progress, even with one entry per heartbeat.
+        if !leads || begins || commits || before.last <= before.commit {
+            self.progress.stalled = now;
+        }
+        for (server, learned) in self.servers.iter().zip(&mut self.progress.learned) {
+            // A server that had all committed entries is behind only since now.
+            let anew = leads && (begins || commits && server.commit() >= before.commit);
+            if server.id == id || anew {
+                *learned = now;
+            }
+        }
+    }
+}

@@ -1,0 +1,372 @@
+//! A run: the script of a scenario, and the world on which it acts.
+//!
+//! Each *event* is one of three things: the next event of the world's queue, one step of the script with all its
+//! actions, or an expectation whose time is over. At the same time, events of the queue come first: the step `at 5ms`
+//! sees everything that was due until then. An action of a user, recorded with its time, therefore replays to the same
+//! world.
+
+use alloc::string::ToString;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_scenario::programs::answers::{Question, Reply};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger, format_predicate};
+
+pub use super::event_log::Failure;
+use super::event_log::{Trace, What};
+use crate::world::World;
+
+/// The time that `when` waits for its condition without `within`.
+pub const PATIENCE: Time = Time::seconds(60);
+
+/// A scenario in progress.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Run {
+    scenario: Arc<Scenario>,
+    world: World,
+    cursor: Cursor,
+}
+
+/// The progress of the script.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+struct Cursor {
+    /// The next step.
+    step: usize,
+    /// The time of the previous step.
+    since: Time,
+    /// The expectations whose time is not over yet.
+    open: Vec<Expectation>,
+    failures: Vec<Failure>,
+    late: Vec<Late>,
+    /// True if a step was impossible or its condition did not occur. The script ends there and the world continues.
+    halted: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Expectation {
+    step: usize,
+    action: usize,
+    until: Time,
+}
+
+/// A step `at TIME` that was reached after that time, because the step before it took longer.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Late {
+    /// The number of the step, from 0.
+    pub step: usize,
+    /// The planned time.
+    pub due: Time,
+    /// The actual time.
+    pub at: Time,
+}
+
+impl Run {
+    /// Creates a run at its start.
+    pub fn new(scenario: Arc<Scenario>, trace: &mut Trace) -> Run {
+        let world = World::new(&scenario, trace);
+        Run { scenario, world, cursor: Cursor::default() }
+    }
+
+    /// Returns the current world.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Restarts the world's metrics.
+    pub fn measure_anew(&mut self) {
+        self.world.measure_anew();
+    }
+
+    /// Returns the scenario.
+    pub fn scenario(&self) -> &Arc<Scenario> {
+        &self.scenario
+    }
+
+    /// Returns the failures so far: expectations that were not met, and impossible steps.
+    pub fn failures(&self) -> &[Failure] {
+        &self.cursor.failures
+    }
+
+    /// Returns the steps so far whose time had passed when they were reached.
+    pub fn late(&self) -> &[Late] {
+        &self.cursor.late
+    }
+
+    /// Returns the number of finished steps.
+    pub fn steps_done(&self) -> usize {
+        self.cursor.step
+    }
+
+    /// Returns the scenario without the steps after the present moment.
+    pub fn scenario_until_now(&self) -> Scenario {
+        let mut scenario = Scenario::clone(self.scenario());
+        scenario.steps.truncate(self.steps_done());
+        scenario
+    }
+
+    /// Returns true if the script ended early because a step was impossible or its condition did not occur.
+    pub fn is_halted(&self) -> bool {
+        self.cursor.halted
+    }
+
+    /// Returns true if the script is complete: no step and no expectation is left.
+    pub fn is_over(&self) -> bool {
+        (self.cursor.halted || self.cursor.step >= self.scenario.steps.len()) && self.cursor.open.is_empty()
+    }
+
+    /// Returns true if nothing more happens until `end`. Without a time, the end is the last step.
+    #[doc(hidden)]
+    pub fn has_reached(&self, end: Option<Time>) -> bool {
+        end.map_or_else(|| self.is_over(), |end| self.next_due().is_none_or(|due| due > end))
+    }
+
+    /// Returns the time of the next event, if there is one.
+    pub fn next_due(&self) -> Option<Time> {
+        // Without the answer of a program, nothing else can happen.
+        if self.world.question().is_some() {
+            return None;
+        }
+        match (self.world.next_due(), self.script_due()) {
+            (Some(queue), Some(script)) => Some(queue.min(script)),
+            (queue, script) => queue.or(script),
+        }
+    }
+
+    /// Executes the next event. Returns false if there is none.
+    pub fn step(&mut self, trace: &mut Trace) -> bool {
+        if self.world.question().is_some() {
+            return false;
+        }
+        match (self.world.next_due(), self.script_due()) {
+            (None, None) => false,
+            // A condition that already holds needs no further event.
+            (_, Some(_)) if self.trigger_holds() => self.act(trace),
+            (Some(queue), Some(script)) if queue <= script => self.world.step(trace) && self.watch(trace),
+            (Some(_), None) => self.world.step(trace) && self.watch(trace),
+            (_, Some(script)) => {
+                self.world.reach(script);
+                self.act(trace)
+            }
+        }
+    }
+
+    /// Executes all events up to a time, at most `budget` events. Returns true if all were executed; the current time
+    /// is then `until`.
+    pub fn advance(&mut self, until: Time, budget: usize, trace: &mut Trace) -> bool {
+        for _ in 0..budget {
+            if self.next_due().is_none_or(|due| due > until) {
+                self.world.reach(until);
+                return true;
+            }
+            self.step(trace);
+        }
+        false
+    }
+
+    /// Runs until the script is complete. Returns false if the budget was used up first.
+    pub fn finish(&mut self, budget: usize, trace: &mut Trace) -> bool {
+        for _ in 0..budget {
+            if self.is_over() || !self.step(trace) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Plays `scenario` without records, for at most `budget` events. Returns the run, and whether it has ended.
+    #[doc(hidden)]
+    pub fn played(scenario: Scenario, budget: usize) -> (Run, bool) {
+        let mut trace = Trace::silent();
+        let mut run = Run::new(Arc::new(scenario), &mut trace);
+        let has_ended = run.finish(budget, &mut trace);
+        (run, has_ended)
+    }
+
+    /// Returns the first question of the next event, with its time. The event happens in a copy.
+    #[doc(hidden)]
+    pub fn next_question(&self) -> Option<(Question, Time)> {
+        let mut copy = self.clone();
+        copy.step(&mut Trace::silent());
+        Some((copy.world.question()?.clone(), copy.world.now))
+    }
+
+    /// Adds the answer to a question of a later event.
+    #[doc(hidden)]
+    pub fn add_answer(&mut self, question: &Question, reply: Reply) {
+        self.world.add_answer(question, reply);
+    }
+
+    /// Returns true if the next event can stop at a question, and go on with [`Run::answer_question`].
+    #[doc(hidden)]
+    pub fn can_wait_in_next(&self) -> bool {
+        let is_first = |due| !self.trigger_holds() && self.script_due().is_none_or(|script| due <= script);
+        self.world.can_wait_in_next() && self.world.next_due().is_some_and(is_first)
+    }
+
+    /// Answers the open question, and goes on with its event.
+    #[doc(hidden)]
+    pub fn answer_question(&mut self, reply: Reply, trace: &mut Trace) {
+        self.world.answer_question(reply, trace);
+        self.watch(trace);
+    }
+
+    /// Replaces the scenario by one with the same steps so far.
+    #[doc(hidden)]
+    pub fn rewrite(&mut self, scenario: Arc<Scenario>) {
+        self.cursor.halted = false;
+        self.scenario = scenario;
+    }
+
+    /// Returns the scenario with an action at the current time, after the finished steps. The later steps keep their
+    /// times.
+    pub(crate) fn with_action_now(&self, action: Action) -> Scenario {
+        let mut scenario = Scenario::clone(&self.scenario);
+        let passed = self.world.now.since(self.cursor.since);
+        let next = scenario.steps.get_mut(self.cursor.step).map(|step| &mut step.trigger);
+        if let Some(Trigger::After(wait) | Trigger::When { within: Some(wait), .. }) = next {
+            *wait = wait.since(passed);
+        }
+        let step = Step { trigger: Trigger::At(self.world.now), actions: Vec::from([action]) };
+        scenario.steps.insert(self.cursor.step, step);
+        scenario
+    }
+
+    fn trigger_holds(&self) -> bool {
+        match self.trigger() {
+            Some(Trigger::When { predicate, .. }) => self.world.holds(predicate),
+            _ => false,
+        }
+    }
+
+    fn trigger(&self) -> Option<&Trigger> {
+        if self.cursor.halted {
+            return None;
+        }
+        self.scenario.steps.get(self.cursor.step).map(|step| &step.trigger)
+    }
+
+    /// Returns the time of the script's next action if no other event comes first.
+    fn script_due(&self) -> Option<Time> {
+        let (now, since) = (self.world.now, self.cursor.since);
+        let step = self.trigger().map(|trigger| match trigger {
+            Trigger::At(time) => (*time).max(now),
+            Trigger::After(wait) => (since + *wait).max(now),
+            Trigger::When { .. } if self.trigger_holds() => now,
+            Trigger::When { within, .. } => (since + within.unwrap_or(PATIENCE)).max(now),
+        });
+        let open = self.cursor.open.iter().map(|expectation| expectation.until).min();
+        match (step, open) {
+            (Some(step), Some(open)) => Some(step.min(open)),
+            (step, open) => step.or(open),
+        }
+    }
+
+    /// Executes one event of the script: the check of expectations whose time is over, or the next step.
+    fn act(&mut self, trace: &mut Trace) -> bool {
+        self.world.events += 1;
+        let now = self.world.now;
+        let open = core::mem::take(&mut self.cursor.open);
+        let (late, open): (Vec<_>, Vec<_>) = open.into_iter().partition(|expectation| expectation.until <= now);
+        self.cursor.open = open;
+        if !late.is_empty() {
+            for expectation in late {
+                self.judge(expectation.step, expectation.action, trace);
+            }
+            return true;
+        }
+        let scenario = self.scenario.clone();
+        let Some(step) = scenario.steps.get(self.cursor.step) else { return true };
+        if let Trigger::When { predicate, within } = &step.trigger
+            && !self.world.holds(predicate)
+        {
+            let waited = within.unwrap_or(PATIENCE);
+            let what = text!(
+                "waited {time} for {condition}, but {found}",
+                time = Text::verbatim(waited),
+                condition = Text::verbatim(format_predicate(predicate)),
+                found = self.world.finding(predicate)
+            );
+            let found = self.world.finding(predicate);
+            self.fail(self.cursor.step, None, what, found, trace);
+            self.cursor.halted = true;
+            return true;
+        }
+        if let Trigger::At(due) = step.trigger
+            && due < self.cursor.since
+        {
+            self.cursor.late.push(Late { step: self.cursor.step, due, at: now });
+            self.world.write(&mut trace.pages, || What::Late(due));
+        }
+        self.take_actions(&step.actions, trace);
+        true
+    }
+
+    fn take_actions(&mut self, actions: &[Action], trace: &mut Trace) {
+        let step = self.cursor.step;
+        for (place, action) in actions.iter().enumerate() {
+            match action {
+                Action::Expect { within: None, .. } => self.judge(step, place, trace),
+                Action::Expect { within: Some(within), .. } => {
+                    let until = self.world.now + *within;
+                    self.cursor.open.push(Expectation { step, action: place, until });
+                }
+                action => {
+                    if let Err(error) = self.world.act(action, trace) {
+                        let what = text!("the action is not possible: {reason}", reason = error.text());
+                        self.fail(step, Some(place), what, error.text(), trace);
+                        self.cursor.halted = true;
+                        return;
+                    }
+                }
+            }
+        }
+        self.cursor.step += 1;
+        self.cursor.since = self.world.now;
+        self.watch(trace);
+    }
+
+    /// Closes the open expectations that hold now. An event that waits for a program is not over, and decides none.
+    fn watch(&mut self, trace: &mut Trace) -> bool {
+        let mut place = 0;
+        while let Some(expectation) = self.cursor.open.get(place).cloned()
+            && self.world.question().is_none()
+        {
+            let holds = self.expected(expectation.step, expectation.action).is_some_and(|p| self.world.holds(p));
+            if holds {
+                self.cursor.open.remove(place);
+                self.judge(expectation.step, expectation.action, trace);
+            } else {
+                place += 1;
+            }
+        }
+        true
+    }
+
+    fn expected(&self, step: usize, action: usize) -> Option<&Predicate> {
+        match self.scenario.steps.get(step)?.actions.get(action)? {
+            Action::Expect { predicate, .. } => Some(predicate),
+            _ => None,
+        }
+    }
+
+    /// Decides an expectation finally.
+    fn judge(&mut self, step: usize, action: usize, trace: &mut Trace) {
+        let Some(predicate) = self.expected(step, action).cloned() else { return };
+        let wanted = format_predicate(&predicate);
+        if self.world.holds(&predicate) {
+            self.world.write(&mut trace.pages, || What::Holds(wanted));
+        } else {
+            let found = self.world.finding(&predicate);
+            let what = text!("expected {condition}, but {found}", condition = Text::verbatim(wanted), found = &found);
+            self.fail(step, Some(action), what, found, trace);
+        }
+    }
+
+    fn fail(&mut self, step: usize, action: Option<usize>, text: Text, found: Text, trace: &mut Trace) {
+        let failure = Failure { step, action, at: self.world.now, what: text.to_string(), text, found };
+        self.world.write(&mut trace.pages, || What::Fails(alloc::boxed::Box::new(failure.clone())));
+        self.cursor.failures.push(failure);
+    }
+}

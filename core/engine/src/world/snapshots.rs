@@ -1,0 +1,54 @@
+//! Snapshots of a server (§7): when the server writes and reads its state machine.
+
+use raft_core::{Image, Index, Input, ServerId, Snapshot};
+use raft_sim_scenario::Who;
+
+use super::actions::ActError;
+use super::event_log::Trace;
+use super::kv_store::Store;
+use super::node_host::Server;
+use crate::world::World;
+
+impl World {
+    /// `snapshot S1`: takes a snapshot.
+    pub(crate) fn snapshot(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.running(who)?;
+        let (index, image) = self.newer_image(id).ok_or(ActError::NothingToKeep(id))?;
+        self.feed(id, Input::Compact(index, image), trace);
+        Ok(())
+    }
+
+    /// Returns the snapshot that a server has to take after it applied so many entries, if the settings request one.
+    pub(crate) fn due_snapshot(&self, id: ServerId, applied: Index) -> Option<Input> {
+        let every = u64::from(self.settings.snapshot_every(id));
+        let last = self.server(id)?.view()?.snapshot.index;
+        if every == 0 || applied.0 < last.0 + every {
+            return None;
+        }
+        let store = self.server(id)?.store()?;
+        Some(Input::Compact(applied, self.image_of(store)))
+    }
+
+    /// Returns a snapshot of a server that has applied an entry since its last snapshot.
+    fn newer_image(&self, id: ServerId) -> Option<(Index, Image)> {
+        let server = self.server(id)?;
+        let view = server.view()?;
+        (view.applied > view.snapshot.index).then_some(())?;
+        Some((view.applied, self.image_of(server.store()?)))
+    }
+
+    /// Returns the snapshot of a store: all of it.
+    fn image_of(&self, store: &Store) -> Image {
+        (self.setup.in_force.habits.snapshot_state)(store).image()
+    }
+
+    /// Replaces a server's store by the content of a snapshot.
+    pub(crate) fn restore(&mut self, id: ServerId, snapshot: &Snapshot) {
+        let Some(process) = self.server_mut(id).and_then(Server::process_mut) else { return };
+        process.store = Store::from_image(&snapshot.image).unwrap_or_default();
+        // This server cannot tell whether the snapshot contains these clients' commands.
+        process.waiting.retain(|index, _| *index > snapshot.last.index);
+        process.applied = snapshot.last.index;
+        self.answer_reads(id);
+    }
+}

@@ -1,0 +1,162 @@
+//! The operator who changes the voters of a cluster of programs: one request after another, each repeated until a leader
+//! has committed it.
+//!
+//! This operator knows only the answers of the servers, so it waits for a timeout and then asks the next one. The one in
+//! `operator` serves the built-in servers: it sees the state of each leader, and needs no timer.
+
+use alloc::collections::VecDeque;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Membership, ServerId, Time};
+use raft_sim_scenario::{Reconfiguration, Who};
+
+use super::actions::ActError;
+use super::client::PATIENCE;
+use super::event_log::Trace;
+use super::event_queue::{Event, Key};
+use crate::world::World;
+
+/// The time after which the operator gives up a change.
+const LONGEST: Time = Time::seconds(60);
+
+/// The changes of the voters that the operator wants.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Changes {
+    /// The voters after the last finished change.
+    done: Option<Arc<Membership>>,
+    wishes: VecDeque<Wish>,
+    open: Option<Open>,
+}
+
+/// The wanted voters, and the only server that gets the request; `None` for the leader.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Wish {
+    voters: Vec<ServerId>,
+    via: Option<ServerId>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Open {
+    wish: Wish,
+    asked: ServerId,
+    since: Time,
+    timeout: Key,
+}
+
+impl Changes {
+    /// Returns the voters after the last finished change.
+    pub(crate) fn members(&self, first: &Membership) -> Arc<Membership> {
+        self.done.clone().unwrap_or_else(|| Arc::new(first.clone()))
+    }
+
+    /// Returns true if a change waits for the end of another one.
+    pub(crate) fn are_waiting(&self) -> bool {
+        !self.wishes.is_empty()
+    }
+
+    /// Returns the voters after all changes that are not finished.
+    pub(crate) fn planned(&self) -> Option<&[ServerId]> {
+        let open = self.open.as_ref().map(|open| &open.wish);
+        self.wishes.back().or(open).map(|wish| &*wish.voters)
+    }
+}
+
+impl World {
+    /// Returns the voters after the last finished change.
+    pub fn voters(&self) -> &[ServerId] {
+        let done = self.outside.as_ref().and_then(|outside| outside.changes.done.as_deref());
+        &done.unwrap_or(&self.setup.members).voters
+    }
+
+    /// Returns the voters after all changes that the operator has asked for and not finished.
+    pub fn planned(&self) -> Option<&[ServerId]> {
+        self.outside.as_ref()?.changes.planned()
+    }
+
+    /// Adds a change to the operator's list.
+    pub(crate) fn want_voters(
+        &mut self,
+        change: &Reconfiguration,
+        via: Option<Who>,
+        trace: &mut Trace,
+    ) -> Result<(), ActError> {
+        let via = via.filter(|via| *via != Who::Leader).map(|via| self.resolve(via)).transpose()?;
+        let mut voters = self.planned().unwrap_or_else(|| self.voters()).to_vec();
+        match change {
+            Reconfiguration::Become { voters: all, .. } => {
+                voters = all.iter().map(|who| self.resolve(*who)).collect::<Result<_, _>>()?;
+            }
+            Reconfiguration::Add(who) | Reconfiguration::Promote(who) => voters.push(self.resolve(*who)?),
+            Reconfiguration::Remove(who) => {
+                let gone = self.resolve(*who)?;
+                voters.retain(|voter| *voter != gone);
+            }
+        }
+        if let Some(outside) = &mut self.outside {
+            let voters = Membership::of(voters).voters;
+            outside.changes.wishes.push_back(Wish { voters, via });
+        }
+        self.next_change(trace);
+        Ok(())
+    }
+
+    fn next_change(&mut self, trace: &mut Trace) {
+        let Some(outside) = self.outside.as_mut().filter(|outside| outside.changes.open.is_none()) else { return };
+        let Some(wish) = outside.changes.wishes.pop_front() else { return };
+        let asked = wish.via.or_else(|| self.leader()).unwrap_or(self.servers[0].id);
+        self.ask_operator_of(asked, wish, self.now, trace);
+    }
+
+    fn ask_operator_of(&mut self, asked: ServerId, wish: Wish, since: Time, trace: &mut Trace) {
+        let due = self.now + self.settings.client_timeout();
+        let timeout = (due, self.schedule(due, Event::Operator));
+        let voters = wish.voters.clone();
+        if let Some(outside) = &mut self.outside {
+            outside.changes.open = Some(Open { wish, asked, since, timeout });
+        }
+        self.ask_for_voters(asked, voters, trace);
+    }
+
+    /// A leader has committed the change.
+    pub(crate) fn change_done(&mut self, trace: &mut Trace) {
+        let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        self.queue.remove(&open.timeout);
+        let members = Arc::new(Membership::of(open.wish.voters));
+        for id in self.servers.iter().map(|server| server.id).collect::<Vec<_>>() {
+            if let Some(program) = self.program_mut(id) {
+                program.members = members.clone();
+            }
+        }
+        if let Some(outside) = &mut self.outside {
+            outside.changes.done = Some(members);
+        }
+        self.next_change(trace);
+    }
+
+    /// A server declines the change. The operator waits a little before it asks again.
+    pub(crate) fn change_declined(&mut self, leader: Option<ServerId>) {
+        let Some(mut open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        self.queue.remove(&open.timeout);
+        let due = self.now + PATIENCE;
+        open.timeout = (due, self.schedule(due, Event::Operator));
+        // The next server is the one after `asked`.
+        let known = leader.and_then(|leader| self.servers.iter().position(|server| server.id == leader));
+        if let Some(place) = known {
+            open.asked = self.servers[(place + self.servers.len() - 1) % self.servers.len()].id;
+        }
+        if let Some(outside) = &mut self.outside {
+            outside.changes.open = Some(open);
+        }
+    }
+
+    /// The operator stops waiting for an answer, and asks the next server.
+    pub(crate) fn operator_timeout(&mut self, trace: &mut Trace) {
+        let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        if open.wish.via.is_some() || self.now.since(open.since) >= LONGEST {
+            return self.next_change(trace);
+        }
+        let next = self.server_after(open.asked);
+        self.ask_operator_of(next, open.wish, open.since, trace);
+    }
+}

@@ -1,0 +1,145 @@
+//! A part of a run as JSON: its events as sentences, and its final state.
+
+use alloc::string::{String, ToString};
+use alloc::vec;
+use alloc::vec::Vec;
+
+use raft_sim_engine::world::event_log::{Record, Trip};
+use serde::Serialize;
+
+use super::Excerpt;
+use crate::narration::{Weight, line};
+use crate::state::{ServerState, State};
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Head<'a> {
+    format: &'static str,
+    version: u32,
+    title: &'a str,
+    from_us: u64,
+    to_us: u64,
+    servers: Vec<String>,
+    clients: Vec<String>,
+    left_out: usize,
+    state: FinalState,
+}
+
+/// The fields of [`State`] that version 1 of the format has. A new field needs a new version.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct FinalState {
+    t: u64,
+    playing: bool,
+    digest: String,
+    servers: Vec<ServerState>,
+    in_flight: usize,
+    violations: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Event {
+    t: u64,
+    event: u64,
+    text: String,
+    weight: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    why: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    section: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    server: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message: Option<Message>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Message {
+    id: u64,
+    from: String,
+    to: String,
+    kind: String,
+    sent_us: u64,
+    term: u64,
+    fate: &'static str,
+}
+
+/// Writes a part of a run as one object, with one event a line.
+pub fn json(excerpt: &Excerpt) -> String {
+    let names = |servers| {
+        let places = excerpt.places().filter(|place| place.server().is_some() == servers);
+        places.map(|place| place.to_string()).collect()
+    };
+    let mut out = to_json(&Head {
+        format: "raft-playground-run",
+        version: 1,
+        title: excerpt.title(),
+        from_us: excerpt.from.0,
+        to_us: excerpt.to.0,
+        servers: names(true),
+        clients: names(false),
+        left_out: excerpt.left_out,
+        state: FinalState::of(State::of(excerpt.world(), false)),
+    });
+    // The last field of the object contains the events.
+    out.pop();
+    out.push_str(",\n\"events\":[\n");
+    let events: Vec<String> = excerpt.records.iter().map(|record| to_json(&Event::of(record))).collect();
+    out.push_str(&events.join(",\n"));
+    out.push_str("\n]}\n");
+    out
+}
+
+impl FinalState {
+    fn of(state: State) -> FinalState {
+        let State { t, playing, digest, servers, in_flight, violations, warning: _ } = state;
+        FinalState { t, playing, digest, servers, in_flight, violations }
+    }
+}
+
+impl Event {
+    fn of(record: &Record) -> Event {
+        let told = line(record);
+        Event {
+            t: record.at.0,
+            event: record.event,
+            text: told.text.into(),
+            weight: match told.weight {
+                Weight::Routine => "routine",
+                Weight::Detail => "detail",
+                Weight::Story => "story",
+            },
+            why: told.why.map(String::from),
+            section: told.section,
+            server: told.server.map(|id| id.to_string()),
+            message: record.what.ended_trip().map(|(trip, is_lost)| Message::of(trip, is_lost)),
+        }
+    }
+}
+
+impl Message {
+    fn of(trip: &Trip, is_lost: bool) -> Message {
+        Message {
+            id: trip.id,
+            from: trip.from.to_string(),
+            to: trip.to.to_string(),
+            kind: trip.kind.to_string(),
+            sent_us: trip.sent.0,
+            term: trip.gist.term().0,
+            fate: if is_lost { "lost" } else { "arrived" },
+        }
+    }
+}
+
+/// Writes a value as JSON. A value that does not fit gets a larger buffer.
+pub fn to_json(value: &impl Serialize) -> String {
+    let mut buffer = vec![0; 1_024];
+    loop {
+        if let Ok(length) = serde_json_core::to_slice(value, &mut buffer) {
+            buffer.truncate(length);
+            return String::from_utf8(buffer).expect("JSON is UTF-8");
+        }
+        buffer.resize(2 * buffer.len(), 0);
+    }
+}

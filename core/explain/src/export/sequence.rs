@@ -1,0 +1,165 @@
+//! Sequence diagrams for Mermaid and PlantUML. Each message is an arrow at the time of its arrival or loss, and the
+//! story is shown as notes. Only the order of the events is visible.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_engine::world::event_log::{Record, Trip, What};
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::MessageKind;
+
+use super::{Excerpt, label};
+use crate::narration::{Weight, line_at};
+
+/// The maximum length for Mermaid. Without a setting it draws no text above 50,000 characters.
+const MOST_MERMAID: usize = 45_000;
+/// The maximum length for PlantUML, which has no limit of its own.
+const MOST_PLANTUML: usize = 1_000_000;
+
+enum Item {
+    /// An arrow.
+    Message { from: Place, to: Place, text: String, lost: bool },
+    /// A note over one server or client, or over all.
+    Note(Option<Place>, String),
+}
+
+/// Returns a sequence diagram for Mermaid. Without `all`, heartbeats and their replies are left out.
+pub fn mermaid(excerpt: &Excerpt, all: bool) -> String {
+    let out = format!("sequenceDiagram\n    title {}\n{}", in_mermaid(excerpt.title()), participants(excerpt, "    "));
+    let over_all = ends(excerpt);
+    written(out, MOST_MERMAID, items(excerpt, all), |item| match item {
+        Item::Message { from, to, text, lost } => {
+            let arrow = if *lost { "-x" } else { "->>" };
+            format!("    {from}{arrow}{to}: {}\n", in_mermaid(text))
+        }
+        Item::Note(Some(place), text) => format!("    Note over {place}: {}\n", in_mermaid(text)),
+        Item::Note(None, text) => format!("    Note over {over_all}: {}\n", in_mermaid(text)),
+    })
+}
+
+/// Returns a sequence diagram for PlantUML. Without `all`, heartbeats and their replies are left out.
+pub fn plantuml(excerpt: &Excerpt, all: bool) -> String {
+    let out = format!("@startuml\ntitle {}\n{}", in_plantuml(excerpt.title()), participants(excerpt, ""));
+    let over_all = ends(excerpt);
+    let mut out = written(out, MOST_PLANTUML, items(excerpt, all), |item| match item {
+        Item::Message { from, to, text, lost } => {
+            let arrow = if *lost { "->x" } else { "->" };
+            format!("{from} {arrow} {to} : {}\n", in_plantuml(text))
+        }
+        Item::Note(Some(place), text) => format!("note over {place} : {}\n", in_plantuml(text)),
+        Item::Note(None, text) => format!("note over {over_all} : {}\n", in_plantuml(text)),
+    });
+    out.push_str("@enduml\n");
+    out
+}
+
+/// Returns the lines that declare the servers and the clients.
+fn participants(excerpt: &Excerpt, indent: &str) -> String {
+    let word = |place: Place| if place.server().is_some() { "participant" } else { "actor" };
+    excerpt.places().map(|place| format!("{indent}{} {place}\n", word(place))).collect()
+}
+
+/// Returns the first and the last participant, for notes over all.
+fn ends(excerpt: &Excerpt) -> String {
+    let servers = excerpt.world().servers();
+    match servers {
+        [] => String::new(),
+        [one] => one.id.to_string(),
+        [first, .., last] => format!("{}, {}", first.id, last.id),
+    }
+}
+
+fn written(mut out: String, most: usize, items: Vec<Item>, line: impl Fn(&Item) -> String) -> String {
+    let count = items.len();
+    for (place, item) in items.iter().enumerate() {
+        let text = line(item);
+        if out.len() + text.len() > most {
+            out.push_str(&line(&Item::Note(None, format!("… and {} more", count - place))));
+            break;
+        }
+        out.push_str(&text);
+    }
+    out
+}
+
+fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
+    let mut items = Vec::new();
+    let mut asks: BTreeMap<ClientId, String> = BTreeMap::new();
+    let mut heartbeats: BTreeSet<(Time, Place, Place)> = BTreeSet::new();
+    for (place, record) in excerpt.records.iter().enumerate() {
+        match (&record.what, record.what.ended_trip()) {
+            (What::Asks { client, operation, .. }, _) => _ = asks.insert(*client, operation.to_string()),
+            (_, Some((trip, _))) if !all && is_routine(trip, record.at, &mut heartbeats) => {}
+            (_, Some((trip, lost))) => items.push(message(trip, lost, &asks)),
+            (_, None) => items.extend(note(&excerpt.records, place)),
+        }
+    }
+    if excerpt.left_out > 0 {
+        items.push(Item::Note(None, format!("… and {} more", excerpt.left_out)));
+    }
+    items
+}
+
+fn message(trip: &Trip, lost: bool, asks: &BTreeMap<ClientId, String>) -> Item {
+    let asked = match trip.from {
+        Place::Client(client) => asks.get(&client).map(String::as_str),
+        Place::Server(_) => None,
+    };
+    Item::Message { from: trip.from, to: trip.to, text: label(trip, asked), lost }
+}
+
+/// Returns true for a heartbeat, and for a reply at the time of its arrival.
+fn is_routine(trip: &Trip, at: Time, heartbeats: &mut BTreeSet<(Time, Place, Place)>) -> bool {
+    match trip.kind {
+        MessageKind::Heartbeat => {
+            heartbeats.insert((at, trip.to, trip.from));
+            true
+        }
+        MessageKind::AppendReply => heartbeats.contains(&(trip.sent, trip.from, trip.to)),
+        MessageKind::HeartbeatReply => true,
+        _ => false,
+    }
+}
+
+fn note(records: &[Record], place: usize) -> Option<Item> {
+    let (record, told) = (&records[place], line_at(records, place)?);
+    if told.weight < Weight::Story || matches!(record.what, What::Asks { .. }) {
+        return None;
+    }
+    let place = match record.what {
+        What::Ended { client, .. } => Some(Place::Client(client)),
+        _ => told.server.map(Place::Server),
+    };
+    Some(Item::Note(place, told.text.into()))
+}
+
+/// Escapes characters that end a statement, begin a comment or could be markup.
+fn in_mermaid(text: &str) -> String {
+    coded(
+        text,
+        |c| matches!(c, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '`' | '\\' | '{' | '}'),
+        |c| format!("#{};", u32::from(c)),
+    )
+}
+
+/// Escapes characters that begin markup.
+fn in_plantuml(text: &str) -> String {
+    let plain = |c: char| !c.is_ascii() || c.is_ascii_alphanumeric() || " .,:;()'=@§+-?".contains(c);
+    coded(&text.replace("--", "- -"), |c| !plain(c), |c| format!("<U+{:04X}>", u32::from(c)))
+}
+
+fn coded(text: &str, special: impl Fn(char) -> bool, code: impl Fn(char) -> String) -> String {
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            c if c.is_control() => out.push(' '),
+            c if special(c) => out.push_str(&code(c)),
+            c => out.push(c),
+        }
+    }
+    out
+}

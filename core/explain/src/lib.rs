@@ -1,0 +1,23 @@
+//! Explanations of a run, in words and in the formats of other tools.
+//!
+//! - [`narration`]: the story, one line for each fact.
+//! - [`why`]: the answers to "Why?". It finds facts in the current state and in past events, and tries short sequences
+//!   of steps on copies of the world.
+//! - [`knowledge`]: what one server knows; [`intervals`]: the intervals of the space-time diagram.
+//! - [`state`]: a moment as plain data; [`export`]: pictures, diagrams, transcripts and reports.
+//!
+//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+#![no_std]
+
+extern crate alloc;
+#[macro_use]
+extern crate raft_sim_scenario;
+
+pub mod narration;
+pub mod why;
+pub mod knowledge;
+pub mod intervals;
+pub mod state;
+pub mod export;
+
+pub use raft_sim_engine::checks::verdict;

@@ -1,0 +1,584 @@
+//! Sentences about the decisions of servers, with their reasons.
+
+use raft_core::{
+    AppendRefusal, Cause, Confirmed, Index, NoChange, NotYet, Note, Position, ServerId, StepDown, Tally, VoteRefusal,
+};
+use raft_sim_scenario::text::Text;
+
+use super::phrases::{entries, log_end};
+use super::{Line, detail, members, names, story};
+
+/// Returns the line of a decision.
+pub(super) fn decision(id: ServerId, note: &Note) -> Line {
+    let line = match note {
+        // Elections (§5.2, §5.4.1).
+        Note::Campaigns { term, cause } => {
+            let (reason, section) = match cause {
+                Cause::Timeout => ("the election timer expired", "§5.2"),
+                Cause::WouldWin => ("a majority granted pre-votes", "thesis §9.6"),
+                Cause::TimeoutNow => ("the leader sent a TimeoutNow request", "thesis §3.10"),
+            };
+            story(text!(
+                "{candidate} starts an election for term {term} and votes for itself: {reason}.",
+                candidate = id,
+                term,
+                reason
+            ))
+            .see(section)
+        }
+        Note::DoesNotStand => {
+            detail(text!("{server} starts no election: {server} is not a voter in any known configuration.", server = id))
+                .see("§6")
+        }
+        Note::NeverStands => {
+            detail(text!("{server} starts no election: its setting never-leads is on.", server = id))
+        }
+        // Only a wrong rule or a wrong program votes for an older log.
+        Note::GrantsVote { to, theirs, ours } if theirs < ours => {
+            story(text!("{voter} votes for {candidate}.", voter = id, candidate = to)).see("§5.4.1")
+        }
+        Note::GrantsVote { to, theirs, ours } => story(text!("{voter} votes for {candidate}.", voter = id, candidate = to))
+            .because(text!(
+                "{voter} has not voted for another server in this term. {candidate}'s log ({theirs}) is at least as up-to-date as {voter}'s ({ours}).",
+                voter = id,
+                candidate = to,
+                theirs = log_end(*theirs),
+                ours = log_end(*ours)
+            ))
+            .see("§5.4.1"),
+        Note::RefusesVote { to, reason } => {
+            let (reason, section) = vote_refusal(id, reason);
+            story(text!("{voter} rejects {candidate}'s vote request: {reason}.", voter = id, candidate = to, reason))
+                .see(section)
+        }
+        Note::CountsVote { from, have: 1, need } if *from == id => {
+            detail(text!("{candidate} has 1 of {need} required votes (its own).", candidate = id, need)).see("§5.2")
+        }
+        Note::CountsVote { from, have, need } => detail(text!(
+            "{candidate} has {have} of {need} required votes, with {voter}'s vote.",
+            candidate = id,
+            have,
+            need,
+            voter = from
+        ))
+        .see("§5.2"),
+        Note::CountsJointVote { from, pre: true, old, new } => detail(text!(
+            "After {voter}'s pre-vote, {candidate} has pre-votes from {old} old voters and {new} new voters.",
+            voter = from,
+            candidate = id,
+            old = tally(old),
+            new = tally(new)
+        ))
+        .see("§6"),
+        Note::CountsJointVote { from, pre: false, old, new } => detail(text!(
+            "After {voter}'s vote, {candidate} has votes from {old} old voters and {new} new voters.",
+            voter = from,
+            candidate = id,
+            old = tally(old),
+            new = tally(new)
+        ))
+        .see("§6"),
+        Note::HearsRefusal { from, reason } => {
+            let (reason, section) = vote_refusal(*from, reason);
+            detail(text!("{candidate} does not get {voter}'s vote: {reason}.", candidate = id, voter = from, reason))
+                .see(section)
+        }
+        Note::Leads { term, votes } => {
+            let voters = names(votes);
+            story(text!("{leader} becomes the leader of term {term} with votes from {voters}.", leader = id, term, voters))
+                .see("§5.2")
+        }
+        Note::Follows { leader, term } => {
+            story(text!("{server} follows {leader}, the leader of term {term}.", server = id, leader, term)).see("§5.2")
+        }
+        Note::StepsDown { reason, led } => steps_down(id, reason, *led),
+        Note::AdoptsTerm { term, from } => {
+            detail(text!("{server} adopts term {term} from {sender}.", server = id, term, sender = from)).see("§5.1")
+        }
+        Note::IgnoresStale { from, term } => {
+            detail(text!("{server} ignores {sender}'s reply: the reply is from the old term {term}.", server = id, sender = from, term))
+                .see("§5.1")
+        }
+        Note::LateVote { from, leads: true } => {
+            detail(text!("{voter}'s vote arrives late: {candidate} is already the leader.", voter = from, candidate = id))
+                .see("§5.2")
+        }
+        Note::LateVote { from, leads: false } => detail(text!(
+            "{voter}'s vote arrives late: {candidate} is no longer a candidate.",
+            voter = from,
+            candidate = id
+        ))
+        .see("§5.2"),
+        Note::IgnoresLate { from } => {
+            detail(text!("{server} ignores an outdated message from {sender}.", server = id, sender = from))
+        }
+
+        // PreVote and leader stickiness (thesis §9.6, §4.2.3).
+        Note::AsksFirst { next } => {
+            story(text!("{server} asks for pre-votes for term {term}: the election timer expired.", server = id, term = next))
+                .because("A pre-vote request does not increase any term. It cannot make a working leader step down.")
+                .see("thesis §9.6")
+        }
+        Note::WouldVote { to, next } => {
+            detail(text!("{voter} grants {candidate} a pre-vote for term {term}.", voter = id, candidate = to, term = next))
+                .see("thesis §9.6")
+        }
+        Note::WouldNotVote { to, reason } => {
+            let (reason, section) = match reason {
+                VoteRefusal::StaleTerm { theirs, ours } => {
+                    let reason = text!(
+                        "the request is for term {next}, and {voter} grants pre-votes only for terms after its own term {current}",
+                        next = theirs,
+                        voter = id,
+                        current = ours
+                    );
+                    (reason, "§5.1")
+                }
+                reason => vote_refusal(id, reason),
+            };
+            story(text!("{voter} rejects {candidate}'s pre-vote request: {reason}.", voter = id, candidate = to, reason))
+                .see(section)
+        }
+        Note::CountsPreVote { from, have: 1, need } if *from == id => {
+            detail(text!("{candidate} has 1 of {need} required pre-votes (its own).", candidate = id, need))
+                .see("thesis §9.6")
+        }
+        Note::CountsPreVote { from, have, need } => detail(text!(
+            "{candidate} has {have} of {need} required pre-votes: {voter} granted a pre-vote.",
+            candidate = id,
+            have,
+            need,
+            voter = from
+        ))
+        .see("thesis §9.6"),
+        Note::IgnoresCandidate { from, leader } if *leader == id => {
+            story(text!("{leader} ignores {candidate}'s vote request: {leader} is the leader.", leader, candidate = from))
+                .see("thesis §4.2.3")
+        }
+        Note::IgnoresCandidate { from, leader } => story(text!(
+            "{voter} ignores {candidate}'s vote request: {voter} recently heard from {leader}, the leader.",
+            voter = id,
+            candidate = from,
+            leader
+        ))
+        .see("thesis §4.2.3"),
+        Note::KeepsPromise { from } => {
+            story(text!("{voter} ignores {candidate}'s vote request: a leader may still have a lease.", voter = id, candidate = from))
+                .because(text!("A lease relies on the servers that recently replied to the leader. {voter} may be one of them.", voter = id))
+                .see("thesis §6.4.1")
+        }
+
+        // Leadership transfer (thesis §3.10).
+        Note::HandsOver { to } => story(text!("{leader} starts to transfer the leadership to {target}.", leader = id, target = to))
+            .because(text!("{leader} rejects new commands until the transfer ends.", leader = id))
+            .see("thesis §3.10"),
+        Note::TellsToStand { to } => story(text!(
+            "{leader} tells {target} to start an election now (TimeoutNow request), because {target} has the complete log.",
+            leader = id,
+            target = to
+        ))
+        .see("thesis §3.10"),
+        Note::GivesUpTransfer { to } => story(text!(
+            "{leader} cancels the leadership transfer to {target}: it took longer than an election timeout.",
+            leader = id,
+            target = to
+        ))
+        .see("thesis §3.10"),
+        Note::RefusesCommand { to } => story(text!(
+            "{leader} rejects the command: a leadership transfer to {target} is in progress.",
+            leader = id,
+            target = to
+        ))
+        .see("thesis §3.10"),
+
+        Note::RefusesTransfer { to, .. } if *to == id => {
+            story(text!("{leader} rejects the leadership transfer: {leader} is already the leader.", leader = id))
+                .see("thesis §3.10")
+        }
+        Note::RefusesTransfer { to, listens } => {
+            let reason = if *listens {
+                text!("{server} is a learner, and only a voter can be the leader", server = to)
+            } else {
+                text!("{server} is not in the cluster", server = to)
+            };
+            story(text!("{leader} rejects the leadership transfer: {reason}.", leader = id, reason)).see("thesis §3.10")
+        }
+
+        // Replication (§5.3, §5.4.2, §8).
+        Note::AppendsCommand { at } => {
+            story(text!("{leader} appends the command as entry {entry}.", leader = id, entry = at)).see("§5.3")
+        }
+        Note::AppendsNoop { at } => {
+            story(text!("{leader} appends an empty entry ({entry}) at the start of its term.", leader = id, entry = at))
+                .because("A leader commits entries of earlier terms only together with an entry of its own term.")
+                .see("§8")
+        }
+        Note::Redirects { leader: Some(leader) } => {
+            story(text!("{server} redirects the client to {leader}, the leader.", server = id, leader)).see("§8")
+        }
+        Note::Redirects { leader: None } => {
+            story(text!("{server} rejects the request: {server} is not the leader and knows no leader.", server = id))
+                .see("§8")
+        }
+        Note::Stores { first, last } => {
+            story(text!("{server} stores {entries}.", server = id, entries = entries(*first, *last))).see("§5.3")
+        }
+        Note::RefusesAppend { from, reason } => refuses_append(id, *from, reason),
+        Note::Truncates { from, last, theirs } => {
+            story(text!("{server} removes {entries}.", server = id, entries = entries(from.index, *last)))
+                .because(text!(
+                    "Entry {index} conflicts with the leader's log: its term is {ours}, and the leader's entry has term {theirs}.",
+                    index = from.index,
+                    ours = from.term,
+                    theirs
+                ))
+                .see("§5.3")
+        }
+        Note::Matches { follower, matched } => detail(text!(
+            "{leader} knows that {follower}'s log matches up to entry {index}.",
+            leader = id,
+            follower,
+            index = matched
+        ))
+        .see("§5.3"),
+        Note::Backtracks { follower, next } => {
+            let next = text!("{leader} sends {follower} earlier entries, from entry {index}, to find where the two logs match.", leader = id, follower, index = next);
+            story(next).see("§5.3")
+        }
+        Note::FindsLoss { follower, matched } => {
+            story(text!("{follower} has lost entries, and {leader} sends them again.", follower, leader = id))
+                .because(text!(
+                    "{follower} had the entries up to {index}, and now rejects them. Its lost copies no longer count.",
+                    follower,
+                    index = matched
+                ))
+                .see("§5.3")
+        }
+        Note::ProbesAgain { follower, next } => story(text!(
+            "{leader} sends {follower} one message at a time again, starting with entry {index}.",
+            leader = id,
+            follower,
+            index = next
+        ))
+        .because(text!("{follower} answered heartbeats, but not the entries that were sent before them.", follower))
+        .see("thesis §10.2.2"),
+        Note::Commits { index, copies, of } => story(text!(
+            "{leader} commits up to entry {index}: the entry is on {copies} of {all} voters.",
+            leader = id,
+            index,
+            copies,
+            all = of
+        ))
+        .because("Copies count only for an entry of the leader's own term.")
+        .see("§5.4.2"),
+        Note::CountsJointCopies { index, old, new } => detail(text!(
+            "Entry {index} is on {old} old voters and {new} new voters.",
+            index,
+            old = tally(old),
+            new = tally(new)
+        ))
+        .see("§6"),
+        Note::NotCommitted { at, why: NotYet::NoJointMajority { old, new } } => detail(text!(
+            "{leader} does not commit entry {entry} yet: the entry is on {old} old voters and {new} new voters.",
+            leader = id,
+            entry = at,
+            old = tally(old),
+            new = tally(new)
+        ))
+        .see("§6"),
+        Note::NotCommitted { at, why: NotYet::TooFewCopies { have, need } } => detail(text!(
+            "{leader} does not commit entry {entry} yet: the entry has {have} of {need} required copies on voters.",
+            leader = id,
+            entry = at,
+            have,
+            need
+        ))
+        .see("§5.3"),
+        Note::NotCommitted { at, why: NotYet::OldTerm { entry, current } } => {
+            story(text!("{leader} does not commit entry {entry}, although a majority stores it.", leader = id, entry = at))
+                .because(text!(
+                    "The entry is from term {old}. A leader counts copies only for entries of its own term ({current}).",
+                    old = entry,
+                    current
+                ))
+                .see("§5.4.2")
+        }
+        Note::LearnsCommit { index } => {
+            detail(text!("{server} learns that entries up to {index} are committed.", server = id, index)).see("§5.3")
+        }
+
+        // Streams of entries.
+        Note::AsksForStream { of, after, epoch } => story(text!(
+            "{server} asks {leader} for stream {number}, {place}.",
+            server = id,
+            leader = of,
+            number = epoch,
+            place = place(*after)
+        )),
+        Note::OpensStream { with, after } => {
+            story(text!("{leader} opens a stream to {follower} that starts {place}.", leader = id, follower = with, place = place(*after)))
+                .because("Both logs match up to there.")
+        }
+        Note::ResetsStream { to, at } => story(text!(
+            "{leader} opens no stream to {follower}: their logs do not match at the entry where the stream would start.",
+            leader = id,
+            follower = to
+        ))
+        .because(text!("{follower} can request a stream that starts {place}.", follower = to, place = place(*at))),
+        Note::StreamBreaks { missing } => {
+            story(text!("{server} reopens the stream from its leader: entry {index} did not arrive.", server = id, index = missing))
+        }
+        Note::StreamIsStuck => story(text!("{server} received nothing on its stream for too long. {server} reopens the stream.", server = id)),
+
+        // Snapshots (§7).
+        Note::TakesSnapshot { last, base } if *base == last.index => {
+            story(text!("{server} takes a snapshot up to entry {entry}.", server = id, entry = last)).see("§7")
+        }
+        Note::TakesSnapshot { last, base } => {
+            story(text!("{server} takes a snapshot up to entry {entry}.", server = id, entry = last))
+                .because(text!("The entries after {index} stay in the log for slow followers.", index = base))
+                .see("§7")
+        }
+        Note::SendsSnapshot { to, last } => {
+            story(text!("{leader} sends {follower} a snapshot up to entry {entry}.", leader = id, follower = to, entry = last))
+                .because(text!("{leader}'s log no longer has the entries that {follower} needs.", leader = id, follower = to))
+                .see("§7")
+        }
+        Note::InstallsSnapshot { last, kept } => {
+            story(text!("{server} installs the snapshot up to entry {entry}.", server = id, entry = last))
+                .because(if *kept {
+                    "The log contains that entry, so the later entries stay."
+                } else {
+                    "The log does not contain that entry, so the snapshot replaces the whole log."
+                })
+                .see("§7")
+        }
+        Note::IgnoresSnapshot { last, commit } => story(text!(
+            "{server} ignores the snapshot up to entry {entry}: {server}'s commit index is already {commit}.",
+            server = id,
+            entry = last,
+            commit
+        ))
+        .see("§7"),
+
+        // Membership (§6, thesis §4).
+        Note::ChangesMembers { at, membership } => story(text!(
+            "{leader} appends a new configuration as entry {entry}: {members}.",
+            leader = id,
+            entry = at,
+            members = members(membership)
+        ))
+        .because(if membership.is_joint() {
+            "Joint consensus: decisions need a majority of the old and a majority of the new voters."
+        } else {
+            "A configuration takes effect at once, before it is committed."
+        })
+        .see("§6"),
+        Note::RefusesChange { why } => {
+            let (reason, section) = no_change(why);
+            story(text!("{server} rejects the configuration change: {reason}.", server = id, reason)).see(section)
+        }
+        Note::HasMembers { index: Index(0), membership } => {
+            let members = members(membership);
+            detail(text!("{server} returns to the initial configuration: {members}.", server = id, members)).see("§6")
+        }
+        Note::HasMembers { index, membership } => {
+            let members = members(membership);
+            detail(text!("{server} uses the configuration of entry {index}: {members}.", server = id, index, members))
+                .see("thesis §4.1")
+        }
+        Note::HasSnapshotMembers { last, membership } => {
+            let members = members(membership);
+            detail(text!(
+                "{server} uses the configuration of the snapshot up to entry {index}: {members}.",
+                server = id,
+                index = last,
+                members
+            ))
+            .see("§7")
+        }
+        Note::CatchesUp { server, round, to } => story(text!(
+            "{leader} sends {server} the log up to entry {index} (round {round}): {server} must catch up before it becomes a voter.",
+            leader = id,
+            server,
+            index = to,
+            round
+        ))
+        .see("thesis §4.2.1"),
+        Note::GivesUpCatchUp { server } => story(text!(
+            "{leader} does not make {server} a voter: {server} did not catch up in time. {server} stays a learner.",
+            leader = id,
+            server
+        ))
+        .see("thesis §4.2.1"),
+
+        // Reads without a log entry (thesis §6.4).
+        Note::HoldsRead { index, round } => detail(text!(
+            "{leader} waits until a majority has answered heartbeat round {round}. Then it answers the read with the state after entry {index}.",
+            leader = id,
+            round,
+            index
+        ))
+        .see("thesis §6.4"),
+        Note::ReadTooEarly { term } => {
+            story(text!("{leader} delays the read: no entry of term {term} is committed yet.", leader = id, term))
+                .because("Until then, a new leader does not know the latest committed entry.")
+                .see("thesis §6.4")
+        }
+        Note::AnswersRead { index, by: Confirmed::Round(round) } => story(text!(
+            "{leader} answers the read with the state after entry {index}: a majority answered heartbeat round {round}.",
+            leader = id,
+            index,
+            round
+        ))
+        .see("thesis §6.4"),
+        Note::AnswersRead { index, by: Confirmed::Lease } => {
+            story(text!("{leader} answers the read with the state after entry {index}, under its leader lease.", leader = id, index))
+                .see("thesis §6.4.1")
+        }
+        Note::AnswersRead { index, by: Confirmed::Alone } => {
+            story(text!("{leader} answers the read with the state after entry {index}: {leader} is the only voter.", leader = id, index))
+                .see("thesis §6.4")
+        }
+        Note::ForwardsRead { leader } => {
+            story(text!("{server} sends {leader} a ReadIndex request before it answers the read.", server = id, leader))
+                .see("thesis §6.4")
+        }
+        Note::FailsRead { leader: Some(leader) } => {
+            story(text!("{server} cannot answer the read: {leader} is the leader now.", server = id, leader))
+                .see("thesis §6.4")
+        }
+        Note::FailsRead { leader: None } => {
+            story(text!("{server} cannot answer the read: {server} knows no leader.", server = id)).see("thesis §6.4")
+        }
+    };
+    line.of(id)
+}
+
+/// Returns the reason why a server rejects a vote request, and its section.
+pub fn vote_refusal(voter: ServerId, reason: &VoteRefusal) -> (Text, &'static str) {
+    match reason {
+        VoteRefusal::StaleTerm { theirs, ours } => (old_request(theirs, ours), "§5.1"),
+        VoteRefusal::AlreadyVoted { to } if *to == voter => {
+            (text!("{voter} already voted for itself in this term", voter), "§5.2")
+        }
+        VoteRefusal::AlreadyVoted { to } => {
+            (text!("{voter} already voted for {candidate} in this term", voter, candidate = to), "§5.2")
+        }
+        VoteRefusal::HearsLeader { leader } => {
+            (text!("{voter} recently heard from {leader}, the leader", voter, leader), "thesis §9.6")
+        }
+        VoteRefusal::Removed { .. } => {
+            ("the candidate is not a voter of the committed configuration".into(), "not in the paper")
+        }
+        VoteRefusal::LogBehind { theirs, ours } => (newer_log(voter, *ours, *theirs), "§5.4.1"),
+    }
+}
+
+/// Returns the reason that a voter's log is newer than a candidate's (§5.4.1).
+pub(super) fn newer_log(voter: ServerId, ours: Position, theirs: Position) -> Text {
+    let (ours, theirs) = (log_end(ours), log_end(theirs));
+    text!("{voter}'s log ({ours}) is more up-to-date than the candidate's ({theirs})", voter, ours, theirs)
+}
+
+fn old_request(theirs: &raft_core::Term, ours: &raft_core::Term) -> Text {
+    text!("the request is from term {old}, and the current term is {current}", old = theirs, current = ours)
+}
+
+/// Returns a count of voters: `2 of 3`.
+fn tally(tally: &Tally) -> Text {
+    text!("{have} of {all}", have = tally.have, all = tally.of)
+}
+
+fn steps_down(id: ServerId, reason: &StepDown, led: bool) -> Line {
+    match reason {
+        StepDown::HigherTerm { term, from } if led => {
+            story(text!("{leader} steps down: {sender} has a higher term ({term}).", leader = id, sender = from, term))
+                .see("§5.1")
+        }
+        StepDown::HigherTerm { term, from } => story(text!(
+            "{candidate} becomes a follower again: {sender} has a higher term ({term}).",
+            candidate = id,
+            sender = from,
+            term
+        ))
+        .see("§5.1"),
+        StepDown::LostQuorum { have, need } => story(text!(
+            "{leader} steps down: during an election timeout, it got no answers from a majority.",
+            leader = id
+        ))
+        .because(text!(
+            "{have} of {need} required servers answered, including {leader}. The others may have a new leader.",
+            have,
+            need,
+            leader = id
+        ))
+        .see("thesis §6.2"),
+        StepDown::Removed => {
+            story(text!("{leader} steps down: {leader} is not a voter of the committed configuration.", leader = id))
+                .because("A removed leader stays leader until the new configuration is committed.")
+                .see("§6")
+        }
+        StepDown::LostTo { leader } => story(text!(
+            "{candidate} becomes a follower again: {leader} is the leader of this term.",
+            candidate = id,
+            leader
+        ))
+        .see("§5.2"),
+    }
+}
+
+fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line {
+    let rejects = |reason: Text| {
+        story(text!("{server} rejects {leader}'s AppendEntries request: {reason}.", server = id, leader = from, reason))
+    };
+    match reason {
+        AppendRefusal::StaleTerm { theirs, ours } => rejects(old_request(theirs, ours)).see("§5.1"),
+        AppendRefusal::Missing { previous, last } => {
+            rejects(text!("the previous entry ({entry}) is missing", entry = previous))
+                .because(if *last == Index(0) {
+                    text!("{server}'s log is empty.", server = id)
+                } else {
+                    text!("{server}'s log ends at entry {index}.", server = id, index = last)
+                })
+                .see("§5.3")
+        }
+        AppendRefusal::Conflict { previous, ours } => rejects(text!(
+            "the new entries follow entry {entry}, but {server} has a different entry there",
+            entry = previous,
+            server = id
+        ))
+        .because(text!(
+            "{server}'s entry {index} is from term {term}.",
+            server = id,
+            index = previous.index,
+            term = ours
+        ))
+        .see("§5.3"),
+    }
+}
+
+/// Returns the reason why the configuration does not change, and its section.
+fn no_change(why: &NoChange) -> (Text, &'static str) {
+    match why {
+        NoChange::Pending { index } => {
+            (text!("the configuration of entry {index} is not committed yet", index), "thesis §4.1")
+        }
+        NoChange::TooEarly { term } => (text!("no entry of term {term} is committed yet", term), "thesis §4.1"),
+        NoChange::Joint => ("joint consensus must end first".into(), "§6"),
+        NoChange::NotJoint => ("the cluster is not in joint consensus".into(), "§6"),
+        NoChange::Same => ("the cluster has this configuration already".into(), "§6"),
+        NoChange::NobodyVotes => ("the new configuration has no voter".into(), "§6"),
+        NoChange::NotALearner { server } => (text!("{server} is not a learner", server), "thesis §4.2.1"),
+        NoChange::CatchingUp { server } => (text!("{server} is still catching up", server), "thesis §4.2.1"),
+    }
+}
+
+/// Returns the start of a stream: `after entry 4@2`.
+fn place(position: Position) -> Text {
+    if position == Position::default() {
+        "at the beginning of the log".into()
+    } else {
+        text!("after entry {entry}", entry = position)
+    }
+}

@@ -1,0 +1,111 @@
+//! Sentences about stalls and their causes in the settings. In a stall the cluster makes no progress, although a
+//! connected majority is up.
+
+use alloc::format;
+
+use raft_core::{ServerId, Time};
+use raft_sim_engine::checks::liveness::{Stall, Warning};
+use raft_sim_engine::checks::stability::Unstable;
+use raft_sim_scenario::text::Text;
+
+use super::{duration, names};
+
+/// Returns a warning in a sentence.
+pub fn warning(warning: &Warning, now: Time) -> Text {
+    let (time, servers) = (Text::verbatim(duration(now.since(warning.since))), names(&warning.connected));
+    match warning.what {
+        Stall::NoLeader => {
+            text!("No leader for {time}, although {servers} are up and connected.", time, servers)
+        }
+        Stall::NoCommit { leader, first } => text!(
+            "{leader} has not committed entry {entry} for {time}, although {servers} are up and connected.",
+            leader,
+            entry = first,
+            time,
+            servers
+        ),
+        Stall::LeftBehind { server, leader } => text!(
+            "{server} has received no committed entry for {time}, although {server} and its leader {leader} are up and connected.",
+            server,
+            time,
+            leader
+        ),
+    }
+}
+
+/// Returns the reason why no leader lasts, with a better setting.
+pub fn unstable(cause: &Unstable) -> Text {
+    let time = |time: Time| Text::verbatim(time);
+    match cause {
+        Unstable::EqualTimeouts(timeout) => text!(
+            "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: set election-timeout {range}.",
+            timeout = time(*timeout),
+            range = doubled(*timeout),
+        ),
+        Unstable::SlowHeartbeat { heartbeat, timeout } => text!(
+            "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: set heartbeat {shorter}.",
+            timeout = time(timeout.start),
+            heartbeat = time(*heartbeat),
+            shorter = time(whole(Time(timeout.start.0 / 3))),
+        ),
+        Unstable::SlowNetwork { latency, timeout } => text!(
+            "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: set election-timeout {range}.",
+            latency = time(latency.start),
+            timeout = time(whole(timeout.end)),
+            range = doubled(Time(whole(latency.end).0 * 10)),
+        ),
+    }
+}
+
+/// Returns the end of a range in whole milliseconds. A single time is a range that ends 1 µs later.
+fn whole(end: Time) -> Time {
+    Time((end.0 / 1_000).max(1) * 1_000)
+}
+
+/// Returns a range of election timeouts, as the scenario language writes it: `1s..2s`.
+fn doubled(from: Time) -> Text {
+    Text::verbatim(format!("{from}..{}", Time(from.0 * 2)))
+}
+
+/// Returns the reason why a leader refuses a load.
+pub fn refuses_load(leader: ServerId, entries: u64) -> Text {
+    let refuses = text!(
+        "{leader} rejects further writes of the load: its log already has {count} entries.",
+        leader,
+        count = entries
+    );
+    Text::sentences([refuses, "More entries would need too much memory. Snapshots keep the log short.".into()])
+}
+
+/// Returns the reason why the network drops messages.
+pub fn drops_surplus() -> Text {
+    "The network drops messages because the servers send too many.".into()
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::string::String;
+    use alloc::sync::Arc;
+    use alloc::vec::Vec;
+
+    use raft_core::Time;
+
+    use crate::narration::line;
+    use raft_sim_engine::world::event_log::{Trace, What};
+    use raft_sim_engine::world::run::Run;
+    use raft_sim_scenario::parse;
+
+    /// The limit is low in the tests of this crate. Golden scripts would need more than a million entries.
+    #[test]
+    fn the_story_says_that_a_leader_refuses_the_load() {
+        let text = "raft 1\nservers 3\nset latency 1ms\nset load 10000/s\nat 0ms timeout S1\n";
+        let mut trace = Trace::new();
+        let mut run = Run::new(Arc::new(parse(text).expect("a scenario").scenario), &mut trace);
+        run.advance(Time::millis(400), usize::MAX, &mut trace);
+        let refusals = trace.drain().filter(|record| matches!(record.what, What::RefusesLoad(..)));
+        let lines: Vec<String> = refusals.map(|record| line(&record).text.as_str().into()).collect();
+        let [line] = lines.as_slice() else { panic!("{lines:?}") };
+        assert!(line.starts_with("S1 rejects further writes of the load: its log already has "), "{line}");
+        assert!(line.ends_with("Snapshots keep the log short."), "{line}");
+    }
+}

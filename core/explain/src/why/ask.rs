@@ -1,0 +1,130 @@
+//! The parser of questions: a few forms of English sentences.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::fmt;
+
+use raft_core::{Index, ServerId};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_scenario::text::Text;
+
+use super::Question;
+
+/// The forms of a question, each as an example.
+pub const ASKED: [&str; 5] = [
+    "why is S3 not the leader?",
+    "why is there no leader?",
+    "why is entry 4 not committed?",
+    "why does S3 not know that entry 4 is committed?",
+    "why does C1 #2 wait?",
+];
+
+/// The reason why a question has no answer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum AskError {
+    /// The question has none of the known forms.
+    NotUnderstood(String),
+    /// There is no such server.
+    NoServer(ServerId),
+    /// There is no such client.
+    NoClient(ClientId),
+    /// The index is 0; the first entry has index 1.
+    NoEntry,
+}
+
+impl AskError {
+    /// Returns the error as a clause.
+    pub fn text(&self) -> Text {
+        match self {
+            AskError::NotUnderstood(question) => {
+                let forms = ASKED.map(|form| format!("\n  {form}")).concat();
+                text!(
+                    "unknown question `{question}`: ask for example{forms}",
+                    question = Text::verbatim(question),
+                    forms = Text::verbatim(forms)
+                )
+            }
+            AskError::NoServer(server) => text!("there is no server {server}", server),
+            AskError::NoClient(client) => text!("there is no client {client}", client),
+            AskError::NoEntry => "the first entry is entry 1".into(),
+        }
+    }
+}
+
+impl fmt::Display for AskError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text())
+    }
+}
+
+/// Parses a question about a world.
+pub fn ask(text: &str, world: &World) -> Result<Question, AskError> {
+    let shown = || AskError::NotUnderstood(text.chars().take(80).collect());
+    let lower = text.trim().trim_end_matches(['?', '.', ' ']).to_lowercase();
+    let words: Vec<&str> = lower.split_whitespace().filter(|word| !["the", "a", "that"].contains(word)).collect();
+    let words = words.strip_prefix(&["why"]).unwrap_or(&words);
+    let number = |word: &str, letter| word.strip_prefix(letter).and_then(|n| n.parse().ok()).ok_or_else(shown);
+    let server = |word| number(word, "s").map(ServerId);
+    let client = |word| number(word, "c").map(ClientId);
+    let entry = |word: &str| word.parse().map(Index).map_err(|_| shown());
+    let question = match words {
+        ["is", "nobody" | "none", "leader" | "leading"]
+        | ["is", "there", "no", "leader"]
+        | ["does", "nobody", "lead"] => Question::NoLeader,
+        ["is", id, "not", "leader" | "leading"] | ["does", id, "not", "lead"] => Question::NotLeader(server(id)?),
+        ["is", "entry", index, "not", "committed"] => Question::NotCommitted(entry(index)?),
+        ["is", "entry", index, "not", "committed", "on", id]
+        | ["does", id, "not", "know", "entry", index, "is", "committed"] => {
+            Question::NotKnown(server(id)?, entry(index)?)
+        }
+        ["does" | "did", id, "wait"] | ["is", id, "waiting"] => Question::Waits(client(id)?, None),
+        ["does" | "did", id, serial, "wait"] | ["is", id, serial, "waiting"] => {
+            let serial = serial.trim_start_matches('#').parse().map_err(|_| shown())?;
+            Question::Waits(client(id)?, Some(serial))
+        }
+        _ => return Err(shown()),
+    };
+    possible(question, world)
+}
+
+/// Returns an error if the server, client or entry of a question does not exist.
+fn possible(question: Question, world: &World) -> Result<Question, AskError> {
+    match question {
+        Question::NotLeader(id) | Question::NotKnown(id, _) if world.server(id).is_none() => {
+            Err(AskError::NoServer(id))
+        }
+        Question::NotCommitted(Index(0)) | Question::NotKnown(_, Index(0)) => Err(AskError::NoEntry),
+        Question::Waits(id, _) if world.client(id).is_none() => Err(AskError::NoClient(id)),
+        question => Ok(question),
+    }
+}
+
+impl fmt::Display for Question {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.sentence())
+    }
+}
+
+impl Question {
+    /// Returns the question in English.
+    #[deprecated(note = "`sentence` has it in each language")]
+    pub fn text(self) -> alloc::string::String {
+        self.sentence().into()
+    }
+
+    /// Returns the question as a sentence. [`ask`] reads the English one.
+    pub fn sentence(self) -> Text {
+        match self {
+            Question::NotLeader(server) => text!("Why is {server} not the leader?", server),
+            Question::NoLeader => "Why is there no leader?".into(),
+            Question::NotCommitted(index) => text!("Why is entry {index} not committed?", index),
+            Question::NotKnown(server, index) => {
+                text!("Why does {server} not know that entry {index} is committed?", server, index)
+            }
+            Question::Waits(client, None) => text!("Why does {client} wait?", client),
+            Question::Waits(client, Some(serial)) => text!("Why does {client} #{serial} wait?", client, serial),
+        }
+    }
+}

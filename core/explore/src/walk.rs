@@ -1,0 +1,277 @@
+//! The next operation of a random walk, drawn for the current world.
+//!
+//! Most operations are random choices among the possible ones. Planned sequences (see [`Aim`]) reach states that random
+//! choices rarely reach.
+
+use alloc::collections::VecDeque;
+use alloc::vec::Vec;
+
+use raft_core::{ServerId, Time, Timer};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
+use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_engine::world::rng::Chance;
+use raft_sim_scenario::budget::{Budget, Fault};
+use raft_sim_scenario::{Action, Network, Protocol, Reads, Select, Which, Who};
+
+use super::aims::{Aim, passes};
+use super::draw;
+use super::play::Op;
+
+/// A random walk.
+pub(crate) struct Walk<'a> {
+    pub(crate) chance: &'a mut Chance,
+    pub(crate) aims: VecDeque<Aim>,
+    /// True if it uses planned sequences.
+    aiming: bool,
+}
+
+impl<'a> Walk<'a> {
+    pub(crate) fn new(chance: &'a mut Chance, aiming: bool) -> Walk<'a> {
+        Walk { chance, aims: VecDeque::with_capacity(32), aiming }
+    }
+
+    /// Returns true if a planned sequence is not finished.
+    pub(crate) fn is_aiming(&self) -> bool {
+        !self.aims.is_empty()
+    }
+
+    /// Returns the next operation; `None` if the drawn one is impossible.
+    pub(crate) fn next(&mut self, world: &World, budget: &Budget) -> Option<Op> {
+        let manual = is_manual(world);
+        while let Some(aim) = self.aims.pop_front() {
+            let wait = passes(aim, world);
+            if let Some(action) = self.toward(aim, world) {
+                return Some(Op { wait, action });
+            }
+        }
+        let wait = self.wait(manual);
+        let action = if manual { self.by_hand(world, budget) } else { self.in_time(world, budget) };
+        Some(Op { wait, action: action? })
+    }
+
+    /// Returns the wait before the next operation. With a manual network only disks and clients need time.
+    fn wait(&mut self, manual: bool) -> Time {
+        let millis = match manual {
+            true => *self.chance.pick(&[0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 10, 10, 100]),
+            false => *self.chance.pick(&[0, 0, 1, 3, 10, 20, 40, 80, 150, 400]),
+        };
+        Time::millis(millis)
+    }
+
+    /// Draws an operation for a network that delivers messages itself: a fault, a request, or sometimes a manual action
+    /// on one message.
+    fn in_time(&mut self, world: &World, budget: &Budget) -> Option<Action> {
+        let servers = world.servers().len() as u64;
+        match self.chance.below(28) {
+            0 => self.stand(world),
+            1 => self.change(world, budget),
+            2 => self.message(world, Action::Drop),
+            3 => self.message(world, Action::Duplicate),
+            4 => self.message(world, Action::Deliver),
+            5..=7 => self.request(world),
+            8 if budget.left(Fault::Loss) > 0 => self.forget(world),
+            9 if self.aiming => self.crash_and_back(world),
+            10..=13 if self.aiming => self.out_of_touch(world),
+            _ => {
+                let drift = world.settings().all().clock_drift_percent;
+                let paces: &[&str] = if drift >= 75 { &["x0.5", "x0.9", "x1.1", "x2"] } else { &["x1"] };
+                let mut idle = idle(world);
+                let action = draw::fault(self.chance, servers, paces, &mut idle);
+                // A temporarily slow disk is a setting and not a fault. `request` draws the requests of clients.
+                (!matches!(action, Action::Request { .. } | Action::Retry(_))).then_some(action)
+            }
+        }
+    }
+
+    /// Draws an operation for a manual network.
+    fn by_hand(&mut self, world: &World, budget: &Budget) -> Option<Action> {
+        // The highest numbers select planned sequences.
+        match self.chance.below(if self.aiming { 66 } else { 45 }) {
+            0..=19 => self.message(world, Action::Deliver),
+            20 if !self.aiming && self.chance.once_in(6) => self.compact(world),
+            20..=25 => Some(self.settle(world)),
+            26..=28 => self.stand(world),
+            29..=30 => {
+                let leader = world.servers().iter().find(|server| is_running_leader(server))?;
+                Some(Action::Heartbeat(Who::Server(leader.id)))
+            }
+            31..=34 => self.request(world),
+            35 => self.crash(world),
+            36..=37 => self.restart(world),
+            38 => self.message(world, Action::Drop),
+            39..=40 => self.message(world, Action::Duplicate),
+            41 if self.chance.once_in(3) => self.pause(world),
+            43 if self.aiming && world.protocol() == Protocol::MultiPaxos => self.uneven_logs(world),
+            42..=43 => self.change(world, budget),
+            44 if budget.left(Fault::Loss) > 0 => self.forget(world),
+            45..=47 => self.crash_and_back(world),
+            48..=54 => self.elect(world),
+            55..=58 => self.replicate(world),
+            59..=60 => self.old_message(world),
+            61 => self.leader_fails(world),
+            62 => self.read_at_an_old_leader(world),
+            63..=64 => self.take_turns(world, budget),
+            _ => self.compact(world),
+        }
+    }
+
+    fn compact(&mut self, world: &World) -> Option<Action> {
+        Some(Action::Snapshot(Who::Server(self.any(world, Server::is_up)?)))
+    }
+
+    pub(crate) fn any(&mut self, world: &World, fits: impl Fn(&Server) -> bool) -> Option<ServerId> {
+        let count = world.servers().iter().filter(|server| fits(server)).count() as u64;
+        if count == 0 {
+            return None;
+        }
+        let nth = self.chance.below(count) as usize;
+        world.servers().iter().filter(|server| fits(server)).nth(nth).map(|server| server.id)
+    }
+
+    fn stand(&mut self, world: &World) -> Option<Action> {
+        let id = self.any(world, |server| may_stand(world, server))?;
+        Some(Action::Timeout(Who::Server(id)))
+    }
+
+    fn crash(&mut self, world: &World) -> Option<Action> {
+        self.any(world, Server::is_up).map(|id| Action::Crash(Who::Server(id)))
+    }
+
+    fn restart(&mut self, world: &World) -> Option<Action> {
+        self.any(world, |server| !server.is_up()).map(|id| Action::Restart(Who::Server(id)))
+    }
+
+    /// Crashes a server, preferably during a disk write, and restarts it later.
+    fn crash_and_back(&mut self, world: &World) -> Option<Action> {
+        let id = self.any(world, Server::is_writing).or_else(|| self.any(world, Server::is_up))?;
+        self.aim([Aim::Restart(id)]);
+        Some(Action::Crash(Who::Server(id)))
+    }
+
+    fn pause(&mut self, world: &World) -> Option<Action> {
+        match self.any(world, |server| server.condition() == Condition::Paused) {
+            Some(id) => Some(Action::Resume(Who::Server(id))),
+            None => self.any(world, Server::runs).map(|id| Action::Pause(Who::Server(id))),
+        }
+    }
+
+    fn forget(&mut self, world: &World) -> Option<Action> {
+        let who = Who::Server(self.any(world, |_| true)?);
+        Some(match self.chance.below(3) {
+            0 => Action::Wipe(who),
+            1 => Action::Lose { who, last: 1 + self.chance.below(2) as u32 },
+            _ => Action::ForgetVote(who),
+        })
+    }
+
+    /// Changes the cluster if a server can join, or if a voter can be removed.
+    fn change(&mut self, world: &World, budget: &Budget) -> Option<Action> {
+        if budget.left(Fault::Change) == 0 {
+            return None;
+        }
+        let via = self.any(world, is_running_leader)?;
+        if self.chance.once_in(6) {
+            return Some(Action::Transfer { to: Who::Server(self.any(world, |_| true)?), via: Some(Who::Server(via)) });
+        }
+        let change = draw::change(self.chance, world.servers().len() as u64);
+        Some(Action::Reconfigure { change, via: Some(Who::Server(via)) })
+    }
+
+    /// Draws a request, mostly at a server that considers itself the leader.
+    fn request(&mut self, world: &World) -> Option<Action> {
+        if self.chance.once_in(4) {
+            let fit = |action: &Action| match action {
+                Action::Request { by: Some(by), .. } | Action::Retry(by) => by.0 as usize <= world.clients().len(),
+                _ => true,
+            };
+            return Some(draw::request(self.chance, world.servers().len() as u64)).filter(fit);
+        }
+        let reads = world.settings().all().reads != Reads::Log && self.chance.once_in(2);
+        let at = self.any(world, is_running_leader).or_else(|| self.any(world, Server::runs))?;
+        self.toward(if reads { Aim::Read(at) } else { Aim::Write(at) }, world)
+    }
+
+    /// Delivers all messages among some of the servers.
+    fn settle(&mut self, world: &World) -> Action {
+        let all: Vec<Who> = world.servers().iter().map(|server| Who::Server(server.id)).collect();
+        let some: Vec<Who> = all.iter().copied().filter(|_| self.chance.below(5) < 3).collect();
+        Action::Settle(if some.len() > 1 && some.len() < all.len() { some } else { Vec::new() })
+    }
+
+    /// Selects a message in flight between servers. Half of the time it is one of the newest.
+    fn message(&mut self, world: &World, action: impl FnOnce(Select) -> Action) -> Option<Action> {
+        let count = servers_flights(world).count() as u64;
+        if count == 0 {
+            return None;
+        }
+        let among = if self.chance.once_in(2) { count.min(4) } else { count };
+        let nth = count - 1 - self.chance.below(among);
+        let flight = servers_flights(world).nth(nth as usize)?;
+        select(world, flight).map(action)
+    }
+
+    /// Delivers a message of an earlier term.
+    fn old_message(&mut self, world: &World) -> Option<Action> {
+        let old = |flight: &&Flight| match (&flight.parcel, flight.to) {
+            (Parcel::Raft(envelope), Place::Server(to)) => {
+                world.server(to).is_some_and(|server| server.is_up() && envelope.term <= server.term())
+            }
+            _ => false,
+        };
+        let flight = servers_flights(world).find(old)?;
+        select(world, flight).map(Action::Deliver)
+    }
+}
+
+/// Returns true if a server's election timer may expire now. Raft's safety does not depend on time, but leases do: with
+/// leases, no server starts an election before its shortest election timeout is over (thesis §6.4.1).
+pub(crate) fn may_stand(world: &World, server: &Server) -> bool {
+    let leases = world.settings().all().reads == Reads::Lease;
+    let promised = leases && server.other_timers().any(|(timer, _)| timer == Timer::Lease);
+    !promised && server.runs() && !server.leads()
+}
+
+fn is_manual(world: &World) -> bool {
+    world.settings().all().network == Network::Manual
+}
+
+/// Returns true if the server is a leader and not paused.
+pub(crate) fn is_running_leader(server: &Server) -> bool {
+    server.runs() && server.leads()
+}
+
+fn idle(world: &World) -> draw::Idle {
+    let those = |condition| {
+        let fits = world.servers().iter().filter(move |server| server.condition() == condition);
+        fits.map(|server| u64::from(server.id.0)).collect()
+    };
+    draw::Idle { down: those(Condition::Down), paused: those(Condition::Paused) }
+}
+
+/// Returns the messages between servers that will not be lost. Held messages are in sending order.
+pub(crate) fn servers_flights(world: &World) -> impl Iterator<Item = &Flight> {
+    let moving = moving_messages(world);
+    let between = |flight: &&Flight| matches!((flight.from, flight.to), (Place::Server(_), Place::Server(_)));
+    moving
+        .chain(world.network().held.iter().map(|flight| &**flight))
+        .filter(|flight| flight.lost.is_none())
+        .filter(between)
+}
+
+/// Returns the selection of one message: the oldest of its kind on its link, or its position among them.
+pub(crate) fn select(world: &World, flight: &Flight) -> Option<Select> {
+    let kind = flight.kind();
+    let alike = |other: &&Flight| other.from == flight.from && other.to == flight.to && other.kind() == kind;
+    let held = &world.network().held;
+    let earlier = held[..held.partition_point(|other| other.id < flight.id)].iter().map(|other| &**other);
+    let moving = moving_messages(world).filter(|other| other.id < flight.id);
+    let before = earlier.chain(moving).filter(alike).filter(|other| other.lost.is_none()).count();
+    let which = if before == 0 { Which::Oldest } else { Which::Nth(u32::try_from(before).ok()? + 1) };
+    Some(Select { link: Some((flight.from.end(), flight.to.end())), kind: Some(kind), which })
+}
+
+/// Returns the messages that move by themselves. With manual delivery, there are none.
+fn moving_messages(world: &World) -> impl Iterator<Item = &Flight> {
+    (!is_manual(world)).then(|| world.arrivals()).into_iter().flatten()
+}

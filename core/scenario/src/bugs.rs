@@ -1,0 +1,547 @@
+//! Rules of Raft that a scenario can switch off, one by one: `bug NAME` in its header.
+//!
+//! A bug is another expression for one rule, or a host with one wrong behaviour. The core contains no code for bugs.
+//! Each row has the rule of the paper, the behaviour without it, and the safety property that is violated.
+
+pub mod as_functions;
+mod paxos_bugs;
+
+use alloc::format;
+use alloc::string::String;
+
+pub(crate) use self::paxos_bugs::{EDITS_MEMBERS, RETURNS_WITHOUT_DISK};
+use super::markdown::rows;
+use super::property::SafetyProperty;
+
+/// A bug of [`TABLE`], by its place there. The bugs of Multi-Paxos follow.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Bug(u8);
+
+/// One rule that a bug switches off.
+#[derive(Clone, Copy, Debug)]
+pub struct Row {
+    /// Its name in scenarios.
+    pub name: &'static str,
+    /// The rule, as the paper states it.
+    pub rule: &'static str,
+    /// The behaviour without the rule.
+    pub instead: &'static str,
+    /// The safety property that is violated. `None` if the cluster only stops making progress: Raft's safety properties
+    /// do not cover progress.
+    pub breaks: Option<SafetyProperty>,
+    /// The section of the rule.
+    pub section: &'static str,
+    /// Software that had this bug.
+    pub seen: &'static str,
+    pub change: Change,
+}
+
+/// The difference between a bug and the paper.
+#[derive(Clone, Copy, Debug)]
+pub enum Change {
+    /// Another expression for a rule.
+    Rule(&'static str),
+    /// A mistake of the host.
+    Host(HostMistake),
+    /// A statement that a scenario can only have with this bug.
+    Statement,
+    /// Another function for a rule of Multi-Paxos.
+    Paxos(fn(&mut raft_paxos::Rules)),
+}
+
+/// A wrong behaviour of the host around a server. The world applies it.
+#[derive(Clone, Copy, Debug)]
+pub enum HostMistake {
+    /// It does not store the vote.
+    ForgetsVote,
+    /// It stores neither the term nor the vote.
+    ForgetsTerm,
+    /// It reports a term or a vote as stored before it is on disk.
+    ConfirmsVoteEarly,
+    /// It reports a follower's entries as stored before they are on disk.
+    ConfirmsFollowerEarly,
+    /// It reports a leader's entries as stored before they are on disk.
+    ConfirmsLeaderEarly,
+    /// A crash removes the entries after the commit index.
+    LosesUncommitted,
+    /// A snapshot has no client sessions.
+    OmitsSessions,
+    /// It applies a repeated command again.
+    AppliesRepeats,
+    /// A new leader appends no empty entry.
+    OmitsNoOp,
+    /// CheckQuorum is off, whatever the scenario says.
+    OmitsCheckQuorum,
+}
+
+impl Row {
+    /// The line that has the same effect, as after the word `rule`. A mistake of the host has none.
+    pub fn as_rule(&self) -> Option<&'static str> {
+        match self.change {
+            Change::Rule(line) => Some(line),
+            Change::Host(_) | Change::Statement | Change::Paxos(_) => None,
+        }
+    }
+}
+
+/// All bugs, in the order of the paper.
+pub const TABLE: &[Row] = &[
+    Row {
+        name: "double-vote",
+        rule: "A server votes for at most one candidate in a term, first come, first served.",
+        instead: "It votes for every candidate that asks.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "§5.2",
+        seen: "a common first mistake",
+        change: Change::Rule("may-vote-for = true"),
+    },
+    Row {
+        name: "vote-reset-same-term",
+        rule: "A server forgets its vote only when its term increases.",
+        instead: "It also forgets its vote when it becomes a follower in the same term.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "§5.1, §5.2",
+        seen: "a classic of first implementations",
+        change: Change::Rule("forgets-vote = true"),
+    },
+    Row {
+        name: "votes-counted-by-message",
+        rule: "A candidate counts the servers that voted for it.",
+        instead: "It counts the messages with a vote, so a duplicate message counts twice.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "§5.2",
+        seen: "microsoft/coyote-samples#8",
+        change: Change::Rule("counts-vote = true"),
+    },
+    Row {
+        name: "vote-not-persisted",
+        rule: "A server writes its vote to disk before it sends the vote. The vote survives a restart.",
+        instead: "It stores its term and not its vote.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "§5.2, Figure 2",
+        seen: "influxdb/raft, a classic of first implementations",
+        change: Change::Host(HostMistake::ForgetsVote),
+    },
+    Row {
+        name: "term-not-persisted",
+        rule: "A server writes its current term to disk before it acts in this term. The term survives a restart.",
+        instead: "It stores neither its term nor its vote.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "§5.1, Figure 2",
+        seen: "cockroach#1131, PySyncObj#201",
+        change: Change::Host(HostMistake::ForgetsTerm),
+    },
+    Row {
+        name: "send-before-fsync",
+        rule: "A server sends a vote only after the vote is on disk.",
+        instead: "It sends the vote while the disk write is still running.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "Figure 2",
+        seen: "redisraft",
+        change: Change::Host(HostMistake::ConfirmsVoteEarly),
+    },
+    Row {
+        name: "ack-before-fsync",
+        rule: "A follower acknowledges entries only after they are on disk.",
+        instead: "It acknowledges them while the disk write is still running.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.3, Figure 2",
+        seen: "NATS 2.12.1 (Jepsen), redisraft",
+        change: Change::Host(HostMistake::ConfirmsFollowerEarly),
+    },
+    Row {
+        name: "self-ack-before-fsync",
+        rule: "A leader's own copy of an entry counts only after it is on disk.",
+        instead: "The copy counts before the disk write is done.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "thesis §10.2.1",
+        seen: "etcd#14370",
+        change: Change::Host(HostMistake::ConfirmsLeaderEarly),
+    },
+    Row {
+        name: "no-prev-check",
+        rule: "A follower rejects entries unless its log contains the entry before them, with the same term.",
+        instead: "It checks only that an entry exists, and not its term.",
+        breaks: Some(SafetyProperty::LogMatching),
+        section: "§5.3",
+        seen: "openraft#1795, influxdb/raft",
+        change: Change::Rule("previous-matches = own-term != none"),
+    },
+    Row {
+        name: "truncate-always",
+        rule: "A follower deletes entries only if one of them conflicts with the leader's: same index, different term.",
+        instead: "It deletes all its entries after the start of the message.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.3",
+        seen: "hashicorp/raft#113, etcd#1763, openraft#360",
+        change: Change::Rule("conflicts = true"),
+    },
+    Row {
+        name: "commit-clamped-to-own-last",
+        rule: "A message from the leader proves that the two logs match up to the last entry of the message. The follower commits no entry after that entry.",
+        instead: "It commits up to the end of its own log.",
+        breaks: Some(SafetyProperty::StateMachineSafety),
+        section: "§5.3",
+        seen: "copycat#265, scylladb#9965",
+        change: Change::Rule("follower-commit = min(leader-commit, last-index)"),
+    },
+    Row {
+        name: "nack-sets-match",
+        rule: "A leader counts an entry as stored on a follower only after the follower has acknowledged it.",
+        instead: "It counts the index in a rejection as acknowledged.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.3",
+        seen: "CCF#5927, CCF#2835",
+        change: Change::Rule("match-after-rejection = previous"),
+    },
+    Row {
+        name: "match-kept-across-terms",
+        rule: "A new leader knows nothing about the other logs, even if it was leader in an earlier term.",
+        instead: "It uses what it knew in the earlier term.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.3, Figure 2",
+        seen: "akka-raft#58, PySyncObj#167",
+        change: Change::Rule("match-after-election = match-index"),
+    },
+    Row {
+        name: "crash-truncates-to-commit",
+        rule: "All entries that a server has acknowledged survive its crash.",
+        instead: "After a restart it has only the entries that it knew to be committed.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "Figure 2",
+        seen: "a fork of RaftScope",
+        change: Change::Host(HostMistake::LosesUncommitted),
+    },
+    Row {
+        name: "no-uptodate-check",
+        rule: "A server denies its vote to a candidate whose log is less up to date than its own.",
+        instead: "It votes without comparing the logs.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.4.1",
+        seen: "jmsadair/raft#53",
+        change: Change::Rule("up-to-date = true"),
+    },
+    Row {
+        name: "last-term-is-current-on-restart",
+        rule: "The last term of a log is the term of its last entry.",
+        instead: "A candidate reports the term that it was in before the election, and not the term of its last entry. Some implementations restore this wrong value at a restart.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.4.1",
+        seen: "influxdb/raft",
+        change: Change::Rule("candidate-last = last.index@term"),
+    },
+    Row {
+        name: "uptodate-by-length",
+        rule: "The log with the later last term is more up to date. If the last terms are equal, the longer log is more up to date.",
+        instead: "The longer log wins, whatever its terms are.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.4.1",
+        seen: "a classic of first implementations",
+        change: Change::Rule("up-to-date = candidate.index >= voter.index"),
+    },
+    Row {
+        name: "commit-old-term",
+        rule: "A leader counts copies only for entries of its own term. Older entries are committed together with them.",
+        instead: "It counts the copies of every entry.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.4.2",
+        seen: "logcabin#44, canonical/raft#220, async-raft#106",
+        change: Change::Rule("counts-for-commit = true"),
+    },
+    Row {
+        name: "direct-config-jump",
+        rule: "A change of more than one voter uses joint consensus.",
+        instead: "The cluster switches directly to the new configuration.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§6",
+        seen: "async-raft#62",
+        change: Change::Rule("needs-joint = false"),
+    },
+    Row {
+        name: "joint-new-majority-only",
+        rule: "Joint consensus needs a majority of the old voters and a majority of the new ones.",
+        instead: "A majority of the new voters is enough.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§6",
+        seen: "CCF#3837",
+        change: Change::Rule("joint-majority = new"),
+    },
+    Row {
+        name: "conf-before-current-term-commit",
+        rule: "A leader changes the configuration only after it has committed an entry of its own term.",
+        instead: "It changes the configuration at once.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "thesis §4.1",
+        seen: "the dissertation, corrected in 2015",
+        change: Change::Rule("may-change-in-term = true"),
+    },
+    Row {
+        name: "concurrent-conf-changes",
+        rule: "A configuration can change only after the previous change is committed.",
+        instead: "Several changes can run at the same time.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "thesis §4.1",
+        seen: "redisraft#17",
+        change: Change::Rule("may-change-again = true"),
+    },
+    Row {
+        name: "campaign-with-unapplied-conf",
+        rule: "A server uses the latest configuration in its log, committed or not.",
+        instead: "A candidate uses the latest configuration that it has applied.",
+        breaks: Some(SafetyProperty::ElectionSafety),
+        section: "thesis §4.1",
+        seen: "raft-rs#221, etcd#11284",
+        change: Change::Rule("election-config = commit"),
+    },
+    Row {
+        name: "set-peers-everywhere",
+        rule: "A membership change is an entry of the log.",
+        instead: "Each server learns the new members separately, without a log entry.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§6",
+        seen: "MaxAnderson95/raft-visualization",
+        change: Change::Rule("changes-by-log = false"),
+    },
+    Row {
+        name: "old-snapshot-installed",
+        rule: "A server ignores a snapshot that ends at or before its commit index.",
+        instead: "It installs every snapshot.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§7",
+        seen: "openraft#543, hashicorp/raft#248",
+        change: Change::Rule("installs-snapshot = true"),
+    },
+    Row {
+        name: "snapshot-without-sessions",
+        rule: "A snapshot contains the whole state machine, client sessions included.",
+        instead: "It contains only keys and values.",
+        breaks: Some(SafetyProperty::ExactlyOnce),
+        section: "§8, thesis §6.3",
+        seen: "atomix#417, ra#145",
+        change: Change::Host(HostMistake::OmitsSessions),
+    },
+    Row {
+        name: "no-dedup",
+        rule: "The state machine recognises a retried command and applies it once.",
+        instead: "It applies the command again.",
+        breaks: Some(SafetyProperty::ExactlyOnce),
+        section: "§8, thesis §6.3",
+        seen: "sorock#317",
+        change: Change::Host(HostMistake::AppliesRepeats),
+    },
+    Row {
+        name: "read-before-current-term-commit",
+        rule: "A leader answers reads only after it has committed an entry of its own term.",
+        instead: "It answers at once, from the state at the commit index that it had at its election.",
+        breaks: Some(SafetyProperty::ReadFreshness),
+        section: "§8, thesis §6.4",
+        seen: "etcd#7331, jmsadair/raft#42",
+        change: Change::Rule("may-read = true"),
+    },
+    Row {
+        name: "read-without-quorum",
+        rule: "Before a leader answers a read, it checks with a round of heartbeats that it is still the leader.",
+        instead: "It answers at once.",
+        breaks: Some(SafetyProperty::ReadFreshness),
+        section: "§8, thesis §6.4",
+        seen: "etcd 0.4.1 and Consul (Jepsen, 2014)",
+        change: Change::Rule("read-needs-round = false"),
+    },
+    Row {
+        name: "lease-not-checked",
+        rule: "A leader's lease lasts for the minimum election timeout, counted from the heartbeats that confirmed it.",
+        instead: "A confirmed lease lasts as long as the server believes that it is the leader.",
+        breaks: Some(SafetyProperty::ReadFreshness),
+        section: "thesis §6.4.1",
+        seen: "sofa-jraft#25",
+        change: Change::Rule("lease-ends = not confirmed"),
+    },
+    Row {
+        name: "vote-ignores-lease",
+        rule: "If leaders have leases, a server that hears from a leader ignores vote requests.",
+        instead: "It votes for the candidates.",
+        breaks: Some(SafetyProperty::ReadFreshness),
+        section: "§6, thesis §4.2.3, §6.4.1",
+        seen: "sofa-jraft#25, canonical/raft#137",
+        change: Change::Rule("ignores-candidates = false"),
+    },
+    Row {
+        name: "stream-ack-unverified",
+        rule: "With streams, a heartbeat reply acknowledges only entries that this leader's stream has shown to be the same in both logs.",
+        instead: "The reply acknowledges the whole log.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.3",
+        seen: "influxdb/raft",
+        change: Change::Rule("match-after-heartbeat = last-index"),
+    },
+    Row {
+        name: "stream-no-handshake-check",
+        rule: "A follower names the last entry of its log. The leader starts a stream after this entry only if its own log has the same entry.",
+        instead: "It starts the stream after any index that the follower names.",
+        breaks: Some(SafetyProperty::LeaderCompleteness),
+        section: "§5.3",
+        seen: "influxdb/raft",
+        change: Change::Rule("stream-begins = own-term != none"),
+    },
+    Row {
+        name: "heartbeat-commit-unclamped",
+        rule: "A heartbeat commits only entries that are verified to be in both logs.",
+        instead: "It commits everything that the leader has committed.",
+        breaks: Some(SafetyProperty::StateMachineSafety),
+        section: "§5.3",
+        seen: "etcd#1203, ratis RATIS-1161",
+        change: Change::Rule("heartbeat-commit = min(leader-commit, last-index)"),
+    },
+    Row {
+        name: "no-noop",
+        rule: "A new leader appends an empty entry at once, so that it can commit an entry of its own term.",
+        instead: "It waits for an entry of a client.",
+        breaks: None,
+        section: "§8",
+        seen: "etcd#7331, adjoint-io/raft#54",
+        change: Change::Host(HostMistake::OmitsNoOp),
+    },
+    Row {
+        name: "no-check-quorum",
+        rule: "A leader steps down if a majority does not answer.",
+        instead: "It stays leader, and its clients wait.",
+        breaks: None,
+        section: "thesis §6.2",
+        seen: "etcd 2, Consul",
+        change: Change::Host(HostMistake::OmitsCheckQuorum),
+    },
+    Row {
+        name: "timer-reset-without-vote",
+        rule: "A server resets its election timer when it receives AppendEntries from the current leader, when it grants a vote, and when it starts an election.",
+        instead: "It also resets the timer when it rejects a vote request or an old leader.",
+        breaks: None,
+        section: "§5.2, Figure 2",
+        seen: "a classic of first implementations",
+        change: Change::Rule("resets-timer = true"),
+    },
+    Row {
+        name: "stale-leader-ignored",
+        rule: "A leader of an older term gets a reply with the newer term.",
+        instead: "It gets no reply.",
+        breaks: None,
+        section: "§5.1",
+        seen: "etcd#5451, cockroach#131767",
+        change: Change::Rule("answers-old-leader = false"),
+    },
+    Row {
+        name: "prevote-bumps-term",
+        rule: "A server does not increase its term when it asks for pre-votes.",
+        instead: "It increases its term.",
+        breaks: None,
+        section: "thesis §9.6",
+        seen: "scoutfs#328",
+        change: Change::Rule("pre-vote-term = term + 1"),
+    },
+    Row {
+        name: "prevote-ignores-lease",
+        rule: "A server that hears from a leader refuses pre-votes.",
+        instead: "It grants them to every server whose log is up to date.",
+        breaks: None,
+        section: "thesis §9.6",
+        seen: "sofa-jraft#15",
+        change: Change::Rule("grants-pre-vote = true"),
+    },
+    Row {
+        name: "prevote-reject-term-ignored",
+        rule: "A server adopts every newer term that it learns, also from a pre-vote request or from the rejection of such a request.",
+        instead: "Pre-vote requests and their rejections change no term.",
+        breaks: None,
+        section: "§5.1, thesis §9.6",
+        seen: "etcd#8243, openraft#1796, canonical/raft#279",
+        change: Change::Rule("adopts-term = message != pre-vote and message != pre-vote-reply"),
+    },
+    Row {
+        name: "transfer-to-lagging",
+        rule: "A leader transfers its leadership only to a server that has its complete log.",
+        instead: "It transfers its leadership at once.",
+        breaks: None,
+        section: "thesis §3.10",
+        seen: "openraft#1805, hashicorp/raft#581",
+        change: Change::Rule("may-transfer = true"),
+    },
+    Row {
+        name: "removed-leader-stays",
+        rule: "A leader that is no longer a voter steps down when this change is committed.",
+        instead: "It stays leader.",
+        breaks: None,
+        section: "§6",
+        seen: "etcd-io/raft#83, redisraft#3",
+        change: Change::Rule("leads-after-removal = true"),
+    },
+    Row {
+        name: "learner-never-votes",
+        rule: "A server answers vote requests even if it does not know yet that it is a voter.",
+        instead: "It votes only if it knows this.",
+        breaks: None,
+        section: "thesis §4.1",
+        seen: "raft-rs#57, etcd#10998",
+        change: Change::Rule("answers-vote-request = voter"),
+    },
+    Row {
+        name: "auto-leave-by-proposer-only",
+        rule: "If the leader fails during joint consensus, the next leader completes it.",
+        instead: "Only the leader that started it completes it.",
+        breaks: None,
+        section: "§6",
+        seen: "etcd#12136",
+        change: Change::Rule("leaves-joint = entered-term = term"),
+    },
+    Row {
+        name: "snapshot-keeps-conflict",
+        rule: "A server compares its log with the last entry of a new snapshot. If they conflict, the server deletes its whole log.",
+        instead: "The entries after the snapshot stay.",
+        breaks: None,
+        section: "§7",
+        seen: "hashicorp/raft#697, openraft#559",
+        change: Change::Rule("snapshot-base = last.index@(if own-term = none then last.term else own-term)"),
+    },
+];
+
+impl Bug {
+    /// Returns all bugs of Raft.
+    pub fn all() -> impl Iterator<Item = Bug> {
+        (0..TABLE.len() as u8).map(Bug)
+    }
+
+    /// Returns the bugs of Raft, and then those of Multi-Paxos.
+    pub fn of_both_protocols() -> impl Iterator<Item = Bug> {
+        (0..(TABLE.len() + paxos_bugs::TABLE.len()) as u8).map(Bug)
+    }
+
+    /// Returns true for a bug of Multi-Paxos.
+    pub fn is_of_paxos(self) -> bool {
+        usize::from(self.0) >= TABLE.len()
+    }
+
+    /// Returns the bug with this name.
+    pub fn find(name: &str) -> Option<Bug> {
+        Bug::of_both_protocols().find(|bug| bug.name() == name)
+    }
+
+    /// Returns its row in the table.
+    pub fn row(self) -> &'static Row {
+        TABLE.iter().chain(paxos_bugs::TABLE).nth(self.0.into()).expect("a bug is a place in the tables")
+    }
+
+    /// Returns its name in scenarios.
+    pub fn name(self) -> &'static str {
+        self.row().name
+    }
+}
+
+/// Returns the table as Markdown.
+pub fn reference() -> String {
+    let cells = |row: &Row| {
+        let Row { name, rule, instead, breaks, section, seen, .. } = *row;
+        let line = row.as_rule().map_or(String::new(), |line| format!("`{line}`"));
+        let violates = breaks.map_or("liveness", SafetyProperty::name);
+        [format!("`{name}`"), rule.into(), instead.into(), line, violates.into(), section.into(), seen.into()]
+    };
+    let head = ["`bug`", "The rule", "Instead", "The same as a `rule`", "Violates", "Paper", "Known from"];
+    rows(head, TABLE.iter().map(cells))
+}

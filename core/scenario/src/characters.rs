@@ -1,0 +1,30 @@
+//! The characters that a text may contain, and the display of unknown text in a message.
+
+use alloc::string::{String, ToString};
+
+/// Returns true for characters that no text may contain: those that control a terminal, and those that reorder or hide
+/// the text around them. Tabs are white space. The joiners U+200C and U+200D are allowed, because Persian and emoji
+/// need them.
+pub fn is_forbidden(c: char) -> bool {
+    c.is_control() && c != '\t'
+        || matches!(c,
+            '\u{061C}' | '\u{180E}' | '\u{200B}' | '\u{200E}'..='\u{200F}' | '\u{2028}'..='\u{202E}'
+            | '\u{2060}'..='\u{206F}' | '\u{FEFF}' | '\u{FFF9}'..='\u{FFFB}' | '\u{E0000}'..='\u{E007F}')
+}
+
+/// Returns true for letters of Hebrew, Arabic and similar scripts.
+pub(crate) fn is_right_to_left(c: char) -> bool {
+    matches!(c, '\u{0590}'..='\u{08FF}' | '\u{FB1D}'..='\u{FDFF}' | '\u{FE70}'..='\u{FEFE}'
+        | '\u{10800}'..='\u{10FFF}' | '\u{1E800}'..='\u{1EFFF}')
+}
+
+/// Returns a piece of unknown text for a message: at most 60 characters, without invisible ones.
+pub fn shown(text: &str) -> String {
+    let visible = |c: &char| !is_forbidden(*c) && *c != '\t';
+    if text.chars().nth(60).is_none() && text.chars().all(|c| visible(&c)) {
+        return text.to_string();
+    }
+    let mut short: String = text.chars().filter(visible).take(59).collect();
+    short.push('…');
+    short
+}

@@ -1,0 +1,150 @@
+//! The current settings: the global ones, and the overrides for links and servers.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+use core::ops::Range;
+
+use raft_core::{ServerId, Time};
+
+pub use super::settings::Settings;
+use super::settings::{Network, Scope, Scopes, Set};
+use super::units::Speed;
+use crate::operation::Sessions;
+
+/// The current settings. A setting for one link or server overrides the global one, in any order.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Scoped {
+    all: Settings,
+    links: BTreeMap<(ServerId, ServerId), Override>,
+    servers: BTreeMap<ServerId, Override>,
+}
+
+/// The settings of one direction of a link, or of one server.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Override {
+    settings: Settings,
+    /// The names of the overridden settings.
+    own: BTreeSet<&'static str>,
+}
+
+impl Override {
+    fn set(&mut self, set: &Set) {
+        self.settings.apply(&set.change);
+        self.own.insert(set.change.name());
+    }
+}
+
+impl Scoped {
+    /// Returns the defaults with these changes.
+    pub fn new(sets: &[Set]) -> Scoped {
+        let mut scoped = Scoped::default();
+        sets.iter().for_each(|set| scoped.apply(set));
+        scoped
+    }
+
+    /// Applies a change. Ignores it if the setting has no such scope.
+    pub fn apply(&mut self, set: &Set) {
+        let follows = || Override { settings: self.all.clone(), own: BTreeSet::new() };
+        match (set.on, set.change.setting().scopes) {
+            (Scope::All, _) => {
+                self.all.apply(&set.change);
+                for one in self.links.values_mut().chain(self.servers.values_mut()) {
+                    if !one.own.contains(set.change.name()) {
+                        one.settings.apply(&set.change);
+                    }
+                }
+            }
+            (Scope::Link { from, to }, Scopes::Links) => self.links.entry((from, to)).or_insert_with(follows).set(set),
+            (Scope::Server(server), Scopes::Servers) => self.servers.entry(server).or_insert_with(follows).set(set),
+            (Scope::Link { .. } | Scope::Server(_), _) => {}
+        }
+    }
+
+    /// Returns the global settings.
+    pub fn all(&self) -> &Settings {
+        &self.all
+    }
+
+    /// Returns the settings for messages from one server to another.
+    pub fn of_link(&self, from: ServerId, to: ServerId) -> &Settings {
+        self.links.get(&(from, to)).map_or(&self.all, |one| &one.settings)
+    }
+
+    /// Returns the settings of a server.
+    pub fn of_server(&self, server: ServerId) -> &Settings {
+        self.servers.get(&server).map_or(&self.all, |one| &one.settings)
+    }
+
+    /// Returns the travel time of a message from one server to another.
+    pub fn latency(&self, from: ServerId, to: ServerId) -> Range<Time> {
+        self.of_link(from, to).latency.clone()
+    }
+
+    /// Returns the share of messages from one server to another that are lost.
+    pub fn loss_percent(&self, from: ServerId, to: ServerId) -> u32 {
+        self.of_link(from, to).loss_percent
+    }
+
+    /// Returns the share of messages from one server to another that are duplicated.
+    pub fn duplicate_percent(&self, from: ServerId, to: ServerId) -> u32 {
+        self.of_link(from, to).duplicate_percent
+    }
+
+    /// Returns the bandwidth from one server to another in bytes per second; 0 is unlimited.
+    pub fn bandwidth(&self, from: ServerId, to: ServerId) -> u32 {
+        self.of_link(from, to).bandwidth
+    }
+
+    /// Returns the election timeout of a server.
+    pub fn election_timeout(&self, server: ServerId) -> Range<Time> {
+        self.of_server(server).election_timeout.clone()
+    }
+
+    /// Returns the interval between the heartbeats of a leader.
+    pub fn heartbeat(&self, server: ServerId) -> Time {
+        self.of_server(server).heartbeat
+    }
+
+    /// Returns the duration of a server's disk writes.
+    pub fn fsync(&self, server: ServerId) -> Time {
+        self.of_server(server).fsync
+    }
+
+    /// Returns the number of applied entries between two snapshots of a server; 0 means no snapshots.
+    pub fn snapshot_every(&self, server: ServerId) -> u32 {
+        self.of_server(server).snapshot_every
+    }
+
+    /// Returns true if a leader opens its term with an empty entry.
+    pub fn no_op(&self) -> bool {
+        self.all.no_op
+    }
+
+    /// Returns the mode of the network: automatic or manual.
+    pub fn network(&self) -> Network {
+        self.all.network
+    }
+
+    /// Returns the time that a client waits for an answer.
+    pub fn client_timeout(&self) -> Time {
+        self.all.client_timeout
+    }
+
+    /// Returns the treatment of retried commands, as the log contains it.
+    pub fn sessions(&self) -> Sessions {
+        match (self.all.sessions, self.all.sessions_kept) {
+            (false, _) => Sessions::Off,
+            (true, 0) => Sessions::All,
+            (true, few) => Sessions::Latest(u16::try_from(few).unwrap_or(u16::MAX)),
+        }
+    }
+
+    /// Returns the maximum number of entries in one AppendEntries request.
+    pub fn batch(&self) -> u32 {
+        self.all.batch
+    }
+
+    /// Returns the playback speed of the page.
+    pub fn speed(&self) -> Speed {
+        self.all.speed
+    }
+}

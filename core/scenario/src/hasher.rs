@@ -1,0 +1,67 @@
+//! A digest that is the same on every machine: native or wasm, debug or release.
+
+use core::hash::{Hash, Hasher};
+
+/// FNV-1a over 64-bit words. `usize` and `isize` are widened, so that 32-bit wasm and 64-bit native code give the same
+/// hash.
+#[derive(Clone, Debug)]
+pub struct Digest(u64);
+
+impl Digest {
+    #[doc(hidden)]
+    pub fn new() -> Digest {
+        Digest(0xcbf2_9ce4_8422_2325)
+    }
+
+    /// Returns the digest of a value with all its fields. Another version of the code may give another digest.
+    pub fn of(value: &impl Hash) -> u64 {
+        let mut digest = Digest::new();
+        value.hash(&mut digest);
+        digest.finish()
+    }
+
+    #[doc(hidden)]
+    pub fn word(&mut self, word: u64) {
+        self.0 = (self.0 ^ word).wrapping_mul(0x0000_0100_0000_01b3).rotate_left(23);
+    }
+}
+
+impl Hasher for Digest {
+    fn finish(&self) -> u64 {
+        let z = (self.0 ^ (self.0 >> 32)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        z ^ (z >> 29)
+    }
+
+    fn write(&mut self, bytes: &[u8]) {
+        self.word(bytes.len() as u64);
+        bytes.iter().for_each(|byte| self.word(u64::from(*byte)));
+    }
+
+    fn write_u8(&mut self, n: u8) {
+        self.word(u64::from(n));
+    }
+
+    fn write_u16(&mut self, n: u16) {
+        self.word(u64::from(n));
+    }
+
+    fn write_u32(&mut self, n: u32) {
+        self.word(u64::from(n));
+    }
+
+    fn write_u64(&mut self, n: u64) {
+        self.word(n);
+    }
+
+    fn write_usize(&mut self, n: usize) {
+        self.word(n as u64);
+    }
+
+    fn write_i64(&mut self, n: i64) {
+        self.word(n as u64);
+    }
+
+    fn write_isize(&mut self, n: isize) {
+        self.word(n as i64 as u64);
+    }
+}

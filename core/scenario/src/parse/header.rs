@@ -1,0 +1,454 @@
+//! The parser of the header: servers and clients, initial settings, and initial disks.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::{Index, ServerId, Term};
+
+use super::super::ast::{Goal, Scenario, Site, Start};
+use super::super::error::Problem;
+use super::super::lex::{Line, Names, Result, Word};
+use super::super::presets::{PRESETS, Preset};
+use super::super::protocol::Protocol;
+use super::super::settings::parse::parse_set;
+use super::super::two_protocols::FIXED_MEMBERS;
+use super::super::units::named;
+use super::super::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_TEXT, MAX_TITLE, MAX_WORD};
+use super::{Statement, at_start, found, is_trigger, lines, predicate, within};
+use crate::budget::Budget;
+use crate::bugs::Bug;
+use crate::operation::Operation;
+use crate::{budget, rule};
+
+type Parse = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
+
+/// The statements that may occur only once, beside those that [`names`] reads.
+pub(super) const ONCE: [&str; 8] = ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow"];
+
+/// All statements of the header in canonical order.
+pub(crate) const HEADER: &[Statement<Parse>] = &[
+    Statement {
+        word: "raft",
+        takes: "1",
+        does: "The version of the scenario language. This is the first line of every scenario.",
+        example: "raft 1",
+        parse: |_, line| line.count("a version").map(drop),
+    },
+    Statement {
+        word: "title",
+        takes: "TEXT",
+        does: "The title, on one line.",
+        example: "title A leader counts only entries of its own term",
+        parse: |scenario, line| line.take_text(false, MAX_TITLE).map(|title| scenario.title = title),
+    },
+    Statement {
+        word: "about",
+        takes: "TEXT",
+        does: "The description. Repeat this line for more paragraphs.",
+        example: "about Figure 8 of the paper.",
+        parse: |scenario, line| line.take_text(false, MAX_TEXT).map(|about| scenario.about.push(about)),
+    },
+    Statement {
+        word: "author",
+        takes: "TEXT",
+        does: "The author.",
+        example: "author A. Reader",
+        parse: |scenario, line| line.take_text(false, MAX_TITLE).map(|author| scenario.author = Some(author)),
+    },
+    Statement { word: "lang", takes: "CODE", does: "The language of the texts.", example: "lang pt-BR", parse: lang },
+    Statement {
+        word: "protocol",
+        takes: "raft, or multi-paxos",
+        does: "The protocol of the servers. The default is `raft`. docs/paxos.md lists what Multi-Paxos does not have.",
+        example: "protocol multi-paxos",
+        parse: |_, line| protocol(line).map(drop),
+    },
+    Statement {
+        word: "servers",
+        takes: "N, or S1 S2 …",
+        does: "The voting servers, named S1 to S99. The default is 5. Voters, learners and spares together are at most 15.",
+        example: "servers 3",
+        parse: read_already,
+    },
+    Statement {
+        word: "learners",
+        takes: "S6 …",
+        does: "Servers that receive the log and do not vote.",
+        example: "learners S6",
+        parse: read_already,
+    },
+    Statement {
+        word: "spares",
+        takes: "S7 …",
+        does: "Running servers outside the cluster. A membership change can add them.",
+        example: "spares S7 S8",
+        parse: read_already,
+    },
+    Statement {
+        word: "site",
+        takes: "NAME S1 S2 …",
+        does: "A group of servers, such as a data centre. In a `set` line, `on east-west` means all links between these two sites. `on east` means all servers or links of this site. `crash east` crashes all its servers.",
+        example: "site east S1 S2",
+        parse: read_already,
+    },
+    Statement {
+        word: "clients",
+        takes: "N",
+        does: "The number of clients, 1 to 8. Their names are C1, C2, … The default is 1.",
+        example: "clients 2",
+        parse: |_, line| {
+            line.take();
+            Ok(())
+        },
+    },
+    Statement {
+        word: "seed",
+        takes: "N",
+        does: "The seed of all random numbers in the run: any 64-bit number. The default is 1.",
+        example: "seed 7",
+        parse: |scenario, line| line.number("a seed", 0, u64::MAX).map(|seed| scenario.seed = seed),
+    },
+    Statement {
+        word: "preset",
+        takes: "NAME",
+        does: "The default settings of a real system. `set` lines override them.",
+        example: "preset etcd-3.6",
+        parse: preset,
+    },
+    Statement {
+        word: "set",
+        takes: "NAME VALUE [on S1->S2, S1-S2, S3 or a site]",
+        does: "A setting that applies from the start. If a setting occurs twice, the last line counts.",
+        example: "set latency 10ms..20ms",
+        parse: |scenario, line| parse_set(line).map(|sets| scenario.settings.extend(sets)),
+    },
+    Statement {
+        word: "bug",
+        takes: "NAME",
+        does: "Switches on a bug: the servers break one rule of Raft in this run. docs/bugs.md lists the names.",
+        example: "bug commit-old-term",
+        parse: bug,
+    },
+    Statement {
+        word: "rule",
+        takes: "NAME = EXPRESSION",
+        does: "Redefines a rule of Raft for this run, see [Rules](#rules). It has priority over `bug`.",
+        example: "rule up-to-date = candidate.index >= voter.index",
+        parse: rule,
+    },
+    Statement {
+        word: "start",
+        takes: "S1 [term N] [vote S2] [log 1 1 2:x=1 …] [commit N]",
+        does: "The initial disk of a server. `log` lists the entries from index 1. For each entry, write its term, or its term and the client's write: `2:x=1`. The default of `term` is the term of the last entry.",
+        example: "start S2 term 4 vote S1 log 1 1 2:x=1 4 commit 2",
+        parse: start,
+    },
+    Statement {
+        word: "goal",
+        takes: "PREDICATE [within TIME], or rule NAME",
+        does: "A condition that the reader must reach. The scenario is then an exercise. If there are several goals, the reader must reach them in the order of their lines. Each goal has a time limit. The default is 60 simulated seconds. With `goal rule majority`, the reader must write the expression of this rule.",
+        example: "goal leader and not one leader within 5s",
+        parse: goal,
+    },
+    Statement {
+        word: "allow",
+        takes: "N crashes, N drops, …",
+        does: "The faults that the reader may use. Faults that are not listed are forbidden. Without an `allow` line, all faults are allowed. These words can be listed: crashes, pauses, drops, duplicates, partitions, clocks, losses (of data on a disk), changes (of the members or the leader), requests (of clients) and steps (all actions together).",
+        example: "allow 1 partition, 2 drops",
+        parse: allow,
+    },
+];
+
+fn protocol(line: &mut Line<'_>) -> Result<Protocol> {
+    let word = line.want("a protocol such as multi-paxos")?;
+    Protocol::find(word.text).ok_or_else(|| line.unknown(word, Problem::Unknown("protocol"), Protocol::NAMES))
+}
+
+/// Returns the reason why Multi-Paxos has no such line. Before the line, the scenario had `known` settings.
+#[inline(never)]
+pub(super) fn refused(scenario: &Scenario, word: &str, known: usize) -> Option<&'static str> {
+    const RULES: &str = "only the rules of Raft are expressions";
+    let settings = match word {
+        "set" => &scenario.settings[known..],
+        "preset" => &scenario.settings[..scenario.settings.len() - known],
+        "learners" | "spares" => return Some(FIXED_MEMBERS),
+        "rule" => return Some(RULES),
+        "goal" if !scenario.rules_to_write.is_empty() => return Some(RULES),
+        "servers" if scenario.servers.iter().any(|id| u64::from(id.0) > raft_paxos::term::OWNERS) => {
+            return Some("only S1 to S15 own terms in Multi-Paxos");
+        }
+        _ => &[],
+    };
+    settings.iter().find_map(|set| scenario.protocol.refuses_setting(&set.change))
+}
+
+fn goal(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    if scenario.goals.len() == MAX_GOALS {
+        return Err(line.error_at_start(Problem::TooMany("goals", MAX_GOALS)));
+    }
+    if line.take_if("rule") {
+        return rule_to_write(scenario, line);
+    }
+    let predicate = predicate::parse_watched(line)?;
+    let within = within(line)?;
+    scenario.goals.push(Goal { predicate, within });
+    Ok(())
+}
+
+/// Parses the name of a rule that the reader must write.
+fn rule_to_write(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let name = line.peek();
+    let rule = rule::name(line)?;
+    if let Some(name) = name.filter(|_| scenario.rules_to_write.contains(&rule)) {
+        return Err(line.error(name, Problem::Twice("the rule")));
+    }
+    scenario.rules_to_write.push(rule);
+    Ok(())
+}
+
+fn preset(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let word = line.want("a preset such as etcd-3.6")?;
+    let Some(preset) = Preset::find(word.text) else {
+        return Err(line.unknown(word, Problem::Unknown("preset"), PRESETS.iter().map(|preset| preset.name)));
+    };
+    scenario.preset = Some(preset.name);
+    scenario.settings.splice(0..0, preset.sets());
+    Ok(())
+}
+
+/// Parses `2 crashes, 1 partition`. The commas are optional.
+fn allow(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let mut budget = Budget::faultless();
+    loop {
+        let count = line.number(budget::LIMIT, 0, budget::MOST)?;
+        let word = line.want(budget::LIMIT)?;
+        let kind = word.text.trim_end_matches(',');
+        if !budget.limit(kind, count as u16) {
+            return Err(found(kind, line.unknown(word, Problem::Unknown("limit"), Budget::words())));
+        }
+        if line.peek().is_none() {
+            scenario.allow = Some(budget);
+            return Ok(());
+        }
+    }
+}
+
+fn bug(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let word = line.want("a bug such as commit-old-term")?;
+    let is_own = |bug: &Bug| Protocol::of_bug(*bug) == scenario.protocol;
+    let Some(bug) = Bug::find(word.text) else {
+        return Err(line.unknown(
+            word,
+            Problem::Unknown("bug"),
+            Bug::of_both_protocols().filter(is_own).map(Bug::name),
+        ));
+    };
+    if !is_own(&bug) {
+        let reason = if bug.is_of_paxos() { "it needs \"protocol multi-paxos\"" } else { "it is a bug of Raft" };
+        return Err(line.error(word, Problem::OtherProtocol(reason)));
+    }
+    if scenario.bugs.contains(&bug) {
+        return Err(line.error(word, Problem::Twice("the bug")));
+    }
+    scenario.bugs.push(bug);
+    Ok(())
+}
+
+fn rule(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let name = line.peek();
+    let edited = rule::edited_rule(line)?;
+    if let Some(name) = name.filter(|_| scenario.rules.iter().any(|other| other.rule == edited.rule)) {
+        return Err(line.error(name, Problem::Twice("the rule")));
+    }
+    scenario.rules.push(edited);
+    Ok(())
+}
+
+/// Skips the lines with servers and clients, which [`names`] has already read.
+fn read_already(_: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    while line.take().is_some() {}
+    Ok(())
+}
+
+/// Checks the first line, and reads the lines that define servers and clients. Other lines may come before them.
+pub(crate) fn names(text: &str) -> Result<Names> {
+    let nobody = Names::default();
+    let statements = || lines(text, &nobody).filter_map(|mut line| Some((line.take()?, line)));
+    let Some((word, mut line)) = statements().next() else { return Err(at_start(Problem::Opening)) };
+    opening(word, &mut line)?;
+    let header = || statements().take_while(|(word, _)| !is_trigger(word.text));
+    let usual = Scenario::default();
+    let mut names = Names { servers: usual.servers, clients: usual.clients, ..Names::default() };
+    let mut given = Vec::new();
+    // Each group of lines needs the names of the group before it.
+    for group in [&["servers", "clients"][..], &["protocol", "learners", "spares"], &["site"]] {
+        for (word, mut line) in header().filter(|(word, _)| group.contains(&word.text)) {
+            match word.text {
+                // A wrong name is reported with the other lines of the header.
+                "protocol" => names.protocol = protocol(&mut line).unwrap_or_default(),
+                "site" => names.sites.push(site(&mut line, &names)?),
+                _ if given.contains(&word.text) => return Err(line.error(word, Problem::Twice("the line"))),
+                "servers" => names.servers = parse_servers(&mut line)?,
+                "clients" => names.clients = last_number(&mut line, "the number of clients", MAX_CLIENTS)?,
+                "learners" => names.learners = others(&mut line, &names)?,
+                _ => names.spares = others(&mut line, &names)?,
+            }
+            given.push(word.text);
+        }
+    }
+    Ok(names)
+}
+
+/// `east S1 S2`
+fn site(line: &mut Line<'_>, names: &Names) -> Result<Site> {
+    const WHAT: &str = "the name of a site: letters, digits and \"_\", such as east";
+    let name = line.want(WHAT)?;
+    let is_plain =
+        name.text.starts_with(char::is_alphabetic) && name.text.chars().all(|c| c.is_alphanumeric() || c == '_');
+    let means_more = ["leader", "follower", "all", "majority", "none"].contains(&name.text)
+        || named(name.text, 'S').or(named(name.text, 'C')).is_some();
+    if !is_plain || means_more || name.text.chars().count() > MAX_WORD {
+        return Err(line.error(name, Problem::Expected(WHAT)));
+    }
+    if names.sites.iter().any(|site| site.name == name.text) {
+        return Err(line.error(name, Problem::Twice("the site")));
+    }
+    let mut servers = Vec::new();
+    loop {
+        let (word, server) = line.new_server()?;
+        if !names.have(server) {
+            return Err(line.error(word, Problem::NoServer(server)));
+        }
+        if servers.contains(&server) || names.sites.iter().any(|site| site.servers.contains(&server)) {
+            return Err(line.error(word, Problem::Twice("the server")));
+        }
+        servers.push(server);
+        if line.peek().is_none() {
+            servers.sort_unstable();
+            return Ok(Site { name: String::from(name.text), servers });
+        }
+    }
+}
+
+/// Parses servers that are not `known` yet: `S6 S7`.
+fn others(line: &mut Line<'_>, known: &Names) -> Result<Vec<ServerId>> {
+    let mut more = Vec::new();
+    loop {
+        let (word, server) = line.new_server()?;
+        if more.contains(&server) || known.have(server) {
+            return Err(line.error(word, Problem::Twice("the server")));
+        }
+        if known.count() + more.len() == MAX_SERVERS {
+            return Err(line.error(word, Problem::TooMany("servers", MAX_SERVERS)));
+        }
+        more.push(server);
+        if line.peek().is_none() {
+            more.sort_unstable();
+            return Ok(more);
+        }
+    }
+}
+
+fn opening(word: Word<'_>, line: &mut Line<'_>) -> Result<()> {
+    if word.text != "raft" {
+        return Err(line.error(word, Problem::Opening));
+    }
+    let version = line.want("the version, as in \"raft 1\",")?;
+    if version.text != "1" {
+        return Err(found(&alloc::format!("raft {}", version.text), line.error(version, Problem::Version)));
+    }
+    line.end()
+}
+
+/// Parses `5` or `S1 S2 S4`.
+fn parse_servers(line: &mut Line<'_>) -> Result<Vec<ServerId>> {
+    if line.peek().is_some_and(|word| word.text.starts_with('S')) {
+        return others(line, &Names::default());
+    }
+    last_number(line, "the number of servers", MAX_SERVERS as u32).map(Scenario::first_servers)
+}
+
+/// Reads a number from 1 to `most`, which ends the line.
+fn last_number(line: &mut Line<'_>, what: &'static str, most: u32) -> Result<u32> {
+    let count = line.number(what, 1, most.into())?;
+    line.end().map(|()| count as u32)
+}
+
+fn lang(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    const WHAT: &str = "the code of a language such as en or pt-BR";
+    let word = line.want(WHAT)?;
+    let fits = word.text.len() <= 35 && word.text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    if !fits {
+        return Err(line.error(word, Problem::Expected(WHAT)));
+    }
+    scenario.lang = Some(String::from(word.text));
+    Ok(())
+}
+
+fn start(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
+    let here = *line;
+    let server = line.server()?;
+    if scenario.starts.iter().any(|start| start.server == server) {
+        return Err(here.error_here(Problem::Twice("the start of")));
+    }
+    let mut start = Start { server, term: Term(0), vote: None, log: Vec::new(), commit: Index(0) };
+    let (mut term, mut commit, mut given) = (None, None, Vec::new());
+    while let Some(word) = line.take() {
+        if given.contains(&word.text) {
+            return Err(line.error(word, Problem::Twice("the word")));
+        }
+        given.push(word.text);
+        match word.text {
+            "term" => term = Some(line.count("a term").map(Term)?),
+            "vote" if line.take_if("none") => {}
+            "vote" => start.vote = Some(line.server()?),
+            "log" => log(scenario, line, &mut start)?,
+            "commit" => commit = Some((*line, line.count("an index")?)),
+            _ => {
+                return Err(line.unknown(word, Problem::Unknown("part of a start"), ["term", "vote", "log", "commit"]));
+            }
+        }
+    }
+    let last = start.log.last().map_or(Term(0), |(term, _)| *term);
+    start.term = term.unwrap_or(last);
+    if start.term < last {
+        return Err(found(&alloc::format!("{last}"), here.error_here(Problem::TermAbove)));
+    }
+    if let Some((here, index)) = commit {
+        if index > start.log.len() as u64 {
+            return Err(here.error_here(Problem::CommitAbove(start.log.len())));
+        }
+        start.commit = Index(index);
+    }
+    scenario.starts.push(start);
+    Ok(())
+}
+
+/// Parses `1 1 2:x=1`, or an empty log.
+fn log(scenario: &Scenario, line: &mut Line<'_>, start: &mut Start) -> Result<()> {
+    if line.take_if("none") {
+        return Ok(());
+    }
+    let of_others: usize = scenario.starts.iter().map(|start| start.log.len()).sum();
+    let mut last = Term(1);
+    while let Some(word) = line.take_number() {
+        if of_others + start.log.len() == MAX_LOG {
+            return Err(line.error(word, Problem::TooMany("entries", MAX_LOG)));
+        }
+        let (number, key) = word.text.split_once(':').map_or((word.text, None), |(number, key)| (number, Some(key)));
+        let term = Term(line.number_of(word, number, "a term", 1, MAX_NUMBER)?);
+        if term < last {
+            return Err(line.error(word, Problem::TermOrder));
+        }
+        last = term;
+        let write = key.map(|key| write(line, word, key)).transpose()?;
+        start.log.push((term, write));
+    }
+    Ok(())
+}
+
+fn write(line: &mut Line<'_>, word: Word<'_>, key: &str) -> Result<Operation> {
+    let key = line.key_of(word, key)?;
+    line.want_word("=", "a write such as 2:x=1")?;
+    Ok(Operation::Set { key, value: line.value()? })
+}

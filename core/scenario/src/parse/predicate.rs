@@ -1,0 +1,392 @@
+//! The parser of conditions. `not` binds before `and`, and `and` before `or`.
+
+use alloc::boxed::Box;
+use alloc::format;
+use alloc::vec;
+use alloc::vec::Vec;
+
+use raft_core::{Index, Position, Term, Time};
+
+use super::super::error::{ParseError, Problem};
+use super::super::lex::{Line, Result, Word};
+use super::super::nodes::Who;
+use super::super::predicate::{Compare, Got, On, Predicate, State, all_of, any_of};
+use super::super::{MAX_CONDITIONS, MAX_LOG, MAX_NUMBER, MAX_SERVERS};
+use crate::keywords;
+use crate::keywords::{COMPARISONS, FIELDS, STATES};
+use crate::property::SafetyProperty;
+
+/// All forms of a condition, each with its meaning and an example.
+pub(crate) const PREDICATES: &[(&str, &str, &str)] = &[
+    ("S1 is STATE", "The server is in this state.", "S1 is leader"),
+    ("leader", "At least one server is leader.", "leader"),
+    ("no leader", "No server is leader.", "no leader"),
+    ("one leader", "Exactly one server is leader.", "one leader"),
+    ("leader is S1", "This server is leader, and no other leader has a higher term.", "leader is S1"),
+    ("S1 follows S2", "The first server is a follower of the second.", "S2 follows S1"),
+    ("S1 term = N", "The current term of the server.", "S1 term >= 3"),
+    ("S1 commit = N", "The commit index of the server.", "S1 commit >= 4"),
+    ("S1 applied = N", "The index of the last entry that the server has applied.", "S1 applied = 4"),
+    ("S1 vote = S2 or none", "The server's vote in its current term.", "S1 vote = none"),
+    (
+        "votes = N N …",
+        "The votes of each candidate in the newest term, the most first. `votes = 2 2` is a split vote of four servers.",
+        "votes = 2 2",
+    ),
+    (
+        "S1 log = N N … or none",
+        "The terms of the server's log entries from index 1. In a comparison, the first different term decides.",
+        "S1 log = 1 1 2",
+    ),
+    (
+        "S1 last = INDEX@TERM",
+        "The last entry of the server's log; 0@0 for an empty log. Comparisons look at the term first.",
+        "S1 last >= 4@2",
+    ),
+    ("S1 KEY = VALUE", "The value of a key in the server's store.", "S1 x = 1"),
+    (
+        "S1 config = S1 S2 … [+ S3 S4 …]",
+        "The voters in the server's configuration; in joint consensus also the voters of the old configuration.",
+        "S1 config = S1 S2 + S2 S3",
+    ),
+    ("joint", "The leader is in joint consensus.", "joint"),
+    (
+        "commit = N on all, majority or S1 S2 …",
+        "The commit index of all servers, a majority, or the listed servers. `all` and `majority` refer to the leader's configuration.",
+        "commit >= 4 on majority",
+    ),
+    (
+        "C1 got ok, failed, unknown, expired or VALUE",
+        "The result of the client's last operation. `ok`: it was applied. `failed`: it changed nothing and never will, for example because `cas` found a different value. `unknown`: the client got no answer, so the operation may or may not be applied. `expired`: the servers rejected a retry, because they no longer store the last answer for this client. VALUE: a read returned this value.",
+        "C1 got ok",
+    ),
+    (
+        "C1 holds KEY",
+        "The client believes that it has this lock: it took the lock, and no answer has told it that the lock is lost. The lock can be expired.",
+        "C1 holds job",
+    ),
+    ("quiet", "No message is in flight.", "quiet"),
+    ("safe", "No safety property is violated so far.", "safe"),
+    (
+        "linearizable",
+        "The history of the clients is linearizable. Only `expect` without `within` allows this condition.",
+        "linearizable",
+    ),
+    ("violated NAME", "This safety property is violated. `violation NAME` means the same.", "violated election-safety"),
+];
+
+/// The first words of conditions, for the correction of a misspelt word.
+const STARTS: &[&str] = &[
+    "leader",
+    "follower",
+    "no",
+    "one",
+    "joint",
+    "commit",
+    "votes",
+    "quiet",
+    "safe",
+    "linearizable",
+    "violated",
+    "violation",
+    "not",
+];
+
+/// Parses a predicate and returns its normal form, see [`Predicate`].
+pub(super) fn parse(line: &mut Line<'_>) -> Result<Predicate> {
+    let (mut choices, mut conditions, mut count) = (Vec::new(), Vec::new(), 0);
+    loop {
+        if count == MAX_CONDITIONS {
+            return Err(line.error_here(Problem::TooMany("conditions", MAX_CONDITIONS)));
+        }
+        count += 1;
+        conditions.push(literal(line)?);
+        if line.take_if("and") {
+            continue;
+        }
+        choices.push(all_of(core::mem::take(&mut conditions)));
+        if !line.take_if("or") {
+            return Ok(any_of(choices));
+        }
+    }
+}
+
+/// Parses a predicate that can be checked after every event.
+pub(super) fn parse_watched(line: &mut Line<'_>) -> Result<Predicate> {
+    let start = *line;
+    let predicate = parse(line)?;
+    if predicate.looks_back() { Err(start.error_here(Problem::LooksBack)) } else { Ok(predicate) }
+}
+
+/// Parses a condition. Two `not` cancel each other.
+fn literal(line: &mut Line<'_>) -> Result<Predicate> {
+    let mut negated = false;
+    while line.take_if("not") {
+        negated = !negated;
+    }
+    let condition = condition(line)?;
+    Ok(if negated { Predicate::Not(Box::new(condition)) } else { condition })
+}
+
+fn condition(line: &mut Line<'_>) -> Result<Predicate> {
+    const WHAT: &str = "a condition such as \"S1 is leader\"";
+    let start = *line;
+    let word = line.want(WHAT)?;
+    match word.text {
+        "no" => leader_word(line).map(|()| Predicate::NoLeader),
+        "one" => leader_word(line).map(|()| Predicate::OneLeader),
+        "joint" => Ok(Predicate::Joint),
+        "quiet" => Ok(Predicate::Quiet),
+        "safe" => Ok(Predicate::Safe),
+        "linearizable" => Ok(Predicate::Linearizable),
+        "violated" | "violation" => violated(line),
+        "commit" => commit_on(line),
+        "votes" => votes(line),
+        "leader" if !goes_on(line) => some_leader(line),
+        "leader" if leader_is_server(line) => {
+            line.take();
+            Ok(Predicate::LeaderIs(line.who()?))
+        }
+        _ => {
+            if let Some(client) = line.client_of(word, word.text)? {
+                if line.take_if("holds") {
+                    return line.key().map(|key| Predicate::Holds(client, key));
+                }
+                return got(line).map(|got| Predicate::Got(client, got));
+            }
+            *line = start;
+            match line.take_who()? {
+                Some(who) => of_server(line, who),
+                None if word.text.starts_with('(') => {
+                    Err(line.error(word, Problem::Expected("a condition without parentheses")))
+                }
+                None => Err(incomplete(line, word, WHAT).unwrap_or_else(|| {
+                    let error = line.unknown(word, Problem::Expected(WHAT), STARTS.iter().copied());
+                    if error.nearest.is_none() { without_server(*line, word, error) } else { error }
+                })),
+            }
+        }
+    }
+}
+
+/// Returns the error for a condition whose first word is missing.
+fn incomplete(line: &Line<'_>, word: Word<'_>, what: &'static str) -> Option<ParseError> {
+    let nearest = if SafetyProperty::find(word.text).is_some() {
+        format!("violated {}", word.text)
+    } else if keywords::RESERVED.iter().take(9).any(|of_server| *of_server == word.text) {
+        // `term S1` has the words in the wrong order.
+        let server = line.peek().filter(|next| next.text.starts_with('S')).map_or("leader", |next| next.text);
+        format!("{server} {}", word.text)
+    } else {
+        return None;
+    };
+    Some(ParseError { nearest: Some(nearest), ..line.error(word, Problem::Expected(what)) })
+}
+
+/// Returns the error of a key without a server, with the right form: `S1 x` for `x`, or `S2 x = 1` for `x = 1 on S2`.
+fn without_server(mut line: Line<'_>, key: Word<'_>, error: ParseError) -> ParseError {
+    line.take();
+    let compares = line.take().is_some_and(|word| keywords::find(COMPARISONS, word.text).is_some());
+    if !compares || line.take().is_none() {
+        return error;
+    }
+    let condition = line.since(key.at);
+    if line.peek().is_some_and(|word| word.text == "on") {
+        line.take();
+        let all = line.take_if("all").then(|| line.names.servers.iter().map(|id| Who::Server(*id)).collect());
+        if let Some(servers) = all.or_else(|| servers(&mut line).ok()) {
+            let conditions: Vec<_> = servers.iter().map(|who| format!("{who} {}", condition.text)).collect();
+            return ParseError {
+                nearest: Some(conditions.join(" and ")),
+                ..line.error(line.since(key.at), error.problem)
+            };
+        }
+    }
+    ParseError { nearest: Some(format!("S1 {}", key.text)), ..error }
+}
+
+/// Returns the condition that there is a leader. A server after it lacks the word `is`.
+fn some_leader(line: &Line<'_>) -> Result<Predicate> {
+    let server = line.peek().filter(|word| word.text.starts_with('S'));
+    server.map_or(Ok(Predicate::SomeLeader), |word| {
+        let nearest = Some(format!("is {}", word.text));
+        Err(ParseError { nearest, ..line.error(word, Problem::Expected("\"is\"")) })
+    })
+}
+
+/// Returns true if the words after `leader` belong to the condition, and not to an action.
+fn goes_on(line: &Line<'_>) -> bool {
+    let mut line = *line;
+    let Some(word) = line.take() else { return false };
+    line.looks_for(word.text, keywords::RESERVED.iter().copied().take(9));
+    let joins = ["and", "or", "not", "within"].contains(&word.text);
+    let compared = line.peek().is_some_and(|word| keywords::find(COMPARISONS, word.text).is_some());
+    !joins && (compared || keywords::RESERVED.contains(&word.text))
+}
+
+/// Returns true if the next words are `is S1`, and not `is down`.
+fn leader_is_server(line: &Line<'_>) -> bool {
+    let mut line = *line;
+    let is = line.take_if("is");
+    let Some(word) = line.peek().filter(|_| is) else { return false };
+    line.looks_for_server(word.text);
+    word.text.starts_with('S')
+}
+
+fn leader_word(line: &mut Line<'_>) -> Result<()> {
+    let word = line.want("\"leader\"")?;
+    match word.text {
+        "leader" => Ok(()),
+        _ => Err(line.unknown(word, Problem::Expected("\"leader\""), ["leader"])),
+    }
+}
+
+fn of_server(line: &mut Line<'_>, who: Who) -> Result<Predicate> {
+    const WHAT: &str =
+        "\"is\", \"follows\", \"term\", \"vote\", \"log\", \"last\", \"commit\", \"applied\", \"config\" or a key";
+    let word = line.want(WHAT)?;
+    if let Some(field) = keywords::find(FIELDS, word.text) {
+        let (compare, value) = (line.compare()?, line.count("a number")?);
+        return Ok(Predicate::Number { who, field, compare, value });
+    }
+    match word.text {
+        "is" => state(line).map(|state| Predicate::Is(who, state)),
+        "follows" => line.who().map(|leader| Predicate::Follows(who, leader)),
+        "vote" => {
+            let compare = line.equals()?;
+            let vote = if line.take_if("none") { None } else { Some(line.who()?) };
+            Ok(Predicate::Vote(who, compare, vote))
+        }
+        "log" => Ok(Predicate::Log(who, line.compare()?, terms(line)?)),
+        "last" => Ok(Predicate::Last(who, line.compare()?, position(line)?)),
+        "config" => {
+            let compare = line.equals()?;
+            let voters = servers(line)?;
+            let is_joint = line.take_if("+");
+            if is_joint && line.peek().is_some_and(|word| word.text == "none") {
+                return Err(line.error_here(Problem::Superfluous("+ none")));
+            }
+            let outgoing = if is_joint { servers(line)? } else { Vec::new() };
+            Ok(Predicate::Config { who, compare, voters, outgoing })
+        }
+        _ if line.peek().is_some_and(|next| keywords::find(COMPARISONS, next.text).is_some()) => value(line, who, word),
+        _ => Err(line.unknown(word, Problem::Expected(WHAT), keywords::RESERVED.iter().copied().take(9))),
+    }
+}
+
+fn value(line: &mut Line<'_>, who: Who, word: Word<'_>) -> Result<Predicate> {
+    let key = line.key_of(word, word.text)?;
+    let compare = line.equals()?;
+    Ok(Predicate::Value { who, key, compare, value: line.value()? })
+}
+
+fn state(line: &mut Line<'_>) -> Result<State> {
+    const WHAT: &str = "\"leader\", \"follower\", \"candidate\", \"learner\", \"down\" or \"paused\"";
+    let word = line.want(WHAT)?;
+    keywords::find(STATES, word.text)
+        .ok_or_else(|| line.unknown(word, Problem::Expected(WHAT), keywords::names(STATES)))
+}
+
+/// Parses `1 1 2` or `none`.
+fn terms(line: &mut Line<'_>) -> Result<Vec<Term>> {
+    if line.take_if("none") {
+        return Ok(Vec::new());
+    }
+    let word = line.want("the terms of a log, or \"none\"")?;
+    let mut terms = vec![line.term_of(word, word.text)?];
+    while let Some(word) = line.take_number() {
+        if terms.len() == MAX_LOG {
+            return Err(line.error(word, Problem::TooMany("entries", MAX_LOG)));
+        }
+        terms.push(line.term_of(word, word.text)?);
+    }
+    Ok(terms)
+}
+
+/// Parses `= 2 1`. The order of the numbers has no meaning.
+fn votes(line: &mut Line<'_>) -> Result<Predicate> {
+    const WHAT: &str = "a number of votes";
+    let compare = line.equals()?;
+    let most = MAX_SERVERS as u64;
+    let mut votes = vec![line.number(WHAT, 1, most)?];
+    while let Some(word) = line.take_number() {
+        if votes.len() == MAX_SERVERS {
+            return Err(line.error(word, Problem::TooMany("candidates", MAX_SERVERS)));
+        }
+        votes.push(line.number_of(word, word.text, WHAT, 1, most)?);
+    }
+    votes.sort_unstable_by(|a, b| b.cmp(a));
+    Ok(Predicate::Votes(compare, votes))
+}
+
+/// Parses `4@2`: index 4, term 2.
+fn position(line: &mut Line<'_>) -> Result<Position> {
+    const WHAT: &str = "an index and its term such as 4@2";
+    let word = line.want(WHAT)?;
+    let Some((index, term)) = word.text.split_once('@') else {
+        return Err(line.error(word, Problem::Expected(WHAT)));
+    };
+    let index = line.number_of(word, index, WHAT, 0, MAX_NUMBER)?;
+    Ok(Position { term: line.term_of(word, term)?, index: Index(index) })
+}
+
+fn commit_on(line: &mut Line<'_>) -> Result<Predicate> {
+    let compare: Compare = line.compare()?;
+    let index = Index(line.count("an index")?);
+    line.want_word("on", "\"on all\", \"on majority\" or \"on S1 S2\"")?;
+    let word = line.peek().map(|word| word.text);
+    line.looks_for(word.unwrap_or_default(), ["all", "majority"]);
+    let on = match word {
+        Some("all") => On::All,
+        Some("majority") => On::Majority,
+        _ => return Ok(Predicate::CommitOn { compare, index, on: On::Servers(servers(line)?) }),
+    };
+    line.take();
+    Ok(Predicate::CommitOn { compare, index, on })
+}
+
+/// Parses one or more servers without repetition.
+pub(super) fn servers(line: &mut Line<'_>) -> Result<Vec<Who>> {
+    let mut servers = line.who_or_site()?;
+    while let Some(word) = line.peek() {
+        let more = match line.take_site() {
+            Some(site) => site.iter().map(|id| Who::Server(*id)).collect(),
+            None => Vec::from_iter(line.take_who()?),
+        };
+        if more.is_empty() {
+            break;
+        }
+        if more.iter().any(|who| servers.contains(who)) {
+            return Err(line.error(word, Problem::Twice("the server")));
+        }
+        servers.extend(more);
+    }
+    Ok(servers)
+}
+
+fn got(line: &mut Line<'_>) -> Result<Got> {
+    const WHAT: &str = "\"got\" or \"holds\"";
+    let word = line.want(WHAT)?;
+    if word.text != "got" {
+        return Err(line.unknown(word, Problem::Expected(WHAT), ["got", "holds"]));
+    }
+    line.looks_for(line.peek().map_or("", |word| word.text), ["ok", "failed", "unknown", "expired"]);
+    let mut rest = *line;
+    if rest.take_if("within") && rest.time(Time::ZERO).is_ok() {
+        return Err(line.error_here(Problem::Expected("a result such as ok")));
+    }
+    Ok(match line.value()? {
+        value if &*value == "ok" => Got::Ok,
+        value if &*value == "failed" => Got::Failed,
+        value if &*value == "unknown" => Got::Unknown,
+        value if &*value == "expired" => Got::Expired,
+        value => Got::Value(value),
+    })
+}
+
+fn violated(line: &mut Line<'_>) -> Result<Predicate> {
+    const WHAT: &str = "a safety property such as election-safety";
+    let word = line.want(WHAT)?;
+    let unknown = || line.unknown(word, Problem::Expected(WHAT), SafetyProperty::ALL.map(|(_, name)| name));
+    SafetyProperty::find(word.text).map(Predicate::Violated).ok_or_else(unknown)
+}

@@ -1,0 +1,95 @@
+//! The answers of the programs in a run. With them, a run is a function of its scenario, although programs run outside.
+//!
+//! Equal inputs give equal answers, so everything that a program has got since its start determines its next answer.
+//! Copies of a run share the answers. A copy that goes another way asks for new ones.
+
+use alloc::collections::BTreeMap;
+use alloc::sync::Arc;
+use core::fmt;
+use core::hash::{Hash, Hasher};
+
+use raft_core::ServerId;
+
+use super::contract::{Answer, Fault, Input};
+use crate::hasher::Digest;
+
+/// The answer to one input, or the reason why there is none.
+pub type Reply = Result<Answer, Fault>;
+
+/// The inputs of a program since its start, as one number.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct History(u64);
+
+impl History {
+    /// Returns the history of a program before its first input. `starts` counts the programs that started before.
+    #[doc(hidden)]
+    pub fn new(starts: u64) -> History {
+        History(starts)
+    }
+
+    /// Returns the history after one more input.
+    #[doc(hidden)]
+    pub fn after(self, input: &Input) -> History {
+        History(Digest::of(&(self, input)))
+    }
+}
+
+/// The servers of a scenario: the Raft of this project, or programs with these answers.
+///
+/// A scenario's text does not contain them. They are equal if both are answers of programs: equal inputs have equal ones.
+#[derive(Clone, Default)]
+pub struct Answers(Option<Arc<BTreeMap<History, Arc<Reply>>>>);
+
+impl Answers {
+    /// Returns programs that have not answered yet.
+    pub fn none() -> Answers {
+        Answers(Some(Arc::default()))
+    }
+
+    /// Returns true if the servers are programs.
+    pub fn are_needed(&self) -> bool {
+        self.0.is_some()
+    }
+
+    /// Returns the answer of a program after these inputs.
+    #[doc(hidden)]
+    pub fn after(&self, inputs: History) -> Option<Arc<Reply>> {
+        self.0.as_ref()?.get(&inputs).cloned()
+    }
+
+    /// Adds an answer.
+    #[doc(hidden)]
+    pub fn add(&mut self, inputs: History, reply: Reply) {
+        Arc::make_mut(self.0.get_or_insert_default()).insert(inputs, Arc::new(reply));
+    }
+}
+
+impl PartialEq for Answers {
+    fn eq(&self, other: &Answers) -> bool {
+        self.are_needed() == other.are_needed()
+    }
+}
+
+impl Eq for Answers {}
+
+impl Hash for Answers {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+impl fmt::Debug for Answers {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} answers", self.0.as_ref().map_or(0, |answers| answers.len()))
+    }
+}
+
+/// An input that waits for the answer of its program.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Question {
+    /// The server.
+    pub server: ServerId,
+    /// The input.
+    pub input: Input,
+    /// All inputs, with this one.
+    #[doc(hidden)]
+    pub inputs: History,
+}

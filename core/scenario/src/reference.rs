@@ -1,0 +1,112 @@
+//! The tables of the language reference, generated from the tables of the parser.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::keywords::{KINDS, RESERVED, STATES};
+use super::markdown::rows;
+use super::parse::{ACTIONS, HEADER, PREDICATES, Statement, TRIGGERS};
+use super::settings::TABLE;
+use super::*;
+use crate::network_limits::{MOST_IN_FLIGHT, MOST_IN_SPAN, MOST_IN_SPAN_LATER};
+use crate::property::SafetyProperty;
+
+/// Returns all tables as Markdown, each with its name in the reference.
+pub fn tables() -> Vec<(&'static str, String)> {
+    [
+        ("header", statements(HEADER)),
+        ("triggers", statements(TRIGGERS)),
+        ("actions", statements(ACTIONS)),
+        ("kinds", rows(["Kind", "Message"], KINDS.iter().map(|(_, name, means)| [code(name), (*means).into()]))),
+        ("predicates", predicates()),
+        ("states", rows(["State", "Meaning"], STATES.iter().map(|(_, name, means)| [code(name), (*means).into()]))),
+        ("promises", rows(["Name"], SafetyProperty::ALL.iter().map(|(_, name)| [code(name)]))),
+        ("settings", settings()),
+        ("rules", rule::table::reference()),
+        ("presets", presets()),
+        ("caps", caps()),
+        ("reserved", list(RESERVED)),
+    ]
+    .into()
+}
+
+/// Returns an example line for every statement: header, triggers, actions.
+pub fn examples() -> (Vec<&'static str>, Vec<&'static str>, Vec<&'static str>) {
+    let of_predicates = PREDICATES.iter().map(|(_, _, example)| *example).collect();
+    let actions = TRIGGERS.iter().map(|s| s.example).chain(ACTIONS.iter().map(|s| s.example)).collect();
+    (HEADER.iter().map(|s| s.example).collect(), actions, of_predicates)
+}
+
+/// Returns the description of each word, one per line. An action has priority over other tables.
+#[deprecated(note = "`complete` has the description of each word that it offers")]
+pub fn explained() -> String {
+    let statements = parse::statements().map(|row| ("action", row));
+    let settings = TABLE.iter().map(|row| ("setting", (row.name, row.does)));
+    let kinds = KINDS.iter().map(|(_, name, means)| ("kind", (*name, *means)));
+    let states = STATES.iter().map(|(_, name, means)| ("state", (*name, *means)));
+    let all = statements.chain(settings).chain(kinds).chain(states);
+    all.map(|(table, (word, means))| format!("{table} {word}: {means}\n")).collect()
+}
+
+fn statements<P>(table: &[Statement<P>]) -> String {
+    let row = |s: &Statement<P>| [code(&format!("{} {}", s.word, s.takes)), s.does.into(), code(s.example)];
+    rows(["Statement", "Meaning", "Example"], table.iter().map(row))
+}
+
+fn predicates() -> String {
+    let row = |(form, means, example): &(&str, &str, &str)| [code(form), (*means).into(), code(example)];
+    rows(["Condition", "Meaning", "Example"], PREDICATES.iter().map(row))
+}
+
+fn settings() -> String {
+    let row = |s: &settings::Setting| {
+        [code(s.name), s.takes.describe(), code(s.default), s.scopes.describe().into(), s.does.into(), s.section.into()]
+    };
+    rows(["Setting", "Value", "Default", "Can be set", "Meaning", "Paper"], TABLE.iter().map(row))
+}
+
+fn presets() -> String {
+    let row = |preset: &presets::Preset| {
+        let settings: Vec<String> = preset.settings.iter().map(|set| code(set)).collect();
+        [code(preset.name), preset.system.into(), settings.join(", "), preset.source.into()]
+    };
+    rows(["Preset", "System", "Settings", "Source"], presets::PRESETS.iter().map(row))
+}
+
+fn caps() -> String {
+    let caps = [
+        ("Text of a scenario", format!("{} KiB", MAX_BYTES / 1024)),
+        ("Servers", format!("{MAX_SERVERS}")),
+        ("Clients", format!("{MAX_CLIENTS}")),
+        ("Steps", format!("{MAX_STEPS}")),
+        ("Actions", format!("{MAX_ACTIONS}")),
+        ("Goals", format!("{MAX_GOALS}")),
+        ("Conditions of one predicate", format!("{MAX_CONDITIONS}")),
+        ("Words and signs of a rule's expression", format!("{}", rule::MAX_RULE_WORDS)),
+        ("Entries in all `start` lines together", format!("{MAX_LOG}")),
+        ("Characters of a title, an author or a mark", format!("{MAX_TITLE}")),
+        ("Characters of another text", format!("{MAX_TEXT}")),
+        ("Characters of a key or a value", format!("{MAX_WORD}")),
+        ("Terms, indexes and counts", format!("{MAX_NUMBER}")),
+        ("Messages in flight", format!("{MOST_IN_FLIGHT}")),
+        (
+            "Messages in 100 ms, without those that `load` causes",
+            format!(
+                "{MOST_IN_SPAN}. After that, the network carries only {MOST_IN_SPAN_LATER} for the rest of the run"
+            ),
+        ),
+        ("Simulated time", format!("{} hours", MAX_TIME.0 / Time::seconds(3_600).0)),
+    ];
+    rows(["What", "At most"], caps.into_iter().map(|(what, most)| [what.into(), most]))
+}
+
+fn list(words: &[&str]) -> String {
+    let words: Vec<String> = words.iter().map(|word| code(word)).collect();
+    format!("{}.\n", words.join(", "))
+}
+
+/// Returns code for a table cell, in which a vertical bar must be escaped.
+fn code(text: &str) -> String {
+    format!("`{}`", text.replace('|', "\\|"))
+}

@@ -1,0 +1,364 @@
+//! Sentences that can be translated: a template and its arguments.
+//!
+//! The text of a sentence is English. Another language looks the template up in a table and fills in the same
+//! arguments.
+//!
+//! ```
+//! use raft_core::{ServerId, Term};
+//! use raft_sim_scenario::text;
+//!
+//! let (leader, term) = (ServerId(3), Term(4));
+//! let line = text!("{leader} is the leader of term {term}.", leader, term);
+//! assert_eq!(line, "S3 is the leader of term 4.");
+//! assert_eq!(line.template(), Some("{leader} is the leader of term {term}."));
+//! ```
+
+use alloc::borrow::Cow;
+use alloc::boxed::Box;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::fmt;
+use core::hash::{Hash, Hasher};
+use core::ops::Deref;
+
+use raft_core::{Index, Position, ServerId, Term};
+
+/// An English text with the data for its translation.
+#[derive(Clone, Default, Debug)]
+pub struct Text {
+    english: Cow<'static, str>,
+    form: Form,
+}
+
+/// The form of a text.
+#[derive(Clone, Default, Debug)]
+pub enum Form {
+    /// Words that a table can contain as a whole.
+    #[default]
+    Words,
+    /// A name, a number, or text of a user. It is the same in each language.
+    Verbatim,
+    /// A template, and the argument for each of its gaps.
+    Template(&'static str, Box<[Text]>),
+    /// Sentences, one after another.
+    Sentences(Box<[Text]>),
+    /// A clause that starts a sentence, with a capital letter.
+    Capital(Box<Text>),
+}
+
+/// Creates a [`Text`] from a template and the arguments that it names, in the order of the template.
+///
+/// `text!("{voter} votes for {candidate}.", voter, candidate = request.from)`
+#[macro_export]
+macro_rules! text {
+    ($template:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
+        const _: () = assert!(
+            $crate::text::names($template, &[$(stringify!($name)),*]),
+            "the arguments are not the gaps of the template, in its order"
+        );
+        $crate::text::Text::new($template, [$($crate::text!(@argument $name $(= $value)?)),*])
+    }};
+    (@argument $name:ident) => { $crate::text::Text::from($name) };
+    (@argument $name:ident = $value:expr) => { $crate::text::Text::from($value) };
+}
+
+impl Text {
+    /// Creates a sentence from its template and arguments. [`text!`](crate::text!) checks that they fit.
+    pub fn new<const N: usize>(template: &'static str, arguments: [Text; N]) -> Text {
+        if N == 0 { Text::from(template) } else { filled(template, Box::new(arguments)) }
+    }
+
+    /// Creates a text that no language changes: a name, a number, or text of a user.
+    pub fn verbatim(value: impl ToString) -> Text {
+        Text { english: Cow::Owned(value.to_string()), form: Form::Verbatim }
+    }
+
+    /// Joins sentences. Leaves empty ones out.
+    pub fn sentences(sentences: impl IntoIterator<Item = Text>) -> Text {
+        let mut sentences: Vec<Text> = sentences.into_iter().filter(|text| !text.is_empty()).collect();
+        if sentences.len() == 1 {
+            return sentences.remove(0);
+        }
+        let english = sentences.iter().map(Text::as_str).collect::<Vec<_>>().join(" ");
+        Text { english: Cow::Owned(english), form: Form::Sentences(sentences.into()) }
+    }
+
+    /// Joins names or clauses to a list: `S1, S2 and S3`.
+    pub fn list(items: impl IntoIterator<Item = impl Into<Text>>) -> Text {
+        let mut items: Vec<Text> = items.into_iter().map(Into::into).collect();
+        let Some(last) = items.pop() else { return Text::default() };
+        match items.into_iter().reduce(|list, s| crate::text!("{list}, {s}", list, s)) {
+            Some(list) => crate::text!("{list} and {s}", list, s = last),
+            None => last,
+        }
+    }
+
+    /// Returns the text with a capital letter at its start.
+    #[must_use]
+    pub fn capital(self) -> Text {
+        match capital(&self) {
+            Some(english) => Text { english: Cow::Owned(english), form: Form::Capital(Box::new(self)) },
+            None => self,
+        }
+    }
+
+    /// Returns the English text.
+    pub fn as_str(&self) -> &str {
+        &self.english
+    }
+
+    /// Returns the form of the text.
+    pub fn form(&self) -> &Form {
+        &self.form
+    }
+
+    /// Returns its template, if it has one.
+    pub fn template(&self) -> Option<&'static str> {
+        match self.form {
+            Form::Template(template, _) => Some(template),
+            _ => None,
+        }
+    }
+}
+
+/// Returns the text with a capital letter at its start; `None` if it already has one.
+pub fn capital(text: &str) -> Option<String> {
+    let first = text.chars().next().filter(|first| first.is_lowercase())?;
+    Some(first.to_uppercase().chain(text.chars().skip(1)).collect())
+}
+
+fn filled(template: &'static str, arguments: Box<[Text]>) -> Text {
+    let mut english = String::with_capacity(arguments.iter().fold(template.len(), |sum, text| sum + text.len()));
+    let mut gaps = Vec::with_capacity(arguments.len());
+    for piece in pieces(template) {
+        english.push_str(match piece {
+            Piece::Words(words) => words,
+            Piece::Gap(name) => arguments.get(place_of(name, &mut gaps)).map_or("", Text::as_str),
+        });
+    }
+    Text { english: Cow::Owned(english), form: Form::Template(template, arguments) }
+}
+
+/// Returns the place of a gap's argument. `gaps` has the names so far, and gets a new one.
+fn place_of<'a>(name: &'a str, gaps: &mut Vec<&'a str>) -> usize {
+    gaps.iter().position(|known| *known == name).unwrap_or_else(|| {
+        gaps.push(name);
+        gaps.len() - 1
+    })
+}
+
+/// A part of a template.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Piece<'a> {
+    /// Words between gaps.
+    Words(&'a str),
+    /// The name of a gap.
+    Gap(&'a str),
+}
+
+/// Returns the parts of a template in order.
+pub fn pieces(template: &str) -> impl Iterator<Item = Piece<'_>> {
+    template
+        .split('{')
+        .enumerate()
+        .flat_map(|(n, part)| match part.split_once('}') {
+            Some((name, words)) if n > 0 => [Some(Piece::Gap(name)), Some(Piece::Words(words))],
+            _ => [Some(Piece::Words(part)), None],
+        })
+        .flatten()
+        .filter(|piece| *piece != Piece::Words(""))
+}
+
+/// Returns the argument for a gap. A name that occurs twice has one argument.
+pub fn argument<'a>(template: &str, arguments: &'a [Text], name: &str) -> Option<&'a Text> {
+    let mut gaps = Vec::new();
+    let place = pieces(template).find_map(|piece| match piece {
+        Piece::Gap(gap) => Some(place_of(gap, &mut gaps)).filter(|_| gap == name),
+        Piece::Words(_) => None,
+    });
+    arguments.get(place?)
+}
+
+/// Returns true if these are the names of the gaps of a template, in order. A name can occur twice.
+pub const fn names(template: &str, names: &[&str]) -> bool {
+    let template = template.as_bytes();
+    let (mut at, mut known) = (0, 0);
+    while at < template.len() {
+        if template[at] != b'{' {
+            at += 1;
+            continue;
+        }
+        let start = at + 1;
+        while at < template.len() && template[at] != b'}' {
+            at += 1;
+        }
+        let mut place = 0;
+        while place < names.len() && !is(template, start, at, names[place].as_bytes()) {
+            place += 1;
+        }
+        if at == template.len() || place == names.len() || place > known {
+            return false;
+        }
+        if place == known {
+            known += 1;
+        }
+    }
+    known == names.len()
+}
+
+const fn is(template: &[u8], start: usize, end: usize, name: &[u8]) -> bool {
+    let mut letter = 0;
+    while letter < name.len() && start + letter < end && template[start + letter] == name[letter] {
+        letter += 1;
+    }
+    letter == name.len() && start + letter == end
+}
+
+impl Deref for Text {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        &self.english
+    }
+}
+
+impl fmt::Display for Text {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(&self.english)
+    }
+}
+
+impl PartialEq for Text {
+    fn eq(&self, other: &Text) -> bool {
+        self.english == other.english
+    }
+}
+
+impl Eq for Text {}
+
+impl Hash for Text {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.english.hash(state);
+    }
+}
+
+impl PartialEq<str> for Text {
+    fn eq(&self, other: &str) -> bool {
+        self.as_str() == other
+    }
+}
+
+impl PartialEq<&str> for Text {
+    fn eq(&self, other: &&str) -> bool {
+        self.as_str() == *other
+    }
+}
+
+#[cfg(feature = "serde")]
+impl serde::Serialize for Text {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.english)
+    }
+}
+
+impl From<&'static str> for Text {
+    fn from(words: &'static str) -> Text {
+        Text { english: Cow::Borrowed(words), form: Form::Words }
+    }
+}
+
+impl From<String> for Text {
+    fn from(words: String) -> Text {
+        Text { english: Cow::Owned(words), form: Form::Words }
+    }
+}
+
+impl From<&String> for Text {
+    fn from(words: &String) -> Text {
+        Text::from(words.clone())
+    }
+}
+
+impl From<&Text> for Text {
+    fn from(text: &Text) -> Text {
+        text.clone()
+    }
+}
+
+impl From<Text> for String {
+    fn from(text: Text) -> String {
+        text.english.into_owned()
+    }
+}
+
+/// Implements the conversion for values that are written alike in each language.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! verbatim {
+    ($($kind:ty),*) => {
+        $(
+            impl From<$kind> for $crate::text::Text {
+                fn from(value: $kind) -> $crate::text::Text {
+                    $crate::text::Text::verbatim(value)
+                }
+            }
+
+            impl From<&$kind> for $crate::text::Text {
+                fn from(value: &$kind) -> $crate::text::Text {
+                    $crate::text::Text::verbatim(value)
+                }
+            }
+        )*
+    };
+}
+
+verbatim!(ServerId, Term, Index, Position, u8, u16, u32, u64, usize, i64);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sentence_reads_as_english_and_keeps_its_template() {
+        let (voter, candidate) = (ServerId(1), &ServerId(2));
+        let text = text!("{voter} votes for {candidate} in term {term}.", voter, candidate, term = Term(3));
+        assert_eq!(text, "S1 votes for S2 in term 3.");
+        assert_eq!(text.template(), Some("{voter} votes for {candidate} in term {term}."));
+        assert_eq!(
+            text!("{voter} votes for {candidate}: {voter} is free.", voter, candidate),
+            "S1 votes for S2: S1 is free."
+        );
+    }
+
+    #[test]
+    fn the_names_of_arguments_are_those_of_the_gaps_in_order() {
+        for (template, given, fits) in [
+            ("{a} and {b}", &["a", "b"][..], true),
+            ("{a} and {b}", &["b", "a"], false),
+            ("{a} and {b}", &["a"], false),
+            ("{a}", &["a", "b"], false),
+            ("{ab}", &["a"], false),
+            ("none", &[], true),
+            ("{a", &["a"], false),
+            ("{a}, {b} and {a}", &["a", "b"], true),
+            ("{a}, {b} and {a}", &["a", "b", "a"], false),
+        ] {
+            assert_eq!(names(template, given), fits, "{template} {given:?}");
+        }
+    }
+
+    #[test]
+    fn a_list_has_its_last_item_after_an_and() {
+        let servers = [ServerId(1), ServerId(2), ServerId(3)];
+        for (count, list) in [(0, ""), (1, "S1"), (2, "S1 and S2"), (3, "S1, S2 and S3")] {
+            assert_eq!(Text::list(&servers[..count]), list);
+        }
+    }
+
+    #[test]
+    fn sentences_and_capitals() {
+        let clause = text!("the log of {server} is empty.", server = ServerId(1));
+        let all = Text::sentences([clause.capital(), Text::default(), Text::from("Nothing follows.")]);
+        assert_eq!(all, "The log of S1 is empty. Nothing follows.");
+    }
+}

@@ -1,0 +1,141 @@
+//! Numbers, times, sizes and speeds as a scenario writes them.
+
+use alloc::format;
+use alloc::string::String;
+use core::fmt;
+
+use raft_core::Time;
+
+use super::MAX_TIME;
+
+/// Returns the number in `S3` or `C2`.
+#[doc(hidden)]
+pub fn named(text: &str, letter: char) -> Option<u32> {
+    let digits = text.strip_prefix(letter)?;
+    let plain = !digits.is_empty() && digits.len() <= 9 && !digits.starts_with('0');
+    digits.bytes().all(|byte| byte.is_ascii_digit()).then_some(())?;
+    plain.then(|| digits.parse().ok()).flatten()
+}
+
+/// Parses a number that has only decimal digits.
+#[doc(hidden)]
+pub fn number(text: &str) -> Option<u64> {
+    text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok()).flatten()
+}
+
+/// The reason why a word is not a time.
+#[derive(Debug)]
+#[doc(hidden)]
+pub enum NoTime {
+    TooFine,
+    TooLong,
+    Other,
+}
+
+/// Parses `250us`, `20ms`, `1.5s`.
+#[doc(hidden)]
+pub fn time(text: &str) -> core::result::Result<Time, NoTime> {
+    let unit = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(NoTime::Other)?;
+    let (amount, unit) = text.split_at(unit);
+    let decimals = match unit {
+        "us" => 0,
+        "ms" => 3,
+        "s" => 6,
+        _ => return Err(NoTime::Other),
+    };
+    let (whole, part) = match amount.split_once('.') {
+        Some((_, "")) => return Err(NoTime::Other),
+        Some((whole, part)) => (whole, part.trim_end_matches('0')),
+        None => (amount, ""),
+    };
+    if whole.is_empty() || part.contains('.') {
+        return Err(NoTime::Other);
+    }
+    if part.len() > decimals {
+        return Err(NoTime::TooFine);
+    }
+    let scale = |n: u64, places: usize| n.checked_mul(10u64.pow(places as u32));
+    let whole = number(whole).and_then(|n| scale(n, decimals)).ok_or(NoTime::TooLong)?;
+    let part =
+        if part.is_empty() { 0 } else { number(part).and_then(|n| scale(n, decimals - part.len())).unwrap_or(0) };
+    whole.checked_add(part).filter(|us| *us <= MAX_TIME.0).map(Time).ok_or(NoTime::TooLong)
+}
+
+/// Formats a length of time for a reader, shorter than it is exact: `231 ms`, `1.5 s`.
+pub fn length(time: Time) -> String {
+    match time.0 {
+        us if us < 1_000 => format!("{us} µs"),
+        us if us < 10_000 => format!("{}.{} ms", us / 1_000, us % 1_000 / 100),
+        us if us < 1_000_000 => format!("{} ms", us / 1_000),
+        us => format!("{}.{} s", us / 1_000_000, us % 1_000_000 / 100_000),
+    }
+}
+
+/// A number of bytes, printed in the largest unit that divides it: `64KiB`, `1500B`.
+#[derive(Clone, Copy)]
+pub(crate) struct Bytes(pub(crate) u32);
+
+impl fmt::Display for Bytes {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let units = [(1 << 20, "MiB"), (1_000_000, "MB"), (1 << 10, "KiB"), (1_000, "KB"), (1, "B")];
+        let fits = units.into_iter().find(|(size, _)| self.0 >= *size && self.0.is_multiple_of(*size));
+        let (size, unit) = fits.unwrap_or((1, "B"));
+        write!(f, "{}{unit}", self.0 / size)
+    }
+}
+
+/// The playback speed of the page, simulated time per real time, as a reduced ratio.
+///
+/// ```
+/// use raft_sim_scenario::Speed;
+/// assert_eq!(Speed::parse("0.05"), Speed::new(1, 20));
+/// ```
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Speed {
+    pub(crate) numerator: u32,
+    pub(crate) denominator: u32,
+}
+
+impl Speed {
+    /// Returns a ratio; `None` outside 1/1000 to 100, or if a part is above a million.
+    pub fn new(numerator: u32, denominator: u32) -> Option<Speed> {
+        let (n, d) = (u64::from(numerator), u64::from(denominator));
+        let fits = n > 0 && d > 0 && n.max(d) <= 1_000_000 && n * 1_000 >= d && n <= d * 100;
+        let divisor = gcd(numerator, denominator);
+        fits.then(|| Speed { numerator: numerator / divisor, denominator: denominator / divisor })
+    }
+
+    /// Returns the simulated part.
+    pub fn numerator(self) -> u32 {
+        self.numerator
+    }
+
+    /// Returns the real part.
+    pub fn denominator(self) -> u32 {
+        self.denominator
+    }
+
+    /// Parses `1/20`, `2` or `0.5`, with at most three decimals.
+    pub fn parse(text: &str) -> Option<Speed> {
+        let small = |text: &str| number(text).and_then(|n| u32::try_from(n).ok());
+        if let Some((numerator, denominator)) = text.split_once('/') {
+            return Speed::new(small(numerator)?, small(denominator)?);
+        }
+        let (whole, part) = text.split_once('.').unwrap_or((text, "0"));
+        let scale = 10u32.pow(u32::try_from(part.len()).ok().filter(|places| *places <= 3)?);
+        Speed::new(small(whole)?.checked_mul(scale)?.checked_add(small(part)?)?, scale)
+    }
+}
+
+impl fmt::Display for Speed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.denominator {
+            1 => write!(f, "{}", self.numerator),
+            denominator => write!(f, "{}/{denominator}", self.numerator),
+        }
+    }
+}
+
+fn gcd(a: u32, b: u32) -> u32 {
+    if b == 0 { a.max(1) } else { gcd(b, a % b) }
+}

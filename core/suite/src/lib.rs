@@ -1,0 +1,46 @@
+//! The test suite for programs: implementations of Raft in any language, connected through a protocol.
+//!
+//! The engine runs them like its own servers, and checks only what they do and report. This crate has no processes:
+//! [`Programs`] is the connection to them.
+//!
+//! - `protocol`: inputs and answers as lines of JSON (feature `programs`).
+//! - `timers`: a possible cause of a run without progress.
+//! - [`expected`](mod@expected): the behaviour of Raft where a program went wrong.
+//! - [`run`]: a scenario on live programs; `records`: everything that happened.
+//! - `recording`: the file of a run (feature `programs`).
+//! - `refused`: the statements that need the Raft of this project.
+//! - [`stages`]: the test suite; [`schedule`]: random faults for its searches.
+//! - [`shorten`](mod@shorten): the shortest scenario that still fails; `failure`: a failed run (feature `programs`).
+//! - `runner`: the tests of a stage, and their verdicts (feature `programs`).
+//!
+//! Programs should depend on `raft-sim`, whose paths stay the same in each version.
+#![no_std]
+
+extern crate alloc;
+#[macro_use]
+extern crate raft_sim_scenario;
+
+mod timers;
+pub mod expected;
+#[cfg(feature = "programs")]
+pub mod protocol;
+#[cfg(feature = "programs")]
+pub mod recording;
+pub(crate) mod records;
+mod refused;
+pub mod run;
+pub mod schedule;
+pub mod stages;
+pub mod shorten;
+#[cfg(feature = "programs")]
+pub mod failure;
+#[cfg(feature = "programs")]
+pub mod runner;
+
+#[cfg(test)]
+mod tests;
+
+pub use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Programs, Report, Terms};
+pub use records::{Record, What};
+pub use refused::{Refusal, refused};
+pub use run::{Played, play};

@@ -1,0 +1,56 @@
+//! The records of a run: everything that happened, in order.
+
+use alloc::string::String;
+use alloc::sync::Arc;
+
+use raft_core::{ServerId, Time};
+use raft_sim_scenario::programs::contract::{Answer, Input};
+
+/// Something that happened.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Record {
+    /// The time.
+    pub at: Time,
+    /// The event.
+    pub what: What,
+}
+
+/// An event of a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum What {
+    /// A program got an input and answered. Without an answer it failed.
+    Step {
+        /// Its server.
+        server: ServerId,
+        /// The input.
+        input: Input,
+        /// The answer.
+        answer: Option<Answer>,
+    },
+    /// An action of the scenario, as its text.
+    Act(String),
+    /// A request or an answer, as a sentence.
+    Client(String),
+    /// A message leaves for another server.
+    Sends {
+        /// Its number in the run.
+        flight: u64,
+        /// The sender.
+        from: ServerId,
+        /// The receiver.
+        to: ServerId,
+        /// The message, as the sender wrote it.
+        body: Arc<str>,
+    },
+    /// The message with this number reaches its receiver.
+    Arrives(u64),
+    /// A server crashes.
+    Crashes(ServerId),
+}
+
+impl What {
+    /// Returns true for the events that only a picture of the run needs.
+    pub fn is_of_picture(&self) -> bool {
+        matches!(self, What::Sends { .. } | What::Arrives(_) | What::Crashes(_))
+    }
+}

@@ -1,0 +1,256 @@
+//! Tests of the world for programs outside, with small programs made of functions.
+
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+use raft_core::{Index, RoleName, ServerId, Term, Time};
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::parse;
+
+use super::records::What;
+use super::run::{Played, play};
+use super::{Answer, Effect, Fault, Input, Programs, Report};
+
+/// Programs that follow one function each. The state is the number of inputs so far.
+struct Simple<F>(F, BTreeMap<ServerId, usize>);
+
+impl<F: FnMut(ServerId, usize, &Input) -> Answer> Programs for Simple<F> {
+    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
+        let count = self.1.entry(server).or_default();
+        *count += 1;
+        Ok(self.0(server, *count, input))
+    }
+
+    fn stop(&mut self, server: ServerId) {
+        self.1.remove(&server);
+    }
+}
+
+fn played(steps: &str, program: impl FnMut(ServerId, usize, &Input) -> Answer) -> Played {
+    let text = alloc::format!("raft 1\nservers 3\n{steps}\n");
+    play(&parse(&text).expect("a scenario").scenario, &mut Simple(program, BTreeMap::new()))
+}
+
+fn effects(effects: impl Into<Vec<Effect>>) -> Answer {
+    Answer { effects: effects.into(), ..Answer::default() }
+}
+
+fn leads(term: u64) -> Answer {
+    let report = Report { role: Some(RoleName::Leader), term: Some(Term(term)), ..Report::default() };
+    Answer { report, ..Answer::default() }
+}
+
+#[test]
+fn two_leaders_of_one_term_are_a_problem() {
+    let run = played("after 1s expect safe", |_, _, _| leads(1));
+    let (first, second) = (ServerId(1), ServerId(2));
+    assert_eq!(run.problem, Some(Problem::TwoLeaders { term: Term(1), first, second }));
+    assert_eq!(played("after 1s expect safe", |id, _, _| leads(id.0.into())).problem, None);
+}
+
+#[test]
+fn a_term_that_a_crash_erases_is_a_problem() {
+    // The program never writes, and its term is the number of its inputs.
+    let timer = |_: ServerId, count: usize, _: &Input| Answer {
+        report: Report { term: Some(Term(count as u64)), ..Report::default() },
+        ..effects([Effect::SetTimer { timer: "election".into(), after: Time::millis_range(10, 11) }])
+    };
+    let run = played("at 45ms crash S1\nrestart S1", timer);
+    assert_eq!(run.problem, Some(Problem::TermDecreased { server: ServerId(1), from: Term(5), to: Term(1) }));
+}
+
+#[test]
+fn a_write_without_a_number_delays_what_follows() {
+    let mut heard = Vec::new();
+    let run = played("set fsync 7ms\nset latency 1ms\nat 100ms", |id, _, input| match input {
+        Input::Start(_) if id == ServerId(1) => effects([
+            Effect::Write { id: None, data: [("a".into(), Some("1".into()))].into() },
+            Effect::Send { to: ServerId(2), kind: None, body: "{}".into() },
+        ]),
+        input => {
+            heard.push(input.clone());
+            Answer::default()
+        }
+    });
+    assert_eq!(run.problem, None);
+    let arrival =
+        run.records.iter().find(|record| matches!(&record.what, What::Step { input: Input::Message { .. }, .. }));
+    assert_eq!(arrival.map(|record| record.at), Some(Time::millis(8)));
+}
+
+#[test]
+fn a_crash_loses_unfinished_writes_only() {
+    let mut disks = Vec::new();
+    let run = played("set fsync 10ms\nat 15ms crash S1\nrestart S1\nat 50ms", |id, _, input| {
+        let Input::Start(start) = input else { return Answer::default() };
+        if id != ServerId(1) {
+            return Answer::default();
+        }
+        disks.push(start.disk.len());
+        let write = |key: &str, id| Effect::Write { id: Some(id), data: [(key.into(), Some("1".into()))].into() };
+        effects([write("first", 1), write("second", 2)])
+    });
+    assert_eq!((run.problem, disks), (None, [0, 1].into()));
+}
+
+#[test]
+fn servers_that_apply_different_commands_are_a_problem() {
+    let run =
+        played("at 0ms write x=1 to S1\nafter 1s write x=2 to S2\nafter 1s expect safe", |_, _, input| match input {
+            Input::Command { command, .. } => effects([Effect::Apply { index: Index(1), command: command.clone() }]),
+            _ => Answer::default(),
+        });
+    assert!(matches!(run.problem, Some(Problem::AppliedDifferently { server: ServerId(2), .. })), "{:?}", run.problem);
+}
+
+#[test]
+fn every_scenario_of_the_suite_has_a_meaning_here() {
+    for stage in super::stages::STAGES {
+        assert!(stage.scenarios().count() > 1, "{}", stage.name);
+        for scenario in stage.scenarios() {
+            assert_eq!(super::refused(&scenario), None, "{}", scenario.title);
+        }
+    }
+}
+
+/// Two servers that answer each message with a message never come to rest. The run ends early, and names them.
+#[test]
+fn servers_that_answer_each_other_without_end_are_named() {
+    let send = |id: ServerId, kind: &str| {
+        let body = alloc::format!("{{\"type\":\"{kind}\"}}").into();
+        Effect::Send { to: ServerId(3 - id.0), kind: None, body }
+    };
+    let run = played("set latency 1ms\nafter 60s", |id, _, input| match (id.0, input) {
+        (1, Input::Start(_)) => effects([send(id, "ping")]),
+        (1, Input::Message { .. }) => effects([send(id, "ping"), send(id, "ping")]),
+        (2, Input::Message { .. }) => effects([send(id, "pong")]),
+        _ => Answer::default(),
+    });
+    let problem = run.problem.expect("a problem");
+    assert_eq!((problem.kind(), run.end), ("no rest", Time::millis(20)));
+    let text = alloc::string::ToString::to_string(&problem);
+    assert!(text.ends_with("The last one is \"ping\", and follows the message \"pong\" from S2."), "{text}");
+}
+
+#[test]
+fn a_timer_in_seconds_instead_of_milliseconds_is_named() {
+    let timer = |_: ServerId, _: usize, _: &Input| {
+        effects([Effect::SetTimer { timer: "election".into(), after: Time(150)..Time(300) }])
+    };
+    let text = alloc::format!("{}", played("after 60s", timer).problem.expect("a problem"));
+    assert!(text.starts_with("The timer \"election\" of S") && text.ends_with("in milliseconds."), "{text}");
+}
+
+/// A server that gets a snapshot after each command, and applies the next one after a restart.
+#[test]
+fn a_missing_restore_is_named() {
+    let steps =
+        "set snapshot-every 1\nat 0ms write x=1 to S1\nafter 1s crash S1\nrestart S1\nwrite x=2 to S1\nafter 1s";
+    let mut last = 0;
+    let run = played(steps, |_, _, input| match input {
+        Input::Start(_) => {
+            Answer { supports: super::Feature::ALL.map(|(feature, _)| feature).into(), ..Answer::default() }
+        }
+        Input::Command { command, .. } => {
+            last += 1;
+            effects([Effect::Apply { index: Index(last), command: command.clone() }])
+        }
+        _ => Answer::default(),
+    });
+    assert_eq!(run.problem, Some(Problem::NotRestored { server: ServerId(1), snapshot: Index(1) }));
+}
+
+#[test]
+fn a_condition_that_must_not_hold_is_answered_with_the_state_that_makes_it_true() {
+    let apply = |_: ServerId, _: usize, input: &Input| match input {
+        Input::Command { command, .. } => effects([Effect::Apply { index: Index(1), command: command.clone() }]),
+        _ => leads(1),
+    };
+    for (condition, expected) in [
+        ("not C1 got ok", "The scenario expects \"not C1 got ok\", but C1 got ok."),
+        ("not S1 x = 1", "The scenario expects \"not S1 x = 1\", but S1 has x = 1."),
+        ("not S1 is leader", "The scenario expects \"not S1 is leader\", but S1 is the leader of term 1."),
+    ] {
+        let steps = alloc::format!("at 0ms write x=1 to S1\nafter 1s expect {condition}");
+        let run = played(&steps, |id, count, input| match id.0 {
+            1 => apply(id, count, input),
+            _ => Answer::default(),
+        });
+        assert_eq!(alloc::format!("{}", run.problem.expect("a problem")), expected);
+    }
+}
+
+#[test]
+fn a_shortened_scenario_has_no_repairs_of_faults_that_are_gone() {
+    let text = "raft 1\nservers 3\nat 0ms isolate S1\nat 1ms heal\nset loss 0%\nclock S1 x1\nat 2ms write x=1\nexpect C1 got ok within 5s\n";
+    let scenario = parse(text).expect("a scenario").scenario;
+    let problem = Problem::Expected { condition: "C1 got ok within 5s".into(), found: "".into() };
+    let shortest = super::shorten::shorten(&scenario, &problem, 100, |_| true);
+    assert_eq!(
+        raft_sim_scenario::format(&shortest),
+        "raft 1\nservers 3\nat 2ms\n  write x=1\n  expect C1 got ok within 5s\n"
+    );
+}
+
+#[test]
+fn a_program_without_any_progress_loses_all_faults_in_one_run() {
+    let steps = "at 0ms isolate S1\nat 1ms crash S2\nat 2ms heal\nrestart S2\nexpect one leader within 1s";
+    let run = played(steps, |_, _, _| Answer::default());
+    let shortest = super::shorten::shorten(&run.scenario, &run.problem.expect("no leader"), 1, |_| true);
+    let left: Vec<_> = shortest.steps.iter().flat_map(|step| &step.actions).collect();
+    assert!(matches!(left[..], [raft_sim_scenario::Action::Expect { .. }]), "{left:?}");
+}
+
+#[test]
+fn a_timer_that_does_not_fit_its_role_explains_a_run_without_progress() {
+    use RoleName::{Candidate, Follower, Leader};
+    // The role of S1 and the timers that it sets, in its first answer and in each later one.
+    type Steps = [(RoleName, &'static [&'static str]); 2];
+    let cases: [(Steps, Option<&str>); 6] = [
+        ([(Leader, &["heartbeat"]), (Leader, &[])], Some("is the leader and has no heartbeat timer")),
+        ([(Follower, &["election"]), (Candidate, &[])], Some("is not the leader and has no election timer")),
+        ([(Leader, &["election", "heartbeat"]), (Candidate, &["election"])], Some("gives up its own term")),
+        ([(Follower, &["heartbeat", "election"]), (Follower, &["election"])], Some("sends heartbeats, although")),
+        ([(Leader, &["heartbeat"]); 2], None),
+        ([(Follower, &["tick"]), (Leader, &["tick"])], None),
+    ];
+    for (steps, cause) in cases {
+        let run = played("at 1s expect C1 got ok", |id, count, _| {
+            let (role, timers) = if id == ServerId(1) { steps[usize::from(count > 1)] } else { return effects([]) };
+            let set = |timer: &&str| Effect::SetTimer { timer: (*timer).into(), after: Time(100_000)..Time(100_000) };
+            let send = Effect::Send { to: ServerId(2), kind: None, body: "{}".into() };
+            let report = Report { role: Some(role), term: Some(Term(1)), ..Report::default() };
+            Answer { report, ..effects(Vec::from_iter(timers.iter().map(set).chain([send]))) }
+        });
+        let text = alloc::format!("{}", run.problem.expect("a problem"));
+        let found = text.split_once("A possible cause: at 100ms, S1 ").map(|(_, found)| found);
+        assert_eq!(text.contains("possible cause"), cause.is_some(), "{text}");
+        assert!(cause.is_none_or(|cause| found.is_some_and(|found| found.starts_with(cause))), "{text}");
+    }
+}
+
+#[test]
+fn the_story_has_a_leader_that_gives_up_and_no_entry_that_comes_from_the_disk() {
+    let run = played("at 1s expect safe", |id, count, _| {
+        let role = if id == ServerId(1) && count == 1 { RoleName::Leader } else { RoleName::Follower };
+        let log = super::Terms { first: Index(1), terms: [Term(1)].into() };
+        let report = Report { role: Some(role), term: Some(Term(1)), log: Some(log), ..Report::default() };
+        let timer = Effect::SetTimer { timer: "election".into(), after: Time::millis_range(100, 101) };
+        Answer { report, ..effects([timer]) }
+    });
+    let mut trace = raft_sim_engine::world::event_log::Trace::new();
+    assert!(raft_sim_engine::world::run::Run::new(run.scenario.into(), &mut trace).finish(1_000, &mut trace));
+    let story = Vec::from_iter(trace.drain().map(|record| raft_sim_explain::narration::line(&record).text));
+    let count = |words: &str| story.iter().filter(|line| line.contains(words)).count();
+    assert_eq!((count("S1 steps down, without a higher term"), count("steps down"), count("stores")), (1, 1, 0));
+}
+
+#[test]
+fn index_0_is_not_taken_for_an_entry_that_is_applied_twice() {
+    let run = played("at 0ms write x=1 to S1\nafter 1s expect safe", |_, _, input| match input {
+        Input::Command { command, .. } => effects([Effect::Apply { index: Index(0), command: command.clone() }]),
+        _ => Answer::default(),
+    });
+    let text = alloc::format!("{}", run.problem.expect("a problem"));
+    assert_eq!(text, "S1 applied index 0. The first entry of the log has index 1.");
+}

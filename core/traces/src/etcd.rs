@@ -1,0 +1,134 @@
+//! The output of the interaction tests of etcd's raft library: `> 1 handling Ready` and the writes that follow. Only
+//! these lines are read, because a server can rely only on data that it has written.
+
+use raft_core::{Index, Position, ServerId, Term};
+
+use super::lines::payload;
+use super::tidy::leading_digits;
+use super::{Basis, Event, Reader, TraceError};
+
+/// The current position in the output.
+#[derive(Default)]
+pub(crate) struct State {
+    /// The server of the current Ready.
+    server: Option<ServerId>,
+    /// True in the list after `Entries:`.
+    in_entries: bool,
+    /// The changes that apply after the entries of the same Ready are stored.
+    leads: bool,
+    commit: Option<u64>,
+}
+
+impl State {
+    /// Reads a line.
+    pub(crate) fn read(&mut self, line: &str, reader: &mut Reader) -> Result<(), TraceError> {
+        let line = line.trim();
+        if line.contains("log-level none") || line.contains("log-level=none") {
+            reader.did(ServerId(0), Event::LookAway, Basis::Said);
+        }
+        let mut words = line.split_whitespace();
+        match (words.next(), words.next(), words.next()) {
+            (Some(">"), Some(server), what) => {
+                self.end(reader)?;
+                self.server = if what == Some("handling") { Some(reader.server_or_error(server)?) } else { None };
+            }
+            (Some("process-ready"), Some(server), None) => {
+                self.end(reader)?;
+                self.server = Some(reader.server_or_error(server)?);
+            }
+            (Some("INFO"), Some("newRaft"), Some(server)) => {
+                self.end(reader)?;
+                // The library writes hexadecimal numbers, and the test decimal ones.
+                let server =
+                    u64::from_str_radix(server, 16).map_or_else(|_| server.into(), |id| alloc::format!("{id}"));
+                let id = reader.server_or_error(&server)?;
+                started(line, id, reader)?;
+            }
+            (Some("HardState"), ..) => self.hard_state(line, reader)?,
+            (Some("Snapshot"), ..) if self.server.is_some() => {
+                if let (Some(id), Some(index), Some(term)) = (self.server, field(line, "Index:"), field(line, "Term:"))
+                {
+                    let at = position(term, index, reader)?;
+                    reader.did(id, Event::Snapshot(at), Basis::Said);
+                }
+            }
+            // In CockroachDB's fork the leader is a part of the hard state.
+            (Some(first), ..) if first.starts_with("Lead:") || first.starts_with("State:") => {
+                self.leads = line.contains("State:StateLeader");
+            }
+            (Some("Entries:"), None, _) => self.in_entries = true,
+            (Some("Messages:" | "CommittedEntries:" | "Responses:" | "Processing:"), ..) | (None, ..) => {
+                self.end(reader)?
+            }
+            (Some(entry), ..) if self.in_entries => self.entry(entry, line, reader)?,
+            _ => reader.passed += 1,
+        }
+        Ok(())
+    }
+
+    /// Applies the leadership and the commit index after the entries.
+    pub(crate) fn end(&mut self, reader: &mut Reader) -> Result<(), TraceError> {
+        self.in_entries = false;
+        let (leads, commit) = (core::mem::take(&mut self.leads), self.commit.take());
+        let Some(id) = self.server else { return Ok(()) };
+        if leads {
+            reader.did(id, Event::Leads(None), Basis::Said);
+        }
+        if let Some(commit) = commit {
+            reader.did(id, Event::Commit(Index(commit)), Basis::Said);
+        }
+        Ok(())
+    }
+
+    fn hard_state(&mut self, line: &str, reader: &mut Reader) -> Result<(), TraceError> {
+        let Some(id) = self.server else { return Ok(()) };
+        if let Some(term) = field(line, "Term:") {
+            let term = Term(reader.number("term", term)?);
+            reader.did(id, Event::Term(term), Basis::Said);
+            if let Some(vote) = field(line, "Vote:").filter(|vote| *vote > 0) {
+                let to = reader.server_or_error(&alloc::format!("{vote}"))?;
+                reader.did(id, Event::Vote(term, to), Basis::Said);
+            }
+        }
+        self.commit = field(line, "Commit:").map(|commit| reader.number("index", commit)).transpose()?;
+        Ok(())
+    }
+
+    /// Reads `1/12 EntryNormal "x"`: term, index and value.
+    fn entry(&mut self, entry: &str, line: &str, reader: &mut Reader) -> Result<(), TraceError> {
+        let numbers = entry.split_once('/').and_then(|(term, index)| Some((term.parse().ok()?, index.parse().ok()?)));
+        let (Some(id), Some((term, index))) = (self.server, numbers) else {
+            reader.passed += 1;
+            return Ok(());
+        };
+        let at = position(term, index, reader)?;
+        reader.did(id, Event::Append(at, payload(Some(line[entry.len()..].trim()))), Basis::Said);
+        Ok(())
+    }
+}
+
+/// Reads `newRaft 1 [peers: [1,2,3], term: 0, commit: 2, applied: 2, lastindex: 2, lastterm: 1]`: the start of a server
+/// with the content of its disk.
+fn started(line: &str, id: ServerId, reader: &mut Reader) -> Result<(), TraceError> {
+    reader.did(id, Event::Restart, Basis::Said);
+    if let (Some(index), Some(term)) = (field(line, "lastindex:"), field(line, "lastterm:")) {
+        let at = position(term, index, reader)?;
+        if !reader.logged.contains(&id) && index > 0 {
+            reader.did(id, Event::Snapshot(at), Basis::Said);
+        }
+    }
+    if let Some(term) = field(line, " term:") {
+        let term = Term(reader.number("term", term)?);
+        reader.did(id, Event::Term(term), Basis::Said);
+    }
+    Ok(())
+}
+
+fn position(term: u64, index: u64, reader: &Reader) -> Result<Position, TraceError> {
+    Ok(Position { term: Term(reader.number("term", term)?), index: Index(reader.number("index", index)?) })
+}
+
+/// Returns the number after a name.
+fn field(line: &str, name: &str) -> Option<u64> {
+    leading_digits(line.split_once(name)?.1.trim_start()).parse().ok()
+}

@@ -1,0 +1,79 @@
+//! The log of hashicorp/raft in Consul, Nomad, Vault and rqlite: `entering leader state: leader="Node at 10.0.1.2:8300
+//! [Leader]"`, and in older versions `Node at 10.0.1.2:8300 [Leader] entering Leader state`. As JSON, the lines do not
+//! contain the server.
+
+use alloc::string::ToString;
+
+use super::tidy::term_after;
+use super::{Event, Reader};
+
+/// Reads a line. Returns true if it contains a fact.
+pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
+    // Consul and Nomad often run on the same machines.
+    if let Some(program) = program(line) {
+        reader.of_program(program);
+    }
+    if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
+        name_servers(configuration, reader);
+        return false;
+    }
+    let term = || term_after(line, "term=").or_else(|| term_after(line, "in term "));
+    if let Some((_, id)) = line.split_once("voting for self: term=").and_then(|(_, rest)| rest.split_once(" id="))
+        && reader.names.known(id.trim()).is_some()
+        && let (Some(term), Some(own)) = (term(), reader.server(id.trim()))
+    {
+        return !line.contains("pre-voting") && reader.serves(id.trim(), Event::Vote(term, own));
+    }
+    let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
+    let node = word(line, "Node at ").or(reader.home()).map(ToString::to_string);
+    let (Some(role), Some(node)) = (role, node.as_deref()) else { return false };
+    match role {
+        "follower" | "Follower" => {
+            if let Some(leader) = word(line, "leader-address=").or_else(|| word(line, "leader=")) {
+                reader.are_peers(node, leader);
+            }
+            reader.serves(node, Event::Follows)
+        }
+        "candidate" | "Candidate" => {
+            // The server may only ask for pre-votes. It is then still in the previous term.
+            let term = term().unwrap_or_default();
+            reader.stands(node, term);
+            reader.serves(node, Event::Campaigns(term))
+        }
+        "leader" | "Leader" => {
+            let term = reader.stood(node);
+            reader.serves(node, Event::Leads(term))
+        }
+        _ => false,
+    }
+}
+
+/// Reads `{Suffrage:Voter ID:2e524113-7caf Address:10.0.1.2:8300} …`, because each server has two names.
+fn name_servers(configuration: &str, reader: &mut Reader) {
+    let mut first = None;
+    for server in configuration.split("ID:").skip(1) {
+        let Some((id, rest)) = server.split_once(" Address:") else { continue };
+        if let Some(address) = rest.split(['}', ' ']).next() {
+            reader.names.join(address, id);
+            reader.are_peers(first.get_or_insert(address), address);
+        }
+    }
+}
+
+/// Returns the program that a line belongs to, by the name of its logger: `nomad.raft: …`, `@module=storage.raft`.
+fn program(line: &str) -> Option<&str> {
+    let (before, _) = line.split_once(".raft: ").or_else(|| line.split_once("@module=")?.1.split_once(".raft"))?;
+    let name = before.rsplit([' ', ']']).next()?;
+    Some(match name {
+        "agent.server" | "consul" => "Consul",
+        "nomad" => "Nomad",
+        "storage" => "Vault",
+        name => name,
+    })
+}
+
+/// Returns the word after a label.
+fn word<'a>(line: &'a str, label: &str) -> Option<&'a str> {
+    let (_, rest) = line.split_once(label)?;
+    rest.split([' ', '"']).next().filter(|name| !name.is_empty())
+}

@@ -1,0 +1,146 @@
+//! The names of the servers in a log.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::string::{String, ToString};
+
+use raft_core::ServerId;
+use raft_sim_scenario::characters::is_forbidden;
+
+use super::MOST_SERVERS;
+
+/// The maximum number of stored spellings.
+const MOST_SPELLINGS: usize = 8 * MOST_SERVERS;
+
+/// The servers of a log with their names.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Names {
+    by_name: BTreeMap<String, ServerId>,
+    by_id: BTreeMap<ServerId, String>,
+}
+
+impl Names {
+    /// Returns the server with a name. `S2`, `s2` and `2` are the server S2, unless another server has that number.
+    /// Other names get free numbers. Returns `None` if there are too many servers.
+    pub(crate) fn find(&mut self, name: &str) -> Option<ServerId> {
+        if let Some(known) = self.by_name.get(name) {
+            return Some(*known);
+        }
+        let id = match self.spelled_otherwise(name) {
+            Some(id) => id,
+            None if self.by_id.len() == MOST_SERVERS => return None,
+            None => {
+                let own = number(name).filter(|n| *n < 1_000).and_then(|n| n.try_into().ok()).map(ServerId);
+                let free = |id: &ServerId| !self.by_id.contains_key(id);
+                let id = own.filter(free).or_else(|| (1_000..).map(ServerId).find(free))?;
+                self.by_id.insert(id, short(name));
+                id
+            }
+        };
+        if self.by_name.len() < MOST_SPELLINGS {
+            self.by_name.insert(name.to_string(), id);
+        }
+        Some(id)
+    }
+
+    /// Returns the server that has this name in another case, or whose number is written without the rest of the name.
+    fn spelled_otherwise(&self, name: &str) -> Option<ServerId> {
+        let same = self.by_id.iter().find(|(_, known)| known.eq_ignore_ascii_case(name)).map(|(id, _)| *id);
+        same.or_else(|| {
+            let wanted = number(name)?;
+            let bare = |name: &str| name.bytes().all(|byte| byte.is_ascii_digit());
+            let mut alike =
+                self.by_id.iter().filter(|(_, known)| number(known) == Some(wanted) && (bare(known) || bare(name)));
+            alike.next().filter(|_| alike.next().is_none()).map(|(id, _)| *id)
+        })
+    }
+
+    /// Returns the server with this name.
+    pub(crate) fn known(&self, name: &str) -> Option<ServerId> {
+        self.by_name.get(name).copied()
+    }
+
+    /// Adds another name of a server. A known name keeps its server.
+    pub(crate) fn join(&mut self, name: &str, other: &str) {
+        let known = self.by_name.get(name).or(self.by_name.get(other)).copied();
+        if let Some(id) = known.or_else(|| self.find(name)) {
+            for name in [name, other] {
+                if self.by_name.len() < MOST_SPELLINGS {
+                    self.by_name.entry(name.to_string()).or_insert(id);
+                }
+            }
+        }
+    }
+
+    /// Replaces the displayed name of a server.
+    pub(crate) fn rename(&mut self, name: &str, new: &str) {
+        self.join(name, new);
+        let taken = self.by_id.values().any(|known| known == new);
+        if let Some(known) = self.by_name.get(name).and_then(|id| self.by_id.get_mut(id)).filter(|_| !taken) {
+            *known = short(new);
+        }
+    }
+
+    /// Removes all servers except these.
+    pub(crate) fn keep(&mut self, servers: &BTreeSet<ServerId>) {
+        self.by_id.retain(|id, _| servers.contains(id));
+    }
+
+    /// Returns true if two servers have the same name apart from their numbers, such as `kv-0` and `kv-1`.
+    pub(crate) fn are_alike(&self, first: ServerId, second: ServerId) -> bool {
+        stem(self.name(first)).is_some_and(|first| stem(self.name(second)) == Some(first))
+    }
+
+    /// Returns true if two servers have numbers in different families, such as `orders-0` and `users-1`. They can belong
+    /// to different clusters.
+    pub(crate) fn are_apart(&self, first: ServerId, second: ServerId) -> bool {
+        family(self.name(first)).is_some_and(|first| family(self.name(second)).is_some_and(|second| first != second))
+    }
+
+    /// Returns the name of a server in the log.
+    pub(crate) fn name(&self, id: ServerId) -> &str {
+        self.by_id.get(&id).map_or("?", String::as_str)
+    }
+
+    /// Returns all servers in order.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = ServerId> + '_ {
+        self.by_id.keys().copied()
+    }
+}
+
+/// Returns a name in its displayed form.
+fn short(name: &str) -> String {
+    name.chars().filter(|c| !is_forbidden(*c)).take(40).collect()
+}
+
+/// Returns the number at the end of a name without another number: 2 for `S2`, `node-2` and `2`.
+fn number(name: &str) -> Option<u64> {
+    name.trim_start_matches(|c: char| c.is_ascii_alphabetic() || "-_# ".contains(c)).parse().ok()
+}
+
+/// Returns a name without its number. `node1`, `S1` and `1` are alike. An address or a long number such as
+/// `8e9e05c52164694d` can belong to any cluster.
+pub(crate) fn stem(name: &str) -> Option<&str> {
+    let is_id = name.len() > 8 && name.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
+    let is_other = is_id || name.contains(':') || name.matches('.').count() > 2;
+    (!is_other).then(|| unnumbered(name)).map(without_common)
+}
+
+/// Returns a name without its last number: `kv-100` for `kv-100-1`. `None` if it has no number.
+fn family(name: &str) -> Option<&str> {
+    let rest = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    (rest.len() < name.len() && !rest.contains(':')).then(|| without_common(rest.trim_end_matches(['-', '_'])))
+}
+
+/// Returns nothing for a word that servers of any cluster have.
+fn without_common(stem: &str) -> &str {
+    match stem {
+        "node" | "server" | "raft" | "peer" | "member" | "replica" => "",
+        stem if stem.len() < 2 => "",
+        stem => stem,
+    }
+}
+
+/// Returns a name without the number at its end.
+pub(crate) fn unnumbered(name: &str) -> &str {
+    name.trim_end_matches(|c: char| c.is_ascii_digit() || "-_".contains(c))
+}

@@ -1,0 +1,41 @@
+//! The servers that belong to one cluster, according to a log. A log can have the lines of several clusters, whose
+//! servers lead the same terms.
+
+use alloc::collections::BTreeMap;
+
+use raft_core::ServerId;
+
+/// The known connections between servers, for each Raft group.
+#[derive(Debug, Default)]
+pub(crate) struct Peers(BTreeMap<(u32, ServerId), ServerId>);
+
+/// A server that stands for a whole cluster. No server of a log has this number.
+const ALL: ServerId = ServerId(u32::MAX);
+
+impl Peers {
+    /// Records that a server belongs to the only cluster of its Raft group.
+    pub(crate) fn join_all(&mut self, group: u32, server: ServerId) {
+        self.join(group, server, ALL);
+    }
+
+    /// Records that two servers belong to one cluster.
+    pub(crate) fn join(&mut self, group: u32, first: ServerId, second: ServerId) {
+        let (first, second) = (self.first_of(group, first), self.first_of(group, second));
+        if first != second {
+            self.0.insert((group, first), second);
+        }
+    }
+
+    /// Returns true if lines connect two servers.
+    pub(crate) fn are_joined(&self, group: u32, first: ServerId, second: ServerId) -> bool {
+        self.first_of(group, first) == self.first_of(group, second)
+    }
+
+    /// Returns the server that stands for all servers of its cluster.
+    fn first_of(&self, group: u32, mut server: ServerId) -> ServerId {
+        while let Some(next) = self.0.get(&(group, server)) {
+            server = *next;
+        }
+        server
+    }
+}

@@ -1,0 +1,159 @@
+//! The state of one server in a trace, and its changes.
+
+use raft_core::{Index, Log, Payload, Position, ServerId, Term};
+
+/// The known state of one server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Server {
+    /// True if it runs.
+    pub up: bool,
+    /// Its last known term.
+    pub term: Term,
+    /// Its vote in that term.
+    pub vote: Option<ServerId>,
+    /// The term of its leadership.
+    pub leads: Option<Term>,
+    /// Its log.
+    pub log: Log,
+    /// Its commit index.
+    pub commit: Index,
+    /// Its last applied index.
+    pub applied: Index,
+    /// The line of its last term and commit index.
+    pub(crate) since: u64,
+    pub(crate) commit_since: u64,
+    /// True if it restarted, and its next lines describe the content of its disk.
+    pub(crate) anew: bool,
+    /// The term of the newest entry that it received. Its own term is not lower.
+    newest: Term,
+}
+
+/// A change of a server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Change {
+    /// The server is in this term.
+    Term(Term),
+    /// The server voted in a term.
+    Votes(Term, ServerId),
+    /// The server is the leader of a term.
+    Leads(Term),
+    /// The server stored an entry. This removes another entry at the index, and all entries after it.
+    Stores(Position, Payload),
+    /// The entries from this index on were removed.
+    Truncates(Index),
+    /// The server's commit index.
+    Commits(Index),
+    /// The server's last applied index.
+    Applies(Index),
+    /// A snapshot replaced the log up to this position.
+    Snapshot(Position),
+    /// The server stopped.
+    Crashes,
+    /// The server restarted.
+    Restarts,
+    /// Lines are missing. The entries up to this index are unknown.
+    Misses(Index),
+    /// Another cluster starts, with a server of the same name.
+    Begins,
+}
+
+impl Default for Server {
+    fn default() -> Server {
+        let none = Index(0);
+        Server {
+            up: true,
+            term: Term(0),
+            vote: None,
+            leads: None,
+            log: Log::default(),
+            commit: none,
+            applied: none,
+            since: 0,
+            commit_since: 0,
+            anew: true,
+            newest: Term(0),
+        }
+    }
+}
+
+impl Server {
+    /// Returns the lowest possible term of the server.
+    pub(crate) fn floor(&self) -> Term {
+        if self.anew { Term(0) } else { self.term }
+    }
+
+    /// Returns true if it restarted and its term has not been logged since.
+    pub fn is_new(&self) -> bool {
+        self.anew
+    }
+
+    /// Returns true if it is the leader of its current term.
+    pub fn is_leader(&self) -> bool {
+        self.leads == Some(self.term) && self.newest <= self.term
+    }
+
+    /// Returns the highest known term of the server.
+    pub(crate) fn reached(&self) -> Term {
+        self.term.max(self.newest)
+    }
+
+    /// Returns true if a line has a fact about its log.
+    pub(crate) fn has_log(&self) -> bool {
+        self.log.last() != Position::default()
+    }
+
+    /// Applies a change.
+    pub(crate) fn take(&mut self, line: u64, change: &Change) {
+        self.up = !matches!(change, Change::Crashes);
+        match change {
+            Change::Term(term) => {
+                if *term != self.term {
+                    self.vote = None;
+                }
+                (self.term, self.since, self.leads, self.anew) = (*term, line, None, false);
+            }
+            Change::Votes(term, to) => {
+                if *term == self.term {
+                    self.vote = self.vote.or(Some(*to));
+                }
+            }
+            Change::Leads(term) => self.leads = Some(*term),
+            Change::Stores(at, payload) => {
+                if self.log.last() == Position::default() && at.index.0 > 1 {
+                    // A trace can start in the middle of a run.
+                    let before = at.index.previous();
+                    self.log = Log::after(Position { term: Term(0), index: before });
+                    (self.commit, self.applied) = (before, before);
+                } else if at.index <= self.log.last_index() {
+                    self.log.truncate(at.index);
+                }
+                self.newest = self.newest.max(at.term);
+                self.log.append(raft_core::Entry { term: at.term, payload: payload.clone() });
+            }
+            Change::Truncates(from) => self.log.truncate(*from),
+            Change::Commits(index) => (self.commit, self.commit_since) = (*index, line),
+            Change::Applies(index) => self.applied = self.applied.max(*index),
+            Change::Snapshot(last) => {
+                if self.log.holds(*last) {
+                    self.log.compact(*last);
+                } else {
+                    self.log = Log::after(*last);
+                }
+                if self.commit < last.index {
+                    (self.commit, self.commit_since) = (last.index, line);
+                }
+                self.applied = self.applied.max(last.index);
+            }
+            Change::Crashes | Change::Restarts => {
+                self.commit = self.log.base().index;
+                (self.applied, self.commit_since) = (self.commit, 0);
+                (self.leads, self.anew, self.since) = (None, true, 0);
+            }
+            Change::Misses(before) => {
+                self.log = Log::after(Position { term: Term(0), index: *before });
+                (self.commit, self.applied) = (self.commit.max(*before), self.applied.max(*before));
+            }
+            Change::Begins => *self = Server::default(),
+        }
+    }
+}

@@ -1,0 +1,325 @@
+//! The time stamps of servers, log collectors and containers.
+
+use core::fmt;
+
+use time::{Date, Month, OffsetDateTime, PrimitiveDateTime, Time, UtcOffset};
+
+/// A moment of real time in microseconds since 1970.
+///
+/// Some logs have no year, or no date at all. Their times count from a day before all such logs, and are shown without it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
+pub struct Moment(pub i64);
+
+/// The known part of a time stamp.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Known {
+    Time,
+    Day,
+    Date,
+}
+
+const DAY: i64 = 86_400_000_000;
+/// The days that stand for no date and for no year, and the first real date: 1970-01-02, 1972-01-01 and 1980-01-01.
+const NO_DATE: i64 = DAY;
+const NO_YEAR: i64 = 730 * DAY;
+const DATED: i64 = 3_652 * DAY;
+
+impl fmt::Display for Moment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if *self == Moment::default() {
+            return f.write_str("?");
+        }
+        let Ok(at) = OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1_000_000)) else { return f.write_str("?") };
+        let (date, time, millis) = (at.date(), at.time(), self.0.rem_euclid(1_000_000) / 1_000);
+        match self.known() {
+            Known::Date => write!(f, "{:04}-{:02}-{:02} ", date.year(), u8::from(date.month()), date.day())?,
+            Known::Day => write!(f, "{:02}-{:02} ", u8::from(date.month()), date.day())?,
+            Known::Time => match (self.0 - NO_DATE).div_euclid(DAY) {
+                0 => {}
+                days => write!(f, "day {} ", days + 1)?,
+            },
+        }
+        write!(f, "{:02}:{:02}:{:02}.{millis:03}", time.hour(), time.minute(), time.second())
+    }
+}
+
+impl Moment {
+    /// Returns the known part of the date.
+    fn known(self) -> Known {
+        match self.0 {
+            ..NO_YEAR => Known::Time,
+            NO_YEAR..DATED => Known::Day,
+            _ => Known::Date,
+        }
+    }
+
+    /// Takes the missing part of a time stamp from the previous one in the same file.
+    pub(crate) fn after(self, before: Moment) -> Moment {
+        if before == Moment::default() || self.known() == Known::Date {
+            return self;
+        }
+        // The nearest day or year with this time counts, because the lines of several threads can change places.
+        match self.known() {
+            Known::Time => {
+                let same_day = before.0.div_euclid(DAY) * DAY + self.0.rem_euclid(DAY);
+                Moment(same_day + (before.0 - same_day + DAY / 2).div_euclid(DAY) * DAY)
+            }
+            _ if before.known() == Known::Time => self,
+            _ => {
+                let year = |moment: Moment| {
+                    let at = OffsetDateTime::from_unix_timestamp(moment.0.div_euclid(1_000_000)).ok();
+                    at.map_or(1_970, OffsetDateTime::year)
+                };
+                let in_year = |year: i32| {
+                    let at = OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1_000_000)).ok()?;
+                    let at = at.replace_year(year).ok()?;
+                    Some(Moment(at.unix_timestamp() * 1_000_000 + self.0.rem_euclid(1_000_000)))
+                };
+                let years = (year(before) - 1..=year(before) + 1).filter_map(in_year);
+                years.min_by_key(|moment| (moment.0 - before.0).abs()).unwrap_or(self)
+            }
+        }
+    }
+}
+
+/// A time stamp, and its precision in microseconds.
+pub(crate) type Stamp = (Moment, i64);
+
+/// The number of bytes of a line that are read.
+const LONGEST: usize = 400;
+/// The year for time stamps without a year. It is a leap year.
+const ANY_YEAR: i32 = 1_972;
+
+/// Returns the time stamp of a line. If a log collector added another one, the one with a date counts, and then the more
+/// precise one.
+pub(crate) fn stamp(line: &str) -> Option<Stamp> {
+    let all = line.as_bytes();
+    // An object can have its time at the end, after a long message.
+    let end = &all[all.len().saturating_sub(LONGEST)..];
+    let found = best(&all[..all.len().min(LONGEST)]);
+    found.or_else(|| if line.starts_with('{') { best(end) } else { None })
+}
+
+/// Returns the better one of two time stamps of a line.
+pub(crate) fn better(first: Option<Stamp>, second: Option<Stamp>) -> Option<Stamp> {
+    let rank = |(at, exact): &Stamp| (at.known(), -exact);
+    // Of equal time stamps the first one counts.
+    second.into_iter().chain(first).max_by_key(rank)
+}
+
+fn best(bytes: &[u8]) -> Option<Stamp> {
+    let mut best = None;
+    let mut at = 0;
+    while at < bytes.len() {
+        let scan = Scan { bytes, at };
+        let found = match at.checked_sub(1).map(|before| bytes[before]) {
+            // etcd 3.4 writes `raft2020/06/22 00:09:59`.
+            Some(b'a'..=b'z') => scan.dated(),
+            Some(before) if before.is_ascii_alphanumeric() => None,
+            _ => scan.any(),
+        };
+        if let Some((stamp, end)) = found {
+            best = better(best, Some(stamp));
+            at = end;
+        } else {
+            at += 1;
+        }
+    }
+    best
+}
+
+/// Returns the rest of a line after the time stamp at its start.
+pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
+    let bytes = &line.as_bytes()[..line.len().min(LONGEST)];
+    if bytes.is_empty() {
+        return None;
+    }
+    let (_, end) = Scan { bytes, at: 0 }.any()?;
+    let rest = line.get(end..)?;
+    Some(rest.strip_prefix('Z').unwrap_or(rest).trim_start())
+}
+
+/// Returns the time that journald writes as microseconds since 1970.
+pub(crate) fn of_journal(micros: &str) -> Option<Stamp> {
+    micros.parse().ok().map(|micros| (Moment(micros), 1))
+}
+
+#[derive(Clone, Copy)]
+struct Scan<'a> {
+    bytes: &'a [u8],
+    at: usize,
+}
+
+impl Scan<'_> {
+    fn any(self) -> Option<(Stamp, usize)> {
+        match self.bytes[self.at] {
+            b'0'..=b'9' => self.dated().or_else(|| self.epoch()).or_else(|| self.clock(1_970, 1, 2)),
+            b'A'..=b'Z' => self.syslog().or_else(|| self.klog()),
+            _ => None,
+        }
+    }
+
+    fn peek(&self) -> Option<u8> {
+        self.bytes.get(self.at).copied()
+    }
+
+    fn next_if(&mut self, signs: &[u8]) -> Option<u8> {
+        let sign = self.peek().filter(|sign| signs.contains(sign))?;
+        self.at += 1;
+        Some(sign)
+    }
+
+    /// Parses a number with this number of digits.
+    fn number(&mut self, digits: usize) -> Option<i64> {
+        let part = self.bytes.get(self.at..self.at + digits).filter(|part| part.iter().all(u8::is_ascii_digit))?;
+        self.at += digits;
+        Some(part.iter().fold(0, |number, digit| number * 10 + i64::from(digit - b'0')))
+    }
+
+    /// Parses `2024-03-01T09:54:33.212-0300` and `2024/03/01 09:54:33.212345`.
+    fn dated(mut self) -> Option<(Stamp, usize)> {
+        let year = self.number(4)?;
+        let sign = self.next_if(b"-/")?;
+        let month = self.number(2)?;
+        self.next_if(&[sign])?;
+        let day = self.number(2)?;
+        self.next_if(b"T ,")?;
+        while self.next_if(b" ").is_some() {}
+        self.clock(i32::try_from(year).ok()?, month, day)
+    }
+
+    /// Parses `Apr 29 14:15:09`.
+    fn syslog(mut self) -> Option<(Stamp, usize)> {
+        const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
+        let name = self.bytes.get(self.at..self.at + 3)?;
+        let month = MONTHS.chunks(3).position(|month| month == name)? as i64 + 1;
+        self.at += 3;
+        self.next_if(b" ")?;
+        let day =
+            if self.next_if(b" ").is_some() { self.number(1)? } else { self.number(2).or_else(|| self.number(1))? };
+        self.next_if(b" ")?;
+        self.clock(ANY_YEAR, month, day)
+    }
+
+    /// Parses `I0829 12:12:12.123456` and `I210101 12:00:00.000000`.
+    fn klog(mut self) -> Option<(Stamp, usize)> {
+        self.next_if(b"IWEFD")?;
+        let long = self.bytes.get(self.at + 4)?.is_ascii_digit();
+        let year = if long { 2_000 + self.number(2)? } else { i64::from(ANY_YEAR) };
+        let (month, day) = (self.number(2)?, self.number(2)?);
+        self.next_if(b" ")?;
+        self.clock(i32::try_from(year).ok()?, month, day)
+    }
+
+    /// Parses the time of day with its fraction and its time zone.
+    fn clock(mut self, year: i32, month: i64, day: i64) -> Option<(Stamp, usize)> {
+        let hour = self.number(2)?;
+        self.next_if(b":")?;
+        let minute = self.number(2)?;
+        self.next_if(b":")?;
+        let second = self.number(2)?;
+        let (micros, exact) = self.fraction();
+        let small = |number: i64| u8::try_from(number).ok();
+        let date = Date::from_calendar_date(year, Month::try_from(small(month)?).ok()?, small(day)?).ok()?;
+        let time = Time::from_hms(small(hour)?, small(minute)?, small(second)?).ok()?;
+        let local = PrimitiveDateTime::new(date, time).assume_offset(self.zone());
+        Some(((Moment(local.unix_timestamp() * 1_000_000 + micros), exact), self.at))
+    }
+
+    /// Parses `.212345`. Returns its microseconds, and the value of its last digit.
+    fn fraction(&mut self) -> (i64, i64) {
+        let (mut micros, mut unit) = (0, 1_000_000);
+        if !matches!(self.peek(), Some(b'.' | b',')) || !self.bytes.get(self.at + 1).is_some_and(u8::is_ascii_digit) {
+            return (micros, unit);
+        }
+        self.at += 1;
+        while let Some(digit) = self.number(1) {
+            if unit > 1 {
+                unit /= 10;
+                micros += digit * unit;
+            }
+        }
+        (micros, unit)
+    }
+
+    /// Parses `Z`, `+08:00` and ` +0800`. The default is UTC.
+    fn zone(&mut self) -> UtcOffset {
+        let mut zone = *self;
+        zone.next_if(b" ");
+        let mut read = || {
+            let sign = if zone.next_if(b"+-")? == b'-' { -1 } else { 1 };
+            let hours = zone.number(2)?;
+            zone.next_if(b":");
+            Some(sign * (hours * 3_600 + zone.number(2)? * 60))
+        };
+        let offset = read().and_then(|seconds| UtcOffset::from_whole_seconds(i32::try_from(seconds).ok()?).ok());
+        if offset.is_some() {
+            self.at = zone.at;
+        }
+        offset.unwrap_or(UtcOffset::UTC)
+    }
+
+    /// Parses `1526587299.0737681`: seconds since 1970 in the format of etcd.
+    fn epoch(mut self) -> Option<(Stamp, usize)> {
+        let seconds = self.number(10)?;
+        if self.peek() != Some(b'.') {
+            return None;
+        }
+        let (micros, exact) = self.fraction();
+        Some(((Moment(seconds * 1_000_000 + micros), exact), self.at))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::string::ToString;
+
+    use super::*;
+
+    #[test]
+    fn the_time_of_a_line_is_read_in_many_forms() {
+        for (line, expected) in [
+            ("2024-03-01T09:54:33.212-0300 [ERROR] raft-net: failed", "2024-03-01 12:54:33.212"),
+            ("[raft] 2024/03/01 09:54:31 [INFO]  election won", "2024-03-01 09:54:31.000"),
+            ("[18895] 2022/09/09 01:40:09.873898 [DBG] RAFT", "2022-09-09 01:40:09.873"),
+            ("{\"level\":\"info\",\"ts\":\"2021-09-16T05:38:02.983Z\",\"msg\":\"x\"}", "2021-09-16 05:38:02.983"),
+            ("{\"level\":\"info\",\"ts\":1526587299.0737681,\"caller\":\"raft\"}", "2018-05-17 20:01:39.073"),
+            ("2021-07-01 12:00:00.000001 I | raft: 1 became leader at term 2", "2021-07-01 12:00:00.000"),
+            ("[2024/07/23 14:56:04.610 +08:00] [INFO]", "2024-07-23 06:56:04.610"),
+            ("2019-10-22 20:44:45.624 UTC [orderer] x", "2019-10-22 20:44:45.624"),
+            ("raft2020/06/22 00:09:59 INFO: 8e9e became leader at term 3", "2020-06-22 00:09:59.000"),
+            ("Jun 22 00:09:59 host etcd[7]: 2020/06/22 00:09:59 x", "2020-06-22 00:09:59.000"),
+            ("Apr 29 14:15:09 master etcd[1224]: 134a became follower", "04-29 14:15:09.000"),
+            ("May  7 17:58:36 master etcd[2]: 2019-05-07 17:58:36.123456 I | x", "2019-05-07 17:58:36.123"),
+            ("21:43:26.018 [INF] JetStream cluster", "21:43:26.018"),
+            ("I210101 12:00:00.000123 123 raft.go:720", "2021-01-01 12:00:00.000"),
+            ("W0229 23:59:59.999999 1 x.go:1] slow", "02-29 23:59:59.999"),
+        ] {
+            assert_eq!(stamp(line).map(|(at, _)| at.to_string()).as_deref(), Some(expected), "{line}");
+        }
+        for line in ["", "S1 votes for S2 in term 3", "000104 VOTE S1", "2024-13-45 99:99:99", "1526587299", "May 2024"]
+        {
+            assert_eq!(stamp(line), None, "{line}");
+        }
+    }
+    #[test]
+    fn a_missing_date_comes_from_the_line_before_and_from_nowhere_else() {
+        let read = |lines: &[&str]| {
+            let mut now = Moment::default();
+            for line in lines {
+                now = stamp(line).expect("a time").0.after(now);
+            }
+            now.to_string()
+        };
+        for (lines, expected) in [
+            (&["23:59:59", "00:00:01"][..], "day 2 00:00:01.000"),
+            (&["2024-02-28 23:59:59", "00:00:01"], "2024-02-29 00:00:01.000"),
+            (&["2024-02-28 00:00:01", "23:59:59"], "2024-02-27 23:59:59.000"),
+            (&["2024-12-31 23:59:59", "Jan  1 00:00:01"], "2025-01-01 00:00:01.000"),
+            (&["Dec 31 23:59:59", "Jan  1 00:00:01", "00:00:02"], "01-01 00:00:02.000"),
+            (&["10:00:00", "2024-12-31 23:59:59"], "2024-12-31 23:59:59.000"),
+        ] {
+            assert_eq!(read(lines), expected, "{lines:?}");
+        }
+    }
+}

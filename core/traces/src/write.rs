@@ -1,0 +1,116 @@
+//! Writes a run of the simulator as a trace. The lines contain the changes of the servers after each event. A step of a
+//! script is one event, so changes that its later actions undo are missing.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Index, Log, ServerId, Term, Time};
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::kv_store::caption;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::{Protocol, Scenario};
+
+/// The last written state of a server.
+#[derive(Default)]
+struct Known {
+    is_down: bool,
+    term: Term,
+    vote: Option<ServerId>,
+    leads: bool,
+    log: Log,
+    commit: Index,
+}
+
+/// Returns the trace of a scenario up to a time; without a time, up to its last step. `budget` limits the events.
+pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
+    let mut trace = Trace::silent();
+    let mut run = Run::new(scenario, &mut trace);
+    let mut out = String::new();
+    let mut known: Vec<Known> = run.world().servers().iter().map(|_| Known::default()).collect();
+    for _ in 0..budget {
+        for (server, known) in run.world().servers().iter().zip(&mut known) {
+            known.tell(run.world().now(), run.world().protocol(), server, &mut out);
+        }
+        if run.has_reached(until) || !run.step(&mut trace) {
+            break;
+        }
+    }
+    out
+}
+
+impl Known {
+    /// Writes the changes of a server.
+    fn tell(&mut self, at: Time, protocol: Protocol, server: &Server, out: &mut String) {
+        let mut say = |event: &str, fields: &str| {
+            let t = format!("{}.{:03}", at.0 / 1_000, at.0 % 1_000);
+            out.push_str(&format!("{{\"t\":{t},\"server\":\"{}\",\"event\":\"{event}\"{fields}}}\n", server.id));
+        };
+        let up = server.is_up();
+        // The server crashed and restarted at the same time.
+        if up && !self.is_down && server.commit() < self.commit {
+            say("restart", "");
+            (self.leads, self.commit) = (false, Index(0));
+        }
+        if up == self.is_down {
+            say(if up { "restart" } else { "crash" }, "");
+            (self.is_down, self.leads, self.commit) = (!up, false, Index(0));
+        }
+        if !up {
+            return;
+        }
+        let (term, vote) = (server.term(), server.voted_for());
+        if term != self.term {
+            say("term", &format!(",\"term\":{term}"));
+            (self.term, self.vote, self.leads) = (term, None, false);
+        }
+        if let Some(to) = vote.filter(|_| vote != self.vote) {
+            say("vote", &format!(",\"term\":{term},\"for\":\"{to}\""));
+        }
+        self.vote = vote;
+        let leads = server.leads();
+        if leads && !self.leads {
+            // This line comes before the first entry of the term.
+            say("leader", &format!(",\"term\":{term}"));
+        }
+        self.leads = leads;
+        // The reader of a trace judges logs by the rules of Raft.
+        if protocol != Protocol::Raft {
+            self.commit = server.commit();
+            return;
+        }
+        self.tell_log(server, &mut say);
+        let commit = server.commit();
+        if commit != self.commit {
+            say("commit", &format!(",\"index\":{commit}"));
+        }
+        self.commit = commit;
+    }
+
+    fn tell_log(&mut self, server: &Server, say: &mut impl FnMut(&str, &str)) {
+        let (old, log) = (&self.log, server.log());
+        if old.last() == log.last() && old.base() == log.base() {
+            return;
+        }
+        if log.base() != old.base() {
+            let base = log.base();
+            say("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
+        }
+        // The last common entry: the logs are identical up to there (§5.3).
+        let mut same = old.last_index().min(log.last_index());
+        while same > log.base().index && same > old.base().index && old.term(same) != log.term(same) {
+            same = same.previous();
+        }
+        if old.last_index() > same {
+            say("truncate", &format!(",\"index\":{}", same.next()));
+        }
+        for n in same.max(log.base().index).0 + 1..=log.last_index().0 {
+            let Some(entry) = log.entry(Index(n)) else { continue };
+            let value = caption(&entry.payload).replace(['"', '\\'], "?");
+            say("append", &format!(",\"index\":{n},\"term\":{},\"value\":\"{value}\"", entry.term));
+        }
+        self.log = log.clone();
+    }
+}
