@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raft_core::Time;
-use raft_sim::scenario::parse_time;
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario::parse_time;
 
 /// Reads a simulated time: `20ms`.
 pub fn time(text: &str) -> Result<Time, &'static str> {

@@ -6,12 +6,12 @@ use std::sync::Arc;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
-use raft_sim::explain::narration::{stalls, title};
-use raft_sim::explain::verdict::Unexpected;
-use raft_sim::possible_logs::Logs;
-use raft_sim::scenario::{Action, Lines, Parsed};
-use raft_sim::world::event_log::Trace;
-use raft_sim::world::run::{Late, Run};
+use raft_sim_classroom::possible_logs::Logs;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::{Late, Run};
+use raft_sim_explain::narration::{stalls, title};
+use raft_sim_explain::verdict::Unexpected;
+use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
 
 use crate::input::load;

@@ -6,9 +6,9 @@ use std::process::ExitCode;
 
 use clap::Args;
 use raft_core::Time;
-use raft_sim::formats::share_link::{View, decode, encode};
-use raft_sim::scenario;
-use raft_sim::timeline::Timeline;
+use raft_sim_engine::share_link::{View, decode, encode};
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_scenario as scenario;
 
 use crate::arguments::time;
 use crate::check::MOST_EVENTS;

@@ -4,8 +4,8 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use clap::{Args, ValueEnum, value_parser};
-use raft_sim::formats::exam_files::{self, proof_link};
-use raft_sim::possible_logs::exam::{
+use raft_sim_classroom::exam_files::{self, proof_link};
+use raft_sim_classroom::possible_logs::exam::{
     self, Choice, Kind, Level, MOST_QUESTIONS, MOST_STUDENTS, Question, RULES, letter,
 };
 use serde_json::{Value, json};

@@ -13,11 +13,11 @@ use std::time::{Duration, Instant};
 
 use clap::{Args, ValueHint};
 use cpu_time::ThreadTime;
-use raft_sim::explore::{Budget, Explorer, Goal, Minimiser, PHASE, Progress, Start};
-use raft_sim::scenario;
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{Protocol, Scenario};
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_explore::{Budget, Explorer, Goal, Minimiser, PHASE, Progress, Start};
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::{Protocol, Scenario};
 
 use crate::arguments::{bugs, count, duration, seeds, threads};
 use crate::check::MOST_EVENTS;

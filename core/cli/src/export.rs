@@ -8,10 +8,10 @@ use std::sync::Arc;
 
 use clap::{Args, ValueEnum};
 use raft_core::Time;
-use raft_sim::formats::export;
-use raft_sim::formats::export::{Excerpt, FRAME, MOST_FRAMES, Reel};
-use raft_sim::formats::foreign_traces;
-use raft_sim::scenario::Scenario;
+use raft_sim_explain::export;
+use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel};
+use raft_sim_scenario::Scenario;
+use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};
 use crate::check::MOST_EVENTS;

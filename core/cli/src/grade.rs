@@ -9,9 +9,9 @@ use std::io::Write;
 
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
-use raft_sim::formats::class_list::{Count, Results, Row, Submission};
-use raft_sim::possible_logs::exam::{EXAM_LINK, Exam};
-use raft_sim::scenario::exercise::{Exercise, Verdict};
+use raft_sim_classroom::class_list::{Count, Results, Row, Submission};
+use raft_sim_classroom::exercise::{Exercise, Verdict};
+use raft_sim_classroom::possible_logs::exam::{EXAM_LINK, Exam};
 use serde::Serialize;
 
 use crate::input::load;

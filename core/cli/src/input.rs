@@ -7,12 +7,12 @@ use std::path::Path;
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_library::scenarios;
-use raft_sim::formats::decode::decode;
-use raft_sim::formats::share_link;
-use raft_sim::formats::share_link::{Source, View};
-use raft_sim::scenario;
-use raft_sim::scenario::{MAX_BYTES, MAX_MISTAKES, Parsed, Scenario, parse};
-use raft_sim::timeline::Timeline;
+use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::{Source, View};
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, Parsed, Scenario, parse};
+use raft_sim_traces::decode::decode;
 
 use crate::check::MOST_EVENTS;
 use crate::output::note;

@@ -4,9 +4,9 @@ use std::io::Write;
 
 use clap::Args;
 use raft_core::{ServerId, Term};
-use raft_sim::formats::share_link::{View, encode};
-use raft_sim::possible_logs::{Candidate, Committed, Contradiction, Fate, Logs as Given, Origin, Outlook};
-use raft_sim::scenario::parse;
+use raft_sim_classroom::possible_logs::{Candidate, Committed, Contradiction, Fate, Logs as Given, Origin, Outlook};
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario::parse;
 use serde_json::{Value, json};
 
 use crate::outcome::{Outcome, verdict};

@@ -1,9 +1,9 @@
 //! `raftlab open`: the page on this machine, without a network.
 
 use clap::{Args, ValueHint};
-use raft_sim::formats::decode::decode;
-use raft_sim::formats::foreign_traces;
-use raft_sim::formats::share_link::encode;
+use raft_sim_engine::share_link::encode;
+use raft_sim_traces as foreign_traces;
+use raft_sim_traces::decode::decode;
 use serde_json::json;
 
 use crate::input::{load, read_bytes};

@@ -11,10 +11,10 @@ use std::sync::Mutex;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
-use raft_sim::formats::share_link::{self, View};
-use raft_sim::programs::refused;
-use raft_sim::programs::run::Until;
-use raft_sim::scenario::{Scenario, format, parse};
+use raft_sim_engine::share_link::{self, View};
+use raft_sim_scenario::{Scenario, format, parse};
+use raft_sim_suite::refused;
+use raft_sim_suite::run::Until;
 
 use crate::input::load;
 use crate::outcome::Outcome;

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use clap::{Args, ValueHint};
 use raft_library::counterexamples::{known_runs, worse_runs};
-use raft_sim::scenario;
-use raft_sim::scenario::rule::table::TABLE;
-use raft_sim::scenario::rule::{Comparison, EditedRule, Rule as Row};
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::rule::table::TABLE;
+use raft_sim_scenario::rule::{Comparison, EditedRule, Rule as Row};
 use serde_json::json;
 
 use crate::arguments::duration;

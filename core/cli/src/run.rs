@@ -10,16 +10,16 @@ use std::sync::Arc;
 
 use clap::Args;
 use raft_core::Time;
-use raft_sim::explain::narration::{stalls, violations};
-use raft_sim::formats::export;
-use raft_sim::formats::export::{millis, transcript_line_at};
-use raft_sim::formats::state::State;
-use raft_sim::metrics::Report;
-use raft_sim::scenario::{ParseError, Scenario, read_condition};
-use raft_sim::timeline::go_to::{Goal, Progress, Search};
-use raft_sim::timeline::{LONGEST, Timeline};
-use raft_sim::world::event_log::{Trace, What};
-use raft_sim::world::run::{PATIENCE, Run as Simulation};
+use raft_sim_engine::metrics::Report;
+use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
+use raft_sim_engine::timeline::{LONGEST, Timeline};
+use raft_sim_engine::world::event_log::{Trace, What};
+use raft_sim_engine::world::run::{PATIENCE, Run as Simulation};
+use raft_sim_explain::export;
+use raft_sim_explain::export::{millis, transcript_line_at};
+use raft_sim_explain::narration::{stalls, violations};
+use raft_sim_explain::state::State;
+use raft_sim_scenario::{ParseError, Scenario, read_condition};
 
 use crate::arguments::{self, count, time};
 use crate::check::{MOST_EVENTS, Warning, texts_that_name_servers};

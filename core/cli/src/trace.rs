@@ -7,13 +7,13 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueHint};
 use flate2::read::MultiGzDecoder;
 use raft_core::Time;
-use raft_sim::formats::decode::decode;
-use raft_sim::formats::foreign_traces;
-use raft_sim::formats::foreign_traces::{
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario as scenario;
+use raft_sim_traces as foreign_traces;
+use raft_sim_traces::decode::decode;
+use raft_sim_traces::{
     Cause, Failure, Finding, Format, LeaderInterval, Leadership, Loss, Reading, Report, TraceError, rerun,
 };
-use raft_sim::formats::share_link::{View, encode};
-use raft_sim::scenario;
 use serde_json::{Value, json};
 
 use crate::input::read_bytes;

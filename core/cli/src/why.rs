@@ -5,11 +5,11 @@ use std::process::ExitCode;
 
 use clap::Args;
 use raft_core::Time;
-use raft_sim::explain::narration::why as words;
-use raft_sim::explain::why::{Answer, Found, Goal, Search, Step, ask};
-use raft_sim::formats::export::millis;
-use raft_sim::scenario::format_action;
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
+use raft_sim_explain::export::millis;
+use raft_sim_explain::narration::why as words;
+use raft_sim_explain::why::{Answer, Found, Goal, Search, Step, ask};
+use raft_sim_scenario::format_action;
 use serde_json::{Value, json};
 
 use crate::arguments::time;

@@ -86,8 +86,8 @@ pub fn answers() -> Vec<Answer> {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::scenario::{parse, read_condition};
-    use raft_sim::timeline::Timeline;
+    use raft_sim_engine::timeline::Timeline;
+    use raft_sim_scenario::{parse, read_condition};
 
     use super::*;
     use crate::scenarios;

@@ -1,7 +1,7 @@
 //! The catalogue: each shipped scenario with its title, its topic and the sections of the paper that it shows.
 
-use raft_sim::scenario::{self, Action, Scenario};
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario::{self as scenario, Action, Scenario};
 
 use crate::rule_topics::TOPICS;
 use crate::scenarios;

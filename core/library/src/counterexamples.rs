@@ -3,10 +3,10 @@
 //! A wrong rule mostly fails in one of these runs, which are short and made by people. A search is necessary only if it
 //! does not.
 
-use raft_sim::explore::Trials;
-use raft_sim::scenario::rule::{EditedRule, Rule};
-use raft_sim::scenario::{Action, Scenario, parse};
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_explore::Trials;
+use raft_sim_scenario::rule::{EditedRule, Rule};
+use raft_sim_scenario::{Action, Scenario, parse};
 
 use crate::scenarios::{BROKEN, RULES};
 
@@ -153,13 +153,13 @@ fn without_expectations(mut run: Scenario) -> Scenario {
 mod tests {
     use std::sync::Arc;
 
-    use raft_sim::checks::safety::SafetyProperty::{
+    use raft_sim_classroom::exercise::{Exercise, Verdict};
+    use raft_sim_engine::checks::safety::SafetyProperty::{
         self, ElectionSafety, LeaderCompleteness, LogMatching, ReadFreshness, StateMachineSafety,
     };
-    use raft_sim::scenario::exercise::{Exercise, Verdict};
-    use raft_sim::scenario::format;
-    use raft_sim::world::event_log::Trace;
-    use raft_sim::world::run::Run;
+    use raft_sim_engine::world::event_log::Trace;
+    use raft_sim_engine::world::run::Run;
+    use raft_sim_scenario::format;
 
     use super::*;
 

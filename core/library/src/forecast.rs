@@ -7,9 +7,9 @@ use std::fmt::Write;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::scenario::{Scenario, parse};
-use raft_sim::world::event_log::Trace;
-use raft_sim::world::run::Run;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::{Scenario, parse};
 
 /// The number of runs for each fault. They differ only in their seeds, from 1 on.
 pub const RUNS: u64 = 30;

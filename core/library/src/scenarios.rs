@@ -1,6 +1,6 @@
 //! The scenarios of the page. They are compiled in, so they open without a request.
 
-use raft_sim::scenario::{Scenario, parse};
+use raft_sim_scenario::{Scenario, parse};
 
 /// A scenario of the page.
 #[derive(Clone, Copy, Debug)]
@@ -221,7 +221,7 @@ pub fn first() -> Scenario {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::scenario::{Action, parse};
+    use raft_sim_scenario::{Action, parse};
 
     use super::*;
 
@@ -233,7 +233,7 @@ mod tests {
             assert!(!scenario.title.is_empty(), "{} has no title", shipped.name);
             assert_eq!(all().filter(|other| other.name == shipped.name).count(), 1);
         }
-        let first = raft_sim::scenario::format(&first());
+        let first = raft_sim_scenario::format(&first());
         assert_eq!(first, "raft 1\ntitle Free play\nseed 3\n");
     }
 

@@ -217,7 +217,7 @@ pub fn distance(one: &str, other: &str, most: usize) -> Option<usize> {
     if one.len().abs_diff(other.len()) > most {
         return None;
     }
-    Some(raft_sim::scenario::distance(one, other)).filter(|distance| *distance <= most)
+    Some(raft_sim_scenario::distance(one, other)).filter(|distance| *distance <= most)
 }
 
 #[cfg(test)]

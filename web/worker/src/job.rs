@@ -2,12 +2,11 @@
 //! schedule. The caller decides when to stop.
 
 use raft_core::Time;
-use raft_sim::explain::narration::title;
-use raft_sim::explore::{Budget, Explorer, Minimiser, PHASE, Start};
-use raft_sim::scenario::Protocol;
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{self, Scenario};
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_explain::narration::title;
+use raft_sim_explore::{Budget, Explorer, Minimiser, PHASE, Start};
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::{self as scenario, Protocol, Scenario};
 
 /// The number of events per seed, in one world. The next seed uses a new world.
 const EACH: u64 = PHASE;

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use raft_core::{ServerId, Time};
-use raft_sim::programs::Fault;
+use raft_sim_suite::Fault;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::suite::{self, Lines, Suite, Tested};

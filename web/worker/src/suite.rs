@@ -5,14 +5,14 @@ use std::collections::VecDeque;
 use std::ops::Range;
 
 use raft_core::{ServerId, Time};
-use raft_sim::programs::checks::Problem;
-use raft_sim::programs::expected::expected;
-use raft_sim::programs::failure::Answered;
-use raft_sim::programs::run::{Director, Until, play_on};
-use raft_sim::programs::runner::{Test, Verdict, reason_to_skip};
-use raft_sim::programs::stages::STAGES;
-use raft_sim::programs::{Answer, Fault, Feature, Input, Programs, protocol, refused};
-use raft_sim::scenario::{Scenario, parse};
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::{Scenario, parse};
+use raft_sim_suite::expected::expected;
+use raft_sim_suite::failure::Answered;
+use raft_sim_suite::run::{Director, Until, play_on};
+use raft_sim_suite::runner::{Test, Verdict, reason_to_skip};
+use raft_sim_suite::stages::STAGES;
+use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol, refused};
 
 /// The seeds of each search. `raftlab test` tries more.
 const SEEDS: Range<u64> = 1..11;

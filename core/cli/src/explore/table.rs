@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use raft_sim::scenario::Protocol;
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario::Protocol;
 
 use super::Explore;
 use crate::outcome::Outcome;

@@ -7,12 +7,12 @@ use std::path::Path;
 use encoding_rs::Encoding;
 use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{Message, MessageParser};
-use raft_sim::formats::class_list::{
+use raft_sim_classroom::class_list::{
     ClassList, Solution, Submission, account_of, is_mail, is_scenario, is_workbook, of_each_student, of_student,
     student_of, unread,
 };
-use raft_sim::formats::decode;
-use raft_sim::formats::share_link::all_links;
+use raft_sim_engine::share_link::all_links;
+use raft_sim_traces::decode;
 
 use super::archive::{self, File, MOST_BYTES};
 use super::workbook;

@@ -3,7 +3,7 @@
 use std::io::{Cursor, Read, Write};
 
 use calamine::{Range, Reader, SheetVisible, Sheets};
-use raft_sim::formats::class_list::ClassList;
+use raft_sim_classroom::class_list::ClassList;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
 

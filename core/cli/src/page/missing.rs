@@ -64,7 +64,9 @@ mod tests {
     fn the_command_names_the_source_from_which_raftlab_was_installed() {
         #[track_caller]
         fn check(source: &str, options: Option<&str>) {
-            let list = format!("[v1]\n\"other 1.0.0 (git+x#1)\" = [\"other\"]\n\"raftlab 0.1.0 ({source})\" = [\"raftlab\"]\n");
+            let list = format!(
+                "[v1]\n\"other 1.0.0 (git+x#1)\" = [\"other\"]\n\"raftlab 0.1.0 ({source})\" = [\"raftlab\"]\n"
+            );
             assert_eq!(source_in(&list).as_deref(), options);
         }
         check("git+https://example.org/raft#9cbdee1", Some("--git https://example.org/raft raftlab"));

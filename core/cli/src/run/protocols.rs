@@ -2,8 +2,8 @@
 
 use std::io::Write;
 
-use raft_sim::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Sample, Spread, Summary};
-use raft_sim::scenario::Protocol;
+use raft_sim_engine::metrics::seeds::{Measure, OF_PROTOCOLS, Plan, Sample, Spread, Summary};
+use raft_sim_scenario::Protocol;
 
 use super::table::{aligned, shown};
 use crate::outcome::{Outcome, verdict};

@@ -10,10 +10,10 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use raft_core::Time;
-use raft_sim::formats::share_link::{View, decode, encode};
-use raft_sim::metrics::seeds::{MEASURES, Plan, Sample, Summary, csv};
-use raft_sim::scenario::Scenario;
-use raft_sim::scenario::units::length;
+use raft_sim_engine::metrics::seeds::{MEASURES, Plan, Sample, Summary, csv};
+use raft_sim_engine::share_link::{View, decode, encode};
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::units::length;
 use serde::Serialize;
 
 use super::Run;

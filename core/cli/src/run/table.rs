@@ -1,8 +1,8 @@
 //! Tables of metrics as text.
 
 use raft_core::Time;
-use raft_sim::metrics::seeds::Unit;
-use raft_sim::scenario::units::length;
+use raft_sim_engine::metrics::seeds::Unit;
+use raft_sim_scenario::units::length;
 
 /// Returns a value with its unit.
 pub(super) fn shown(unit: Unit, value: u64) -> String {

@@ -4,14 +4,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use raft_sim::programs::run::play_on;
-use raft_sim::programs::schedule::Schedule;
-use raft_sim::programs::stages::STAGES;
-use raft_sim::programs::{Played, What, play, refused};
-use raft_sim::scenario::{Scenario, parse};
-use raft_sim::world::client::Verdict;
-use raft_sim::world::event_log::{self, Trace};
-use raft_sim::world::run::Run;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::event_log::{self, Trace};
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::{Scenario, parse};
+use raft_sim_suite::run::play_on;
+use raft_sim_suite::schedule::Schedule;
+use raft_sim_suite::stages::STAGES;
+use raft_sim_suite::{Played, What, play, refused};
 
 use super::bugs::Local;
 
@@ -43,8 +43,9 @@ const SCENARIOS: [&str; 20] = [
 type Results = Vec<Vec<Option<Verdict>>>;
 
 fn results(run: &Run) -> Results {
-    let of =
-        |client: &raft_sim::world::client::Client| client.history().map(|call| Some(call.result.clone()?.1)).collect();
+    let of = |client: &raft_sim_engine::world::client::Client| {
+        client.history().map(|call| Some(call.result.clone()?.1)).collect()
+    };
     run.world().clients().iter().map(of).collect()
 }
 

@@ -16,13 +16,12 @@ use std::sync::Mutex;
 use std::thread;
 
 use raft_core::ServerId;
-use raft_sim::programs::protocol;
-use raft_sim::programs::run::play_on;
-use raft_sim::programs::schedule::Schedule;
-use raft_sim::programs::stages::{STAGES, Stage};
-use raft_sim::programs::{Answer, Fault, Input, Played, Programs, play};
-use raft_sim::world::broken_rules::Bug;
-use raft_sim::world::rules_in_force::InForce;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::rules_in_force::InForce;
+use raft_sim_suite::run::play_on;
+use raft_sim_suite::schedule::Schedule;
+use raft_sim_suite::stages::{STAGES, Stage};
+use raft_sim_suite::{Answer, Fault, Input, Played, Programs, play, protocol};
 
 use server::Server;
 

@@ -9,10 +9,8 @@ use std::thread::{JoinHandle, sleep, spawn};
 use std::time::{Duration, Instant};
 
 use raft_core::ServerId;
-use raft_sim::programs::{Answer, Fault, Feature, Input, Programs};
+use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol};
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
-
-use raft_sim::programs::protocol;
 
 use super::pipes::{LONGEST_ANSWER, Line, Pipes};
 

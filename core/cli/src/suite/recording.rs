@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 
 use raft_core::{Index, RoleName, ServerId, Term, Time};
-use raft_sim::programs::checks::Problem;
-use raft_sim::programs::contract::type_of;
-use raft_sim::programs::expected::expected;
-use raft_sim::programs::failure::Answered;
-use raft_sim::programs::recording;
-use raft_sim::programs::{Answer, Effect, Input, Record, Report, Terms, What};
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::programs::contract::type_of;
+use raft_sim_suite::expected::expected;
+use raft_sim_suite::failure::Answered;
+use raft_sim_suite::{Answer, Effect, Input, Record, Report, Terms, What, recording};
 use serde_json::{Value, json};
 
 /// The value of an entry without a known command, such as the first entry of a new leader.

@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use raft_core::{Index, ServerId, Time};
-use raft_sim::programs::contract::Start;
-use raft_sim::programs::{Effect, Input, stages};
+use raft_sim_scenario::programs::contract::Start;
+use raft_sim_suite::{Effect, Input, stages};
 
-use raft_sim::programs::protocol::{answer, line};
-use raft_sim::scenario::settings::TABLE;
+use raft_sim_scenario::settings::TABLE;
+use raft_sim_suite::protocol::{answer, line};
 
 const PAGE: &str = "../../docs/testing-your-raft.md";
 

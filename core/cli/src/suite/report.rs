@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::io;
 use std::io::Write;
 
-use raft_sim::programs::runner::Verdict;
+use raft_sim_suite::runner::Verdict;
 use serde::Serialize;
 
 use crate::output::Output;

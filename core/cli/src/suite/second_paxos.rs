@@ -8,13 +8,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use raft_core::{RoleName, Time};
-use raft_sim::explore::Chance;
-use raft_sim::programs::play;
-use raft_sim::scenario::{Protocol, Scenario, parse};
-use raft_sim::world::World;
-use raft_sim::world::event_log::Trace;
-use raft_sim::world::node_host::Server;
-use raft_sim::world::run::Run;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::run::Run;
+use raft_sim_explore::Chance;
+use raft_sim_scenario::{Protocol, Scenario, parse};
+use raft_sim_suite::play;
 
 use super::process::{Cluster, Limits, Pool};
 

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::ServerId;
-use raft_sim::formats::export::millis;
-use raft_sim::programs::contract::type_of;
-use raft_sim::programs::{Answer, Effect, Input, Record, Report, What};
+use raft_sim_explain::export::millis;
+use raft_sim_scenario::programs::contract::type_of;
+use raft_sim_suite::{Answer, Effect, Input, Record, Report, What};
 
-use raft_sim::programs::protocol::shown;
+use raft_sim_suite::protocol::shown;
 
 /// The most characters of a message in a line.
 const MOST_SHOWN: usize = 100;
@@ -160,7 +160,7 @@ fn changes(before: &mut Report, answer: &Answer) -> (String, bool) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_sim::programs::protocol;
+    use raft_sim_suite::protocol;
 
     #[test]
     fn a_message_before_a_write_is_before_it_in_the_story() {

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use raft_sim::world::event_log::Trace;
-use raft_sim::world::run::Run;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
 
 use super::*;
 
