@@ -329,9 +329,8 @@ fn bare(scenario: &Scenario) -> String {
         step.actions.iter_mut().for_each(remove_answer);
     }
     // A time without actions matters only if the next step counts from it.
-    let mut next = bare.steps.iter().skip(1).map(|step| matches!(step.trigger, Trigger::After(_))).collect::<Vec<_>>();
-    next.push(false);
-    let mut waits = next.into_iter();
+    let waits: Vec<bool> = bare.steps.iter().skip(1).map(|step| matches!(step.trigger, Trigger::After(_))).collect();
+    let mut waits = waits.into_iter();
     bare.steps.retain(|step| {
         waits.next() == Some(true) || !step.actions.is_empty() || !matches!(step.trigger, Trigger::At(_))
     });

@@ -296,8 +296,7 @@ fn summary(fault: Fault, outcomes: &[Outcome]) -> Summary {
     let half = outcomes.len().div_ceil(2) - 1;
     let never = outcomes.len() - times.len();
     let necessary = u64::from(fault != Fault::None);
-    let is_typical = |outcome: &&Outcome| outcome.without_leader == times.get(half).copied();
-    let typical = outcomes.iter().position(|outcome| is_typical(&outcome)).unwrap_or(0);
+    let typical = outcomes.iter().position(|outcome| outcome.without_leader == times.get(half).copied()).unwrap_or(0);
     Summary {
         fault,
         runs: outcomes.len() as u64,

@@ -191,7 +191,7 @@ impl Index {
     fn hits(&self, question: &str, among: impl Fn(usize) -> bool) -> Vec<(usize, Option<&Answer>)> {
         let terms = self.terms(question);
         let all: f32 = terms.iter().map(|term| term.value).sum();
-        let length = terms.iter().map(|term| term.value).sum::<f32>().sqrt();
+        let length = all.sqrt();
         let mut best_words = vec![vec![0.0f32; terms.len()]; self.kinds.len()];
         let mut best_line = vec![0.0f32; self.kinds.len()];
         let mut best_answer = vec![(-1.0f32, None); self.kinds.len()];

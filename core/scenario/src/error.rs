@@ -144,12 +144,8 @@ fn isolated(word: &str) -> Text {
 
 /// Returns a choice of words: `"on" or "off"`.
 fn either(words: impl IntoIterator<Item = impl ToString>) -> Text {
-    let mut words: Vec<Text> = words.into_iter().map(|word| text!("\"{word}\"", word = Text::verbatim(word))).collect();
-    let Some(last) = words.pop() else { return Text::default() };
-    match words.into_iter().reduce(|list, s| text!("{list}, {s}", list, s)) {
-        Some(list) => text!("{list} or {s}", list, s = last),
-        None => last,
-    }
+    let words = words.into_iter().map(|word| text!("\"{word}\"", word = Text::verbatim(word))).collect();
+    Text::enumeration(words, |list, s| text!("{list} or {s}", list, s))
 }
 
 fn expected(what: Text, found: &str) -> Text {

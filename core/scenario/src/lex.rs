@@ -13,7 +13,7 @@ use super::characters::shown;
 use super::error::{ParseError, Problem};
 use super::nodes::{End, Site, Who};
 use super::predicate::Compare;
-use super::units::{NoTime, Speed, named, number, time};
+use super::units::{BYTE_UNITS, NoTime, Speed, named, number, time};
 use super::{MAX_NUMBER, MAX_SERVER_NUMBER, MAX_TIME, MAX_WORD};
 use super::{keywords, spelling};
 use crate::operation::ClientId;
@@ -25,7 +25,7 @@ const BYTES: &str = "a number of bytes such as 500B, 64KiB or 1MB";
 pub(crate) const CURSOR: &str = "\u{1}";
 
 /// The servers and clients that a scenario can name.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Names {
     /// The voters.
     pub(crate) servers: Vec<ServerId>,
@@ -211,8 +211,7 @@ impl<'a> Line<'a> {
         let end = length.map_or(self.text.len(), |length| self.at + length);
         let mut inside = Line { text: &self.text[..end], ..*self };
         let inner = read(&mut inside)?;
-        let rest = inside.here();
-        match (rest, length) {
+        match (inside.here(), length) {
             (Some(word), Some(_)) => Err(inside.error(word, Problem::Leftover)),
             (_, None) => Err(inside.error_here(Problem::Expected("a closing \"}\" after the condition"))),
             (None, Some(_)) => {
@@ -338,10 +337,7 @@ impl<'a> Line<'a> {
         Ok(match text {
             "leader" => Some(Who::Leader),
             "follower" => Some(Who::Follower),
-            _ => match named(text, 'S') {
-                Some(server) => Some(Who::Server(self.known_server(word, text, ServerId(server))?)),
-                None => None,
-            },
+            _ => named(text, 'S').map(|id| self.known_server(word, text, ServerId(id))).transpose()?.map(Who::Server),
         })
     }
 
@@ -406,9 +402,7 @@ impl<'a> Line<'a> {
         const WHAT: &str = "a link such as S1->S2 or S1-S2";
         let word = self.want(WHAT)?;
         self.looks_for_server(word.text);
-        let Some((from, to, both)) = link_ends(word.text) else {
-            return Err(self.error(word, Problem::Expected(WHAT)));
-        };
+        let (from, to, both) = link_ends(word.text).ok_or_else(|| self.error(word, Problem::Expected(WHAT)))?;
         match (self.who_of(word, from)?, self.who_of(word, to)?) {
             (Some(from), Some(to)) if from == to => Err(self.error(word, Problem::NoLink)),
             (Some(from), Some(to)) => Ok((from, to, both)),
@@ -421,9 +415,7 @@ impl<'a> Line<'a> {
         const WHAT: &str = "a link such as S1->S2, or \"all\"";
         let word = self.want(WHAT)?;
         self.looks_for_server(word.text);
-        let Some((from, to)) = word.text.split_once("->") else {
-            return Err(self.error(word, Problem::Expected(WHAT)));
-        };
+        let (from, to) = word.text.split_once("->").ok_or_else(|| self.error(word, Problem::Expected(WHAT)))?;
         match (self.end_of(word, from)?, self.end_of(word, to)?) {
             (Some(End::Client(_)), Some(End::Client(_))) => Err(self.error(word, Problem::NoLink)),
             (Some(from), Some(to)) if from == to => Err(self.error(word, Problem::NoLink)),
@@ -532,23 +524,14 @@ impl<'a> Line<'a> {
     fn bytes_of(&self, word: Word<'_>, text: &str, least: u32, what: &'static str) -> Result<u32> {
         let unit = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
         let (amount, unit) = text.split_at(unit);
-        let size = match unit {
-            "B" => 1,
-            "KB" => 1_000,
-            "KiB" => 1 << 10,
-            "MB" => 1_000_000,
-            "MiB" => 1 << 20,
-            _ => 0,
-        };
-        let Some(amount) = number(amount).filter(|_| size > 0) else {
+        let size = BYTE_UNITS.iter().find(|(_, name)| *name == unit).map(|(size, _)| u64::from(*size));
+        let Some((amount, size)) = number(amount).zip(size) else {
             let nearest = number(word.text).map(|n| format!("{n}B"));
             return Err(ParseError { nearest, ..self.error(word, Problem::Expected(what)) });
         };
         let bytes = amount.checked_mul(size).and_then(|bytes| u32::try_from(bytes).ok());
-        match bytes.filter(|bytes| (least..=1 << 30).contains(bytes)) {
-            Some(bytes) => Ok(bytes),
-            None => Err(self.error(word, Problem::Bounds("the number of bytes", least.into(), 1 << 30))),
-        }
+        let out_of_bounds = || self.error(word, Problem::Bounds("the number of bytes", least.into(), 1 << 30));
+        bytes.filter(|bytes| (least..=1 << 30).contains(bytes)).ok_or_else(out_of_bounds)
     }
 
     pub(crate) fn percent(&mut self) -> Result<u32> {

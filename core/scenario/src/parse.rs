@@ -238,10 +238,7 @@ pub(crate) struct Parser {
 
 impl Parser {
     fn new(names: &Names) -> Self {
-        let Names { servers, learners, spares, sites, clients, .. } = names;
-        let (servers, learners, spares) = (servers.clone(), learners.clone(), spares.clone());
-        let (sites, clients) = (sites.clone(), *clients);
-        let protocol = names.protocol;
+        let Names { servers, learners, spares, sites, clients, protocol, .. } = names.clone();
         let scenario = Scenario { protocol, servers, learners, spares, sites, clients, ..Scenario::default() };
         let parsed = Parsed { scenario, lines: Lines::default() };
         Parser { parsed, given: Vec::new(), actions: 0, takes_reason: false, earliest: Time::ZERO }

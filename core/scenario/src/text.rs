@@ -85,10 +85,16 @@ impl Text {
 
     /// Joins names or clauses to a list: `S1, S2 and S3`.
     pub fn list(items: impl IntoIterator<Item = impl Into<Text>>) -> Text {
-        let mut items: Vec<Text> = items.into_iter().map(Into::into).collect();
+        Text::enumeration(items.into_iter().map(Into::into).collect(), |list, s| {
+            crate::text!("{list} and {s}", list, s)
+        })
+    }
+
+    /// Joins items with commas, and the last one with `join_last`.
+    pub(crate) fn enumeration(mut items: Vec<Text>, join_last: fn(Text, Text) -> Text) -> Text {
         let Some(last) = items.pop() else { return Text::default() };
         match items.into_iter().reduce(|list, s| crate::text!("{list}, {s}", list, s)) {
-            Some(list) => crate::text!("{list} and {s}", list, s = last),
+            Some(list) => join_last(list, last),
             None => last,
         }
     }

@@ -11,10 +11,8 @@ use super::MAX_TIME;
 /// Returns the number in `S3` or `C2`.
 #[doc(hidden)]
 pub fn named(text: &str, letter: char) -> Option<u32> {
-    let digits = text.strip_prefix(letter)?;
-    let plain = !digits.is_empty() && digits.len() <= 9 && !digits.starts_with('0');
-    digits.bytes().all(|byte| byte.is_ascii_digit()).then_some(())?;
-    plain.then(|| digits.parse().ok()).flatten()
+    let digits = text.strip_prefix(letter).filter(|digits| digits.len() <= 9 && !digits.starts_with('0'))?;
+    number(digits)?.try_into().ok()
 }
 
 /// Parses a number that has only decimal digits.
@@ -56,8 +54,7 @@ pub fn time(text: &str) -> core::result::Result<Time, NoTime> {
     }
     let scale = |n: u64, places: usize| n.checked_mul(10u64.pow(places as u32));
     let whole = number(whole).and_then(|n| scale(n, decimals)).ok_or(NoTime::TooLong)?;
-    let part =
-        if part.is_empty() { 0 } else { number(part).and_then(|n| scale(n, decimals - part.len())).unwrap_or(0) };
+    let part = number(part).and_then(|n| scale(n, decimals - part.len())).unwrap_or(0);
     whole.checked_add(part).filter(|us| *us <= MAX_TIME.0).map(Time).ok_or(NoTime::TooLong)
 }
 
@@ -71,14 +68,17 @@ pub fn length(time: Time) -> String {
     }
 }
 
+/// The units of a number of bytes, the largest first.
+pub(crate) const BYTE_UNITS: [(u32, &str); 5] =
+    [(1 << 20, "MiB"), (1_000_000, "MB"), (1 << 10, "KiB"), (1_000, "KB"), (1, "B")];
+
 /// A number of bytes, printed in the largest unit that divides it: `64KiB`, `1500B`.
 #[derive(Clone, Copy)]
 pub(crate) struct Bytes(pub(crate) u32);
 
 impl fmt::Display for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let units = [(1 << 20, "MiB"), (1_000_000, "MB"), (1 << 10, "KiB"), (1_000, "KB"), (1, "B")];
-        let fits = units.into_iter().find(|(size, _)| self.0 >= *size && self.0.is_multiple_of(*size));
+        let fits = BYTE_UNITS.into_iter().find(|(size, _)| self.0 >= *size && self.0.is_multiple_of(*size));
         let (size, unit) = fits.unwrap_or((1, "B"));
         write!(f, "{}{unit}", self.0 / size)
     }

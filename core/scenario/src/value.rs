@@ -46,10 +46,8 @@ impl<'a> Value<'a> {
 
     /// Returns the value of a field.
     pub fn field(&self, name: &str) -> Option<&Value<'a>> {
-        match self {
-            Value::Map(fields) => fields.iter().find(|(known, _)| known == name).map(|(_, value)| value),
-            _ => None,
-        }
+        let Value::Map(fields) = self else { return None };
+        fields.iter().find(|(known, _)| known == name).map(|(_, value)| value)
     }
 
     /// Returns the value of the first field with one of these names. `voted_for`, `votedFor` and `VotedFor` are the

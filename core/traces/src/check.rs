@@ -221,16 +221,12 @@ impl Check {
 
     /// Adds a fact.
     pub(crate) fn take(&mut self, fact: &Fact, replay: &mut Option<Replay>) {
-        let Fact { line, server: id, event, basis, origin, .. } = fact;
-        let (line, id, basis, origin) = (*line, *id, *basis, *origin);
+        let Fact { line, server: id, ref event, basis, origin, .. } = *fact;
         let of_log = matches!(
             event,
             Event::Append(..) | Event::Truncate(_) | Event::Commit(_) | Event::Apply(..) | Event::Snapshot(_)
         );
-        if self.blind && of_log {
-            return;
-        }
-        if matches!(event, Event::Campaigns(_) | Event::NoLeader) {
+        if self.blind && of_log || matches!(event, Event::Campaigns(_) | Event::NoLeader) {
             return;
         }
         if let Event::Mentions(term) = event {
@@ -250,7 +246,7 @@ impl Check {
         if stopped && !matches!(event, Event::Restart | Event::Crash) {
             self.gaps.entry(id).or_insert(line);
         }
-        let mut at = Place { check: self, replay, line, id, basis, origin };
+        let mut at = Place { check: self, replay, line, id, basis };
         match event {
             Event::Term(term) => at.term(*term),
             Event::Vote(term, to) => at.vote(*term, *to),
@@ -440,17 +436,13 @@ impl Check {
                 who = name(voter)
             ));
         }
-        if matches!(found.what, What::Votes { .. } | What::Leaders { .. }) || found.proven {
-            return Certainty::Certain;
+        if matches!(found.what, What::OtherEntry { .. }) && !found.proven && self.unlike > 2 && self.alike == 0 {
+            return unclear(
+                "no two servers write the same value for an entry, so the values may not be comparable".into(),
+            );
         }
-        if matches!(found.what, What::OtherEntry { .. }) {
-            let differ = self.unlike > 2 && self.alike == 0;
-            return match differ {
-                true => unclear(
-                    "no two servers write the same value for an entry, so the values may not be comparable".into(),
-                ),
-                false => Certainty::Certain,
-            };
+        if matches!(found.what, What::Votes { .. } | What::Leaders { .. } | What::OtherEntry { .. }) || found.proven {
+            return Certainty::Certain;
         }
         if let Some((_, line)) = context.unread.as_ref().filter(|(unread, _)| *unread < found.line) {
             return unclear(text!("line {line} cannot be read, and this line may explain it", line));
@@ -503,7 +495,6 @@ struct Place<'a> {
     line: u64,
     id: ServerId,
     basis: Basis,
-    origin: usize,
 }
 
 impl Place<'_> {
@@ -571,7 +562,7 @@ impl Place<'_> {
         match self.check.votes.get(&(voter, term)) {
             Some(first) if first.id != to => {
                 let (earlier, other) = (first.line, first.id);
-                let writers = (first.origin != self.origin && basis.is_in_order() && basis != Basis::Said)
+                let writers = (first.origin != self.check.origin && basis.is_in_order() && basis != Basis::Said)
                     .then_some(Doubt::Writers(voter, earlier, line));
                 let doubt = Doubt::worse(first.doubt, Doubt::worse(doubt, writers));
                 let restarted = self.check.restarts.get(&voter).is_some_and(|restart| *restart > earlier);
@@ -581,8 +572,7 @@ impl Place<'_> {
             }
             Some(_) => {}
             None => {
-                let origin = self.origin;
-                self.check.votes.insert((voter, term), Chosen { id: to, line, origin, doubt });
+                self.check.votes.insert((voter, term), Chosen { id: to, line, origin: self.check.origin, doubt });
                 if term >= now {
                     self.change(Change::Votes(term, to));
                 }
@@ -621,8 +611,7 @@ impl Place<'_> {
         let doubt = self.check.doubt(line, id, term, basis);
         self.check.second = doubt;
         self.check.checker.elected(Time(line), term, id, &log);
-        let origin = self.origin;
-        self.check.leaders.entry(term).or_insert(Chosen { id, line, origin, doubt });
+        self.check.leaders.entry(term).or_insert(Chosen { id, line, origin: self.check.origin, doubt });
     }
 
     /// Returns the payload that the first server logged, unless this one logs another.
@@ -794,10 +783,8 @@ impl Place<'_> {
 fn alike(first: &Payload, second: &Payload) -> bool {
     match (first, second) {
         (Payload::Command(first), Payload::Command(second)) if first != second => {
-            let letters = |bytes: &[u8]| -> Vec<u8> {
-                bytes.iter().copied().filter(|byte| !byte.is_ascii_whitespace()).collect()
-            };
-            letters(first.bytes()) == letters(second.bytes())
+            let is_letter = |byte: &&u8| !byte.is_ascii_whitespace();
+            first.bytes().iter().filter(is_letter).eq(second.bytes().iter().filter(is_letter))
         }
         _ => first == second,
     }

@@ -81,10 +81,8 @@ pub(crate) fn compare(facts: &[Fact], exact: &[i64]) -> Vec<Clock> {
         if let Some(landmark) = landmark(fact) {
             said.entry(landmark).or_insert((fact.source, fact.at));
         }
-        if let Event::Vote(term, to) = fact.event
-            && to == fact.server
-        {
-            let begins = begun.entry((fact.group, term)).or_default();
+        if fact.is_own_vote() {
+            let begins = begun.entry((fact.group, fact.term())).or_default();
             if begins.iter().all(|(file, _)| *file != fact.source) {
                 begins.push((fact.source, fact.at));
             }
@@ -96,11 +94,7 @@ pub(crate) fn compare(facts: &[Fact], exact: &[i64]) -> Vec<Clock> {
         }
         // Several candidates can have started a term, and other servers can have learned of it from any of them.
         let term = if own(&fact) { fact.term() } else { Term(0) };
-        let before = if matches!(fact.event, Event::Vote(_, to) if to == fact.server) {
-            term.0.saturating_sub(1)
-        } else {
-            term.0
-        };
+        let before = term.0.saturating_sub(fact.is_own_vote().into());
         if let Some([first]) = begun.get(&(fact.group, Term(before))).map(Vec::as_slice) {
             limits.add(*first, (fact.source, fact.at), exact);
         }

@@ -29,15 +29,15 @@ impl State {
         let mut words = line.split_whitespace();
         match (words.next(), words.next(), words.next()) {
             (Some(">"), Some(server), what) => {
-                self.end(reader)?;
+                self.end(reader);
                 self.server = if what == Some("handling") { Some(reader.server_or_error(server)?) } else { None };
             }
             (Some("process-ready"), Some(server), None) => {
-                self.end(reader)?;
+                self.end(reader);
                 self.server = Some(reader.server_or_error(server)?);
             }
             (Some("INFO"), Some("newRaft"), Some(server)) => {
-                self.end(reader)?;
+                self.end(reader);
                 // The library writes hexadecimal numbers, and the test decimal ones.
                 let server =
                     u64::from_str_radix(server, 16).map_or_else(|_| server.into(), |id| alloc::format!("{id}"));
@@ -58,7 +58,7 @@ impl State {
             }
             (Some("Entries:"), None, _) => self.in_entries = true,
             (Some("Messages:" | "CommittedEntries:" | "Responses:" | "Processing:"), ..) | (None, ..) => {
-                self.end(reader)?
+                self.end(reader)
             }
             (Some(entry), ..) if self.in_entries => self.entry(entry, line, reader)?,
             _ => reader.passed += 1,
@@ -67,17 +67,16 @@ impl State {
     }
 
     /// Applies the leadership and the commit index after the entries.
-    pub(crate) fn end(&mut self, reader: &mut Reader) -> Result<(), TraceError> {
+    pub(crate) fn end(&mut self, reader: &mut Reader) {
         self.in_entries = false;
         let (leads, commit) = (core::mem::take(&mut self.leads), self.commit.take());
-        let Some(id) = self.server else { return Ok(()) };
+        let Some(id) = self.server else { return };
         if leads {
             reader.did(id, Event::Leads(None), Basis::Said);
         }
         if let Some(commit) = commit {
             reader.did(id, Event::Commit(Index(commit)), Basis::Said);
         }
-        Ok(())
     }
 
     fn hard_state(&mut self, line: &str, reader: &mut Reader) -> Result<(), TraceError> {

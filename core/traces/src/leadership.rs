@@ -94,14 +94,10 @@ impl Leadership {
 /// Returns the leaders of each Raft group, and the causes of their losses. The group with the most lines comes first. The
 /// facts are in order.
 pub(crate) fn all(reader: &Reader) -> (Vec<Leadership>, Vec<Cause>) {
-    let (mut groups, mut causes) = (Vec::new(), Vec::new());
-    for facts in reader.facts.chunk_by(|a, b| a.group == b.group) {
-        let leadership = Leadership::of(facts, reader, &mut causes);
-        if !leadership.leaders.is_empty() {
-            groups.push(leadership);
-        }
-    }
-    (groups, causes)
+    let mut causes = Vec::new();
+    let groups =
+        reader.facts.chunk_by(|a, b| a.group == b.group).map(|facts| Leadership::of(facts, reader, &mut causes));
+    (groups.filter(|leadership| !leadership.leaders.is_empty()).collect(), causes)
 }
 
 impl Leadership {
@@ -208,16 +204,10 @@ fn loses(facts: &[Fact], reign: &Fact, next: Option<&Fact>) -> Option<Moment> {
         Event::Follows | Event::Crash | Event::Restart => true,
         _ => fact.term() > reign.term() && reign.term() > Term(0),
     });
-    let asks = next.and_then(|next| {
-        later().find(|fact| match fact.event {
-            Event::Campaigns(_) | Event::Vote(..) if fact.server == next.server => {
-                let own_vote = matches!(fact.event, Event::Vote(_, to) if to == fact.server);
-                (own_vote && fact.term() > reign.term() || matches!(fact.event, Event::Campaigns(_)))
-                    && fact.at <= next.at
-            }
-            _ => false,
-        })
-    });
+    let stands =
+        |fact: &Fact| matches!(fact.event, Event::Campaigns(_)) || fact.is_own_vote() && fact.term() > reign.term();
+    let asks =
+        next.and_then(|next| later().find(|fact| fact.server == next.server && stands(fact) && fact.at <= next.at));
     let unseen = later().find(|fact| reign.term() == Term(0) && fact.event == Event::NoLeader);
     let ends = [own, asks, unseen].into_iter().flatten().map(|fact| fact.at).min();
     ends.or(next.map(|next| next.at)).map(|at| next.map_or(at, |next| at.min(next.at)))

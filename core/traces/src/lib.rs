@@ -187,6 +187,11 @@ impl Fact {
         }
     }
 
+    /// Returns true if the server votes for itself.
+    fn is_own_vote(&self) -> bool {
+        matches!(self.event, Event::Vote(_, to) if to == self.server)
+    }
+
     /// Returns true if it contains more than the stop or start of a server.
     fn tells(&self) -> bool {
         let silent = matches!(self.event, Event::Crash | Event::Restart | Event::LookAway | Event::Mentions(_));
@@ -373,7 +378,7 @@ impl<T: AsRef<str>> Reading<T> {
         }
         if self.file == self.files.len() {
             if let Some(etcd) = &mut self.etcd {
-                etcd.end(&mut self.reader)?;
+                etcd.end(&mut self.reader);
             }
             self.reader.end()?;
             self.judge = Some(Judge::new(self.keeps));
@@ -394,7 +399,7 @@ impl<T: AsRef<str>> Reading<T> {
 pub(crate) struct Reader {
     names: Names,
     facts: Vec<Fact>,
-    /// The facts with which another cluster starts, complete after the last line.
+    /// The facts with which another cluster starts, in order and each once. They are complete after the last line.
     borders: Vec<usize>,
     /// The Raft groups and lines at which another cluster may start.
     possible: Vec<(u32, u64)>,
@@ -476,7 +481,7 @@ pub(crate) struct Program {
 }
 
 /// A file of a log.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct Source {
     name: String,
     /// The server that the file is named after.
@@ -498,11 +503,8 @@ struct Source {
 impl Reader {
     fn begin_file(&mut self, name: &str, server: &str) {
         let (name, server) = (name.to_string(), server.to_string());
-        let (before, now, stamps) = (self.number, Moment::default(), [0, 0]);
-        let is_named = !name.is_empty();
-        self.home = is_named.then(|| server.clone()).or(self.home.take());
-        let source = Source { name, server, before, now, exact: 1, is_understood: false, stamps, is_open: false };
-        self.sources.push(source);
+        self.home = (!name.is_empty()).then(|| server.clone()).or(self.home.take());
+        self.sources.push(Source { name, server, before: self.number, exact: 1, ..Source::default() });
         self.come_from(None);
     }
 
@@ -569,13 +571,9 @@ impl Reader {
 
     /// Returns the name of a line: its number, with its file if there are several.
     fn shown(&self, number: u64) -> Text {
-        match &*self.sources {
-            [] | [_] => number.into(),
-            sources => {
-                let source = sources.iter().rfind(|source| source.before < number).unwrap_or(&sources[0]);
-                text!("{line} of {file}", line = number - source.before, file = Text::verbatim(&source.name))
-            }
-        }
+        let [first, _, ..] = &*self.sources else { return number.into() };
+        let source = self.sources.iter().rfind(|source| source.before < number).unwrap_or(first);
+        text!("{line} of {file}", line = number - source.before, file = Text::verbatim(&source.name))
     }
 
     /// Uses the name of the container or file for a server that has a number such as `8e9e05c52164694d`.
@@ -1028,12 +1026,17 @@ impl Reader {
 
     /// Records an event of a server. Returns false if this is not possible.
     fn tell(&mut self, name: &str, event: Event, basis: Basis) -> bool {
-        let fits = matches!(&event, Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) | Event::Mentions(term) if term.0 > MOST_NUMBER);
-        let server = self.server(name).filter(|_| !fits);
+        let is_too_high = matches!(&event, Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) | Event::Mentions(term) if term.0 > MOST_NUMBER);
+        let server = self.server(name).filter(|_| !is_too_high);
         if let Some(server) = server {
             self.did(server, event, basis);
         }
         server.is_some()
+    }
+
+    /// Records the vote of a server for a candidate. Returns false if this is not possible.
+    fn tell_vote(&mut self, voter: &str, term: Term, candidate: &str, basis: Basis) -> bool {
+        self.server(candidate).is_some_and(|to| self.tell(voter, Event::Vote(term, to), basis))
     }
 
     /// Records an event of a server that may not be on its disk yet.

@@ -45,8 +45,7 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut Reader) -> bool
             if let Some(id) = body.field("msg_id").and_then(Value::count) {
                 reader.asked.insert((from.to_string(), id), term);
             }
-            let Some(id) = reader.server(&from) else { return false };
-            reader.tell(&from, Event::Vote(term, id), Basis::Implied)
+            reader.tell_vote(&from, term, &from, Basis::Implied)
         }
         () if is(&[
             "requestvoteres",
@@ -61,8 +60,7 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut Reader) -> bool
             let asked = number(&["inreplyto"]).and_then(|id| reader.asked.get(&(to.to_string(), id)).copied());
             let term = asked.unwrap_or(term);
             if yes(&["votegranted", "granted", "vote"]) {
-                let Some(to) = reader.server(&to) else { return false };
-                reader.tell(&from, Event::Vote(term, to), Basis::Sent)
+                reader.tell_vote(&from, term, &to, Basis::Sent)
             } else {
                 reader.tell(&from, Event::Term(term), Basis::Sent)
             }

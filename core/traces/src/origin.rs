@@ -47,16 +47,12 @@ pub(crate) fn split(line: &str) -> Origin<'_> {
         let line = origin.line;
         if let Some((job, rest)) = job(line) {
             (origin.job, origin.line) = (Some(job), rest);
-            continue;
-        }
-        let named = pod(line).or_else(|| container(line)).or_else(|| unit(line));
-        if let Some((name, rest)) = named {
+        } else if let Some((name, rest)) = pod(line).or_else(|| container(line)).or_else(|| unit(line)) {
             (origin.name, origin.line) = (Some(name), rest);
-            continue;
-        }
-        match collected(line) {
-            Some(rest) => origin.line = rest,
-            None => break,
+        } else if let Some(rest) = collected(line) {
+            origin.line = rest;
+        } else {
+            break;
         }
     }
     origin

@@ -51,10 +51,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
                 let event = match role {
                     "leader" => Event::Leads(Some(term)),
                     "follower" => Event::Term(term),
-                    "candidate" => {
-                        let Some(own) = reader.server(before) else { return false };
-                        Event::Vote(term, own)
-                    }
+                    "candidate" => return reader.tell_vote(before, term, before, Basis::Early),
                     // The server is still in the previous term.
                     "pre-candidate" => Event::Campaigns(term.next()),
                     _ => return false,
@@ -67,8 +64,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
                 let to = all.find(|word| *word != "for").filter(|to| plain && is_id(to));
                 let voter = words().take_while(|word| !word.starts_with("logterm")).last().filter(|voter| is_id(voter));
                 let (Some(to), Some(voter), Some(term)) = (to, voter, term()) else { return false };
-                let Some(to) = reader.server(to) else { return false };
-                return reader.serves(voter, Event::Vote(term, to));
+                return reader.tell_vote(voter, term, to, Basis::Early);
             }
             // `raft.node: 8e9e… elected leader 91bc… at term 2`: the server received a message from that leader.
             "elected" | "changed" if is_id(before) => {

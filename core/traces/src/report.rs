@@ -106,10 +106,8 @@ impl Judge {
     pub(crate) fn go_on(&mut self, reader: &Reader, count: u64) -> bool {
         let count = usize::try_from(count).unwrap_or(usize::MAX);
         for fact in reader.facts[self.done..].iter().take(count) {
-            let begins = reader.borders.get(self.borders).is_some_and(|border| *border <= self.done);
-            while reader.borders.get(self.borders).is_some_and(|border| *border <= self.done) {
-                self.borders += 1;
-            }
+            let begins = reader.borders.get(self.borders) == Some(&self.done);
+            self.borders += usize::from(begins);
             let other = self.group != fact.group;
             if begins && self.begun {
                 self.end_cluster(reader, fact.line, other);
@@ -162,13 +160,9 @@ impl Judge {
         let (term, leaders, commit) = self.check.extent();
         (self.term, self.commit) = (self.term.max(term.0), self.commit.max(commit.0));
         self.leaders += leaders;
-        for finding in self.check.findings(&context) {
-            if self.findings.len() < MOST_FINDINGS {
-                self.findings.push(finding);
-            } else {
-                self.more = true;
-            }
-        }
+        self.findings.extend(self.check.findings(&context));
+        self.more |= self.findings.len() > MOST_FINDINGS;
+        self.findings.truncate(MOST_FINDINGS);
     }
 
     pub(crate) fn end(mut self, reader: Reader, interaction: bool) -> (Report, Replay) {
@@ -259,11 +253,9 @@ fn clocks(reader: &Reader) -> Vec<Text> {
     let Some(first) = reader.sources.first().map(|source| Text::verbatim(&source.name)) else { return Vec::new() };
     let time = |micros: i64| Text::verbatim(Time(micros.unsigned_abs()));
     let mut notes = Vec::new();
-    for (clock, source) in reader.clocks.iter().zip(&reader.sources).skip(1) {
+    for (clock, source) in reader.clocks.iter().zip(&reader.sources).skip(1).filter(|(_, source)| source.is_understood)
+    {
         let (file, first) = (Text::verbatim(&source.name), first.clone());
-        if !source.is_understood {
-            continue;
-        }
         notes.push(match (clock.correction, clock.uncertainty) {
             _ if source.now == Moment::default() => {
                 text!("The lines of {file} have no time stamps, so they come before all others.", file)

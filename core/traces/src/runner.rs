@@ -6,10 +6,7 @@ use raft_sim_scenario::value::Value;
 pub(crate) fn is_border(line: &str) -> bool {
     let line = line.trim();
     let begins = |all: &[&str]| all.iter().any(|start| line.starts_with(start));
-    match line {
-        "PASS" | "FAIL" | "OK" | "ok" | "ERROR" => return true,
-        _ => {}
-    }
+    let verdict = matches!(line, "PASS" | "FAIL" | "OK" | "ok" | "ERROR");
     // The labs of MIT 6.5840 print `Test (3A): initial election ...` and `... Passed --  3.1 …`.
     let lab = line.starts_with("Test") && line.ends_with("...") || begins(&["Test (", "... Passed"]);
     let go = begins(&["=== RUN", "--- PASS", "--- FAIL", "--- SKIP", "ok  \t", "FAIL\t", "exit status "]);
@@ -20,7 +17,7 @@ pub(crate) fn is_border(line: &str) -> bool {
     let python = line.starts_with("=====") && session.iter().any(|words| line.contains(words))
         || (line.starts_with("test") || line.contains("::test")) && result(line)
         || line.starts_with("Ran ") && line.contains(" test");
-    lab || go || rust || c || java || python || is_round(line)
+    verdict || lab || go || rust || c || java || python || is_round(line)
 }
 
 /// Returns true if another run can begin on this line: `=== election test ===`, `Starting the cluster`, `seed=2`.

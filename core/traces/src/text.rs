@@ -55,8 +55,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
     // Real servers use labels for other servers, too.
     words.has_names = !reader.is_server;
     if let Some((term, voter, to)) = words.reply() {
-        let Some(to) = reader.server(&to) else { return false };
-        return reader.tell(&voter, Event::Vote(Term(term), to), Basis::Sent);
+        return reader.tell_vote(&voter, Term(term), &to, Basis::Sent);
     }
     if let Some((term, leader)) = words.append() {
         return reader.tell(&leader, Event::Leads(Some(Term(term))), Basis::Sent);
@@ -94,11 +93,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
         }
     };
     match act.kind {
-        ActKind::Votes(to) => {
-            let to = to.unwrap_or_else(|| name.clone());
-            let Some(to) = reader.server(&to) else { return false };
-            reader.tell(&name, Event::Vote(term, to), basis)
-        }
+        ActKind::Votes(to) => reader.tell_vote(&name, term, to.as_ref().unwrap_or(&name), basis),
         ActKind::Leads => reader.tell(&name, Event::Leads(Some(term)), basis),
         ActKind::Is => reader.tell(&name, Event::Term(term), basis),
         ActKind::Restart => false,
@@ -211,6 +206,10 @@ const MESSAGE_STEMS: [&str; 14] = [
     "request", "ask", "send", "sent", "receiv", "got", "get", "collect", "need", "solicit", "pre", "count", "has",
     "have",
 ];
+
+/// Verbs for a change of the role, if `to` or `into` follows.
+const CHANGE_STEMS: [&str; 9] =
+    ["convert", "switch", "turn", "transition", "chang", "promot", "transform", "mov", "back"];
 
 impl<'a> Words<'a> {
     fn of(line: &'a str) -> Words<'a> {
@@ -372,12 +371,11 @@ impl<'a> Words<'a> {
             if word.is(&["term", "t"]) {
                 return None;
             }
-            let number = |place: usize| self.at(place)?.number().filter(|n| *n <= MOST_NUMBER);
             let named = || self.numbered(at).filter(|_| self.has_names);
             if let Some((name, end)) = self.server(at, true).or_else(named) {
                 return Some((Some(name), end));
             }
-            if number(at).is_some() {
+            if word.number().is_some_and(|n| n <= MOST_NUMBER) {
                 return Some((Some(word.text.into()), at + 1));
             }
         }
@@ -408,20 +406,7 @@ impl<'a> Words<'a> {
             // `S1 is now the leader`
             () if word.is(&["is"]) => between.first().is_some_and(|word| word.is(&["now"])),
             () if word.text.contains("成为") || word.text.contains("当选") || word.text.contains("变为") => true,
-            () if word.starts(&[
-                "convert",
-                "switch",
-                "turn",
-                "transition",
-                "chang",
-                "promot",
-                "transform",
-                "mov",
-                "back",
-            ]) =>
-            {
-                joined
-            }
+            () if word.starts(&CHANGE_STEMS) => joined,
             () => {
                 let changes = |word: &Word| word.starts(&["chang", "convert", "switch", "transition"]);
                 word.is(&ROLES) && (arrow || joined && self.clause(from).iter().any(changes))
@@ -515,8 +500,7 @@ impl<'a> Words<'a> {
         if !letter && !long {
             return None;
         }
-        let mut at = place + 1;
-        while at <= place + 3 {
+        for at in place + 1..=place + 3 {
             let next = self.at(at)?;
             if let Some(number) = next.number() {
                 let joined = !letter || next.glued;
@@ -531,7 +515,6 @@ impl<'a> Words<'a> {
             if !between || next.is(&[".", "/", ",", ";", ">", "<"]) {
                 return None;
             }
-            at += 1;
         }
         None
     }
@@ -663,9 +646,8 @@ impl<'a> Words<'a> {
     }
 
     /// Returns the number after a label, and the position after it: `: 5`, `=5`, `(5)`, ` 5`, `-5`, `is 5`.
-    fn number_from(&self, mut at: usize) -> Option<(u64, usize)> {
-        let last = at + 4;
-        while at < last {
+    fn number_from(&self, from: usize) -> Option<(u64, usize)> {
+        for at in from..from + 4 {
             let word = self.at(at)?;
             if let Some(number) = word.number() {
                 let negative = at >= 2 && self.at(at - 1)?.text == "-" && self.at(at - 2)?.is(&[":", "=", "("]);
@@ -677,7 +659,6 @@ impl<'a> Words<'a> {
             if !between {
                 return None;
             }
-            at += 1;
         }
         None
     }

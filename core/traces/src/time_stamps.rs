@@ -26,10 +26,7 @@ const DATED: i64 = 3_652 * DAY;
 
 impl fmt::Display for Moment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if *self == Moment::default() {
-            return f.write_str("?");
-        }
-        let Ok(at) = OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1_000_000)) else { return f.write_str("?") };
+        let Some(at) = self.utc().filter(|_| *self != Moment::default()) else { return f.write_str("?") };
         let (date, time, millis) = (at.date(), at.time(), self.0.rem_euclid(1_000_000) / 1_000);
         match self.known() {
             Known::Date => write!(f, "{:04}-{:02}-{:02} ", date.year(), u8::from(date.month()), date.day())?,
@@ -44,6 +41,11 @@ impl fmt::Display for Moment {
 }
 
 impl Moment {
+    /// Returns its date and time in whole seconds.
+    fn utc(self) -> Option<OffsetDateTime> {
+        OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1_000_000)).ok()
+    }
+
     /// Returns the known part of the date.
     fn known(self) -> Known {
         match self.0 {
@@ -66,16 +68,12 @@ impl Moment {
             }
             _ if before.known() == Known::Time => self,
             _ => {
-                let year = |moment: Moment| {
-                    let at = OffsetDateTime::from_unix_timestamp(moment.0.div_euclid(1_000_000)).ok();
-                    at.map_or(1_970, OffsetDateTime::year)
-                };
+                let year = before.utc().map_or(1_970, OffsetDateTime::year);
                 let in_year = |year: i32| {
-                    let at = OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1_000_000)).ok()?;
-                    let at = at.replace_year(year).ok()?;
+                    let at = self.utc()?.replace_year(year).ok()?;
                     Some(Moment(at.unix_timestamp() * 1_000_000 + self.0.rem_euclid(1_000_000)))
                 };
-                let years = (year(before) - 1..=year(before) + 1).filter_map(in_year);
+                let years = (year - 1..=year + 1).filter_map(in_year);
                 years.min_by_key(|moment| (moment.0 - before.0).abs()).unwrap_or(self)
             }
         }
@@ -131,9 +129,7 @@ fn best(bytes: &[u8]) -> Option<Stamp> {
 /// Returns the rest of a line after the time stamp at its start.
 pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
     let bytes = &line.as_bytes()[..line.len().min(LONGEST)];
-    if bytes.is_empty() {
-        return None;
-    }
+
     let (_, end) = Scan { bytes, at: 0 }.any()?;
     let rest = line.get(end..)?;
     Some(rest.strip_prefix('Z').unwrap_or(rest).trim_start())
@@ -152,7 +148,7 @@ struct Scan<'a> {
 
 impl Scan<'_> {
     fn any(self) -> Option<(Stamp, usize)> {
-        match self.bytes[self.at] {
+        match self.peek()? {
             b'0'..=b'9' => self.dated().or_else(|| self.epoch()).or_else(|| self.clock(1_970, 1, 2)),
             b'A'..=b'Z' => self.syslog().or_else(|| self.klog()),
             _ => None,
@@ -222,7 +218,7 @@ impl Scan<'_> {
         let small = |number: i64| u8::try_from(number).ok();
         let date = Date::from_calendar_date(year, Month::try_from(small(month)?).ok()?, small(day)?).ok()?;
         let time = Time::from_hms(small(hour)?, small(minute)?, small(second)?).ok()?;
-        let local = PrimitiveDateTime::new(date, time).assume_offset(self.zone());
+        let local = PrimitiveDateTime::new(date, time).assume_offset(self.zone().unwrap_or(UtcOffset::UTC));
         Some(((Moment(local.unix_timestamp() * 1_000_000 + micros), exact), self.at))
     }
 
@@ -242,21 +238,17 @@ impl Scan<'_> {
         (micros, unit)
     }
 
-    /// Parses `Z`, `+08:00` and ` +0800`. The default is UTC.
-    fn zone(&mut self) -> UtcOffset {
+    /// Parses `Z`, `+08:00` and ` +0800`. Returns `None` without an offset, which means UTC.
+    fn zone(&mut self) -> Option<UtcOffset> {
         let mut zone = *self;
         zone.next_if(b" ");
-        let mut read = || {
-            let sign = if zone.next_if(b"+-")? == b'-' { -1 } else { 1 };
-            let hours = zone.number(2)?;
-            zone.next_if(b":");
-            Some(sign * (hours * 3_600 + zone.number(2)? * 60))
-        };
-        let offset = read().and_then(|seconds| UtcOffset::from_whole_seconds(i32::try_from(seconds).ok()?).ok());
-        if offset.is_some() {
-            self.at = zone.at;
-        }
-        offset.unwrap_or(UtcOffset::UTC)
+        let sign = if zone.next_if(b"+-")? == b'-' { -1 } else { 1 };
+        let hours = zone.number(2)?;
+        zone.next_if(b":");
+        let seconds = sign * (hours * 3_600 + zone.number(2)? * 60);
+        let offset = UtcOffset::from_whole_seconds(i32::try_from(seconds).ok()?).ok()?;
+        self.at = zone.at;
+        Some(offset)
     }
 
     /// Parses `1526587299.0737681`: seconds since 1970 in the format of etcd.

@@ -76,15 +76,13 @@ impl Known {
             say("leader", &format!(",\"term\":{term}"));
         }
         self.leads = leads;
-        // The reader of a trace judges logs by the rules of Raft.
-        if protocol != Protocol::Raft {
-            self.commit = server.commit();
-            return;
-        }
-        self.tell_log(server, &mut say);
         let commit = server.commit();
-        if commit != self.commit {
-            say("commit", &format!(",\"index\":{commit}"));
+        // The reader of a trace judges logs by the rules of Raft.
+        if protocol == Protocol::Raft {
+            self.tell_log(server, &mut say);
+            if commit != self.commit {
+                say("commit", &format!(",\"index\":{commit}"));
+            }
         }
         self.commit = commit;
     }

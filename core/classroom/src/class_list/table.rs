@@ -182,20 +182,17 @@ impl Table {
             return account.text.clone();
         }
         let (before, after) = row.split_at(link.or(self.links).unwrap_or(row.len()).min(row.len()));
-        let words = |cells: &[Cell]| texts_of(cells, Cell::is_words).join(", ");
+        let words: Vec<&str> = before.iter().filter(|cell| cell.is_words()).map(|cell| &*cell.text).collect();
         // The cell with the link can start with the name.
         let beside = after.first().and_then(|cell| Some(label(&cell.text[..find_link(&cell.text)?.start])));
-        let before_link = [words(before), beside.unwrap_or_default()];
+        let before_link = [words.join(", "), beside.unwrap_or_default()];
         let before_link = before_link.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
-        let after_link = || texts_of(after, Cell::is_words).first().map(|text| (*text).to_owned());
-        let any = || {
-            texts_of(row, |cell| !cell.is_solution() && !cell.text.is_empty()).first().map(|text| (*text).to_owned())
-        };
-        let name = if before_link.is_empty() { after_link().or_else(any).unwrap_or_default() } else { before_link };
-        label(&name)
+        let after_link = || after.iter().find(|cell| cell.is_words());
+        let any = || row.iter().find(|cell| !cell.is_solution() && !cell.text.is_empty());
+        label(if before_link.is_empty() {
+            after_link().or_else(any).map_or("", |cell| &cell.text)
+        } else {
+            &before_link
+        })
     }
-}
-
-fn texts_of(cells: &[Cell], fits: impl Fn(&Cell) -> bool) -> Vec<&str> {
-    cells.iter().filter(|cell| fits(cell)).map(|cell| &*cell.text).collect()
 }

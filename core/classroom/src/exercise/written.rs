@@ -31,12 +31,10 @@ impl Written {
 
 /// Returns the questions that take a text, with their answers.
 pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str)> {
-    scenario.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
-        Action::Ask(quiz) => match &quiz.answers {
-            Answers::Text(answer) => Some((&*quiz.question, &**answer)),
-            _ => None,
-        },
-        _ => None,
+    scenario.steps.iter().flat_map(|step| &step.actions).filter_map(|action| {
+        let Action::Ask(quiz) = action else { return None };
+        let Answers::Text(answer) = &quiz.answers else { return None };
+        Some((&*quiz.question, &**answer))
     })
 }
 
@@ -47,10 +45,7 @@ fn explanations(actions: &[Action]) -> Vec<String> {
     for action in actions.iter().filter(|action| action.reason().is_none()) {
         match (action, all.last_mut()) {
             (Action::Mark(name), _) => all.push(name.clone()),
-            (Action::Note(text), Some(last)) if is_marked => {
-                last.push_str(": ");
-                last.push_str(text);
-            }
+            (Action::Note(text), Some(last)) if is_marked => last.extend([": ", text]),
             (Action::Note(text), _) => all.push(text.clone()),
             _ => continue,
         }

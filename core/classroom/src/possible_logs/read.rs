@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use raft_core::{Index, Position, ServerId, Term};
-use raft_sim_scenario::MAX_SERVER_NUMBER;
+use raft_sim_scenario::{MAX_SERVER_NUMBER, units};
 
 use super::{Logs, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS, ServerLog};
 
@@ -99,11 +99,8 @@ impl Logs {
 type Mistake<'a> = (&'a str, String);
 
 fn server_log(text: &str, place: usize) -> Result<ServerLog, Mistake<'_>> {
-    let (name, rest) = match text.split_once([':', '=']) {
-        Some((name, rest)) => (name.trim(), rest),
-        None => ("", text),
-    };
-    let server = match name {
+    let (name, rest) = text.split_once([':', '=']).unwrap_or(("", text));
+    let server = match name.trim() {
         "" => ServerId(place as u32 + 1),
         name => server_id(name)
             .ok_or_else(|| (name, format!("\"{name}\" is not the name of a server: write \"S1: 1 1 2\"")))?,
@@ -139,15 +136,11 @@ fn server_log(text: &str, place: usize) -> Result<ServerLog, Mistake<'_>> {
 }
 
 fn server_id(name: &str) -> Option<ServerId> {
-    let number = name.strip_prefix(['S', 's'])?;
-    let is_plain = !number.starts_with('0') && number.bytes().all(|byte| byte.is_ascii_digit());
-    let number = number.parse().ok().filter(|number| is_plain && *number <= MAX_SERVER_NUMBER)?;
-    Some(ServerId(number))
+    units::named(name, 'S').or(units::named(name, 's')).filter(|number| *number <= MAX_SERVER_NUMBER).map(ServerId)
 }
 
 fn number(word: &str) -> Option<u64> {
-    let is_plain = word.bytes().all(|byte| byte.is_ascii_digit());
-    word.parse().ok().filter(|number| is_plain && *number <= MOST_TERMS)
+    units::number(word).filter(|number| *number <= MOST_TERMS)
 }
 
 fn value<'a>(name: &'a str, word: Option<&'a str>) -> Result<u64, Mistake<'a>> {

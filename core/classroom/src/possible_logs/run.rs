@@ -8,6 +8,7 @@ use alloc::vec::Vec;
 use alloc::{format, vec};
 
 use raft_core::{Index, Position, Term};
+use raft_sim_scenario::text::Text;
 
 use super::{Election, Facts, Logs, Set};
 
@@ -112,8 +113,9 @@ impl Script<'_> {
         shown(row.map_or(&[], |row| &row.log[..last.index.0 as usize]))
     }
 
-    /// Links these servers, and isolates all others.
-    fn link(&mut self, group: &[usize]) {
+    /// Links a server and some others, and isolates the rest.
+    fn link(&mut self, first: usize, others: &[usize]) {
+        let group = [&[first], others].concat();
         let mut groups = vec![self.names(group.iter().copied()).join(" ")];
         groups.extend(self.names((0..self.terms.len()).filter(|server| !group.contains(server))));
         let links = format!("partition {}", groups.join(" | "));
@@ -128,7 +130,7 @@ impl Script<'_> {
         if core::mem::take(&mut self.is_first) {
             return self.line("at 0ms");
         }
-        self.link(&[0]);
+        self.link(0, &[]);
         self.line("after 10ms");
     }
 
@@ -162,7 +164,7 @@ impl Script<'_> {
     fn lose(&mut self, candidate: usize, term: Term, voters: &[usize]) {
         self.separate();
         let others: Vec<usize> = voters.iter().copied().filter(|voter| *voter != candidate).collect();
-        self.link(&[&[candidate], others.as_slice()].concat());
+        self.link(candidate, &others);
         let name = self.name(candidate);
         for voter in self.names(others.iter().copied()) {
             self.line(&format!("cut {voter}->{name}"));
@@ -172,8 +174,7 @@ impl Script<'_> {
         self.campaign(candidate, term);
         for voter in others {
             self.joins(voter, term);
-            let line = format!("when {} vote = {name} and {} term = {term}", self.name(voter), self.name(voter));
-            self.line(&line);
+            self.line(&format!("when {} vote = {name} and {} term = {term}", self.name(voter), self.name(voter)));
         }
     }
 
@@ -202,17 +203,13 @@ impl Script<'_> {
         let (mut voters, others): (Vec<usize>, Vec<usize>) =
             others.partition(|server| self.vote_in(*server, term) == Some(leader));
         voters.extend(others.into_iter().take((self.terms.len() / 2).saturating_sub(voters.len())));
-        let (name, names) = (self.name(leader), self.names(voters.iter().copied()));
-        let mut group = vec![leader];
-        group.extend(&voters);
-        self.link(&group);
-        match names.split_last() {
-            None => self.line(&format!("note {name} wins term {term}.")),
-            Some((last, [])) => self.line(&format!("note {name} wins term {term} with the vote of {last}.")),
-            Some((last, first)) => {
-                self.line(&format!("note {name} wins term {term} with the votes of {} and {last}.", first.join(", ")));
-            }
-        }
+        self.link(leader, &voters);
+        let (name, names) = (self.name(leader), Text::list(self.names(voters.iter().copied())));
+        self.line(&match voters.len() {
+            0 => format!("note {name} wins term {term}."),
+            1 => format!("note {name} wins term {term} with the vote of {names}."),
+            _ => format!("note {name} wins term {term} with the votes of {names}."),
+        });
         self.campaign(leader, term);
         for voter in &voters {
             self.joins(*voter, term);
@@ -240,8 +237,7 @@ impl Script<'_> {
             self.line(&format!("when {name} commit >= {}", commit.index));
             let learn = |learner: &&(usize, Position, Term)| learner.2 == term && group.contains(&learner.0);
             for (server, entry, _) in facts.learns.iter().filter(learn) {
-                let line = format!("heartbeat {name}\nwhen {} commit >= {}", self.name(*server), entry.index);
-                self.line(&line);
+                self.line(&format!("heartbeat {name}\nwhen {} commit >= {}", self.name(*server), entry.index));
             }
         }
         // An empty entry that is replaced later is not in `end`.
@@ -250,24 +246,19 @@ impl Script<'_> {
         if !whole.is_empty() || length < end.index.0 {
             self.send(leader, &whole, end.index.0.saturating_sub(length));
             let log = self.log(end);
-            let mut group = whole.clone();
-            group.insert(0, leader);
+            let group = [&[leader], whole.as_slice()].concat();
             let conditions = self.names(group).into_iter().map(|name| format!("{name} log = {log}"));
-            let line = format!("when {}", conditions.collect::<Vec<_>>().join(" and "));
-            self.line(&line);
+            self.line(&format!("when {}", conditions.collect::<Vec<_>>().join(" and ")));
         }
         for (server, last) in copies.iter().filter(|(server, _)| !whole.contains(server)) {
             self.send(leader, &[*server], 0);
-            let line = format!("when {} log = {}", self.name(*server), self.log(*last));
-            self.line(&line);
+            self.line(&format!("when {} log = {}", self.name(*server), self.log(*last)));
         }
     }
 
     /// Links a leader to some servers, and gives it new entries.
     fn send(&mut self, leader: usize, to: &[usize], writes: u64) {
-        let mut group = vec![leader];
-        group.extend(to);
-        self.link(&group);
+        self.link(leader, to);
         let name = self.name(leader);
         let reached = core::mem::take(&mut self.reached);
         if !to.iter().all(|server| reached.contains(server)) {
@@ -275,8 +266,7 @@ impl Script<'_> {
         }
         for _ in 0..writes {
             self.writes += 1;
-            let line = format!("write x={} to {name}", self.writes);
-            self.line(&line);
+            self.line(&format!("write x={} to {name}", self.writes));
         }
     }
 

@@ -467,10 +467,8 @@ fn select(line: &mut Line<'_>) -> Result<Select> {
 fn kind(line: &mut Line<'_>) -> Result<Option<super::super::ast::MessageKind>> {
     let Some(word) = line.peek().filter(|word| word.text != "all") else { return Ok(None) };
     line.take();
-    match keywords::find(KINDS, word.text) {
-        Some(kind) => Ok(Some(kind)),
-        None => Err(line.unknown(word, Problem::Unknown("kind of message"), keywords::names(KINDS))),
-    }
+    let unknown = || line.unknown(word, Problem::Unknown("kind of message"), keywords::names(KINDS));
+    keywords::find(KINDS, word.text).map(Some).ok_or_else(unknown)
 }
 
 /// The shortest time to live of a key.

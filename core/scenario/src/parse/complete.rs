@@ -108,7 +108,6 @@ impl Place<'_> {
         let in_steps = first_words().any(is_trigger);
         let probe = format!("{}{CURSOR}", self.before);
         let mut line = Line::new(&probe, 1, self.names);
-        let here = line;
         let first = line.take()?;
         if first.text == CURSOR {
             if !first_words().any(|first| !first.starts_with('#')) {
@@ -145,7 +144,7 @@ impl Place<'_> {
         };
         let error = result.err()?;
         let column = self.before.chars().count() + 1;
-        let is_here = error.column as usize == column && here.number == error.line;
+        let is_here = error.column as usize == column && line.number == error.line;
         error.wanted().filter(|_| is_here).map(String::from)
     }
 

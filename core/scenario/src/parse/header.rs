@@ -208,9 +208,8 @@ fn rule_to_write(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
 
 fn preset(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let word = line.want("a preset such as etcd-3.6")?;
-    let Some(preset) = Preset::find(word.text) else {
-        return Err(line.unknown(word, Problem::Unknown("preset"), PRESETS.iter().map(|preset| preset.name)));
-    };
+    let unknown = || line.unknown(word, Problem::Unknown("preset"), PRESETS.iter().map(|preset| preset.name));
+    let preset = Preset::find(word.text).ok_or_else(unknown)?;
     scenario.preset = Some(preset.name);
     scenario.settings.splice(0..0, preset.sets());
     Ok(())
@@ -236,13 +235,8 @@ fn allow(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
 fn bug(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let word = line.want("a bug such as commit-old-term")?;
     let is_own = |bug: &Bug| Protocol::of_bug(*bug) == scenario.protocol;
-    let Some(bug) = Bug::find(word.text) else {
-        return Err(line.unknown(
-            word,
-            Problem::Unknown("bug"),
-            Bug::of_both_protocols().filter(is_own).map(Bug::name),
-        ));
-    };
+    let own_bugs = Bug::of_both_protocols().filter(is_own).map(Bug::name);
+    let bug = Bug::find(word.text).ok_or_else(|| line.unknown(word, Problem::Unknown("bug"), own_bugs))?;
     if !is_own(&bug) {
         let reason = if bug.is_of_paxos() { "it needs \"protocol multi-paxos\"" } else { "it is a bug of Raft" };
         return Err(line.error(word, Problem::OtherProtocol(reason)));

@@ -323,9 +323,7 @@ fn votes(line: &mut Line<'_>) -> Result<Predicate> {
 fn position(line: &mut Line<'_>) -> Result<Position> {
     const WHAT: &str = "an index and its term such as 4@2";
     let word = line.want(WHAT)?;
-    let Some((index, term)) = word.text.split_once('@') else {
-        return Err(line.error(word, Problem::Expected(WHAT)));
-    };
+    let (index, term) = word.text.split_once('@').ok_or_else(|| line.error(word, Problem::Expected(WHAT)))?;
     let index = line.number_of(word, index, WHAT, 0, MAX_NUMBER)?;
     Ok(Position { term: line.term_of(word, term)?, index: Index(index) })
 }
@@ -334,14 +332,11 @@ fn commit_on(line: &mut Line<'_>) -> Result<Predicate> {
     let compare: Compare = line.compare()?;
     let index = Index(line.count("an index")?);
     line.want_word("on", "\"on all\", \"on majority\" or \"on S1 S2\"")?;
-    let word = line.peek().map(|word| word.text);
-    line.looks_for(word.unwrap_or_default(), ["all", "majority"]);
-    let on = match word {
-        Some("all") => On::All,
-        Some("majority") => On::Majority,
-        _ => return Ok(Predicate::CommitOn { compare, index, on: On::Servers(servers(line)?) }),
+    let on = match () {
+        () if line.take_if("all") => On::All,
+        () if line.take_if("majority") => On::Majority,
+        () => On::Servers(servers(line)?),
     };
-    line.take();
     Ok(Predicate::CommitOn { compare, index, on })
 }
 

@@ -546,9 +546,7 @@ fn quoted(line: &[char], at: usize) -> Option<Meaning> {
                     return None;
                 }
                 changed |= closing != "\"";
-                out.push('"');
-                out.push_str(inside.trim());
-                out.push('"');
+                out.extend(["\"", inside.trim(), "\""]);
                 place = end + 1;
             }
             None => {

@@ -108,7 +108,7 @@ impl EditedRule {
     pub fn compare(&self) -> Comparison {
         let Row { inputs, possible, safe, .. } = self.rule.row();
         let paper = self.rule.paper().expression;
-        let possible = self.rule.expression(possible);
+        let possible = super::parse::condition(self.rule, possible).expect("the table has valid expressions");
         let mut numbers = Vec::new();
         numbers_of(&self.expression, &mut numbers);
         let values: Vec<Vec<Value>> = inputs.iter().map(|input| small(input.kind, inputs.len(), &numbers)).collect();
@@ -194,12 +194,5 @@ fn for_each(values: &[Vec<Value>], mut call: impl FnMut(&[Value])) {
         for input in next..values.len() {
             inputs[input] = values[input][places[input]];
         }
-    }
-}
-
-impl Rule {
-    /// An expression of this rule's inputs from the table.
-    fn expression(self, text: &str) -> Expression {
-        super::parse::condition(self, text).expect("the table has valid expressions")
     }
 }

@@ -28,7 +28,7 @@ const FOREIGN: [(&str, &str); 8] =
 /// The form of numbers.
 const WHOLE: &str = "a whole number (a division rounds down)";
 /// The other words of expressions.
-const WORDS: [&str; 10] = ["and", "or", "not", "if", "then", "else", "true", "false", "none", "min"];
+const WORDS: [&str; 11] = ["and", "or", "not", "if", "then", "else", "true", "false", "none", "min", "max"];
 
 /// The name of a rule.
 pub(crate) fn name(line: &mut Line<'_>) -> Result<Rule> {
@@ -95,17 +95,14 @@ pub(crate) fn tokens<'a>(mut line: Line<'a>) -> impl Iterator<Item = (Word<'a>, 
         let word = line.peek_by(word_end)?;
         line = line.from(word.at + word.text.len());
         let first = word.text.chars().next()?;
-        Some((
-            word,
-            match word.text {
-                text if WORDS.contains(&text) || text == "max" => Class::Word,
-                text if keywords::find(KINDS, text).is_some() => Class::Word,
-                text if is_input(text) => Class::Name,
-                _ if first.is_ascii_digit() => Class::Number,
-                _ if first.is_alphabetic() => Class::Value,
-                _ => Class::Sign,
-            },
-        ))
+        let class = match word.text {
+            text if WORDS.contains(&text) || keywords::find(KINDS, text).is_some() => Class::Word,
+            text if is_input(text) => Class::Name,
+            _ if first.is_ascii_digit() => Class::Number,
+            _ if first.is_alphabetic() => Class::Value,
+            _ => Class::Sign,
+        };
+        Some((word, class))
     })
 }
 
@@ -183,19 +180,16 @@ impl<'a> Reader<'_, 'a> {
 
     fn pair(&self, operator: Operator, left: Operand, right: Operand) -> Result<Operand> {
         let (from, to) = (left.from, right.to);
-        let (wanted, kind) = match operator {
-            Operator::Or | Operator::And => (Type::Truth, Type::Truth),
-            Operator::Add | Operator::Subtract | Operator::Multiply | Operator::Divide => (Type::Number, Type::Number),
-            Operator::At => (Type::Number, Type::Position),
-            Operator::Compare(compare) => {
-                self.check_comparison(compare, &left, &right)?;
-                (Type::None, Type::Truth)
+        let both_are = |wanted| self.check(&left, wanted).and_then(|()| self.check(&right, wanted));
+        let (checked, kind) = match operator {
+            Operator::Or | Operator::And => (both_are(Type::Truth), Type::Truth),
+            Operator::Add | Operator::Subtract | Operator::Multiply | Operator::Divide => {
+                (both_are(Type::Number), Type::Number)
             }
+            Operator::At => (both_are(Type::Number), Type::Position),
+            Operator::Compare(compare) => (self.check_comparison(compare, &left, &right), Type::Truth),
         };
-        if wanted != Type::None {
-            self.check(&left, wanted)?;
-            self.check(&right, wanted)?;
-        }
+        checked?;
         let operands = Box::new([left.expression, right.expression]);
         Ok(Operand { expression: Expression::Pair(operator, operands), kind, from, to })
     }
