@@ -203,12 +203,12 @@ pub struct Forecast {
     cluster: Cluster,
     faults: Vec<Fault>,
     outcomes: Vec<Outcome>,
-    present: Option<Present>,
+    present: Option<CurrentRun>,
     silent: Trace,
 }
 
 /// The run that is carried out.
-struct Present {
+struct CurrentRun {
     run: Run,
     events: usize,
     /// The time and the highest term when the first leader was lost, or when the calm began.
@@ -240,7 +240,7 @@ impl Forecast {
             let seed = self.outcomes.len() as u64 % RUNS + 1;
             let present = self.present.get_or_insert_with(|| {
                 let run = Run::new(Arc::new(self.cluster.scenario(fault, seed)), &mut self.silent);
-                Present { run, events: 0, since: None }
+                CurrentRun { run, events: 0, since: None }
             });
             if let Some(outcome) = present.step(fault, &mut self.silent) {
                 self.outcomes.push(outcome);
@@ -262,7 +262,7 @@ impl Forecast {
     }
 }
 
-impl Present {
+impl CurrentRun {
     /// Carries out an event. Returns the result at the end of the run.
     fn step(&mut self, fault: Fault, silent: &mut Trace) -> Option<Outcome> {
         let run = &mut self.run;

@@ -92,7 +92,7 @@ impl Found<'_> {
 }
 
 /// A line of a scenario's texts.
-struct Line {
+struct IndexedLine {
     /// The place of its scenario in the catalogue.
     place: usize,
     /// The place of the answer that contains it.
@@ -108,7 +108,7 @@ struct Line {
 pub struct Index {
     /// All words in alphabetical order, each with its rarity.
     vocabulary: Vec<(String, f32)>,
-    lines: Vec<Line>,
+    lines: Vec<IndexedLine>,
     answers: Vec<Answer>,
     /// The weight of each scenario.
     kinds: Vec<f32>,
@@ -116,7 +116,7 @@ pub struct Index {
 
 /// A word of a question that scenarios contain.
 #[derive(Clone, PartialEq, Debug)]
-struct Term {
+struct QueryTerm {
     /// The word itself, or all words that are similar to it.
     words: Vec<usize>,
     /// Its rarity. A similar word counts half.
@@ -156,7 +156,7 @@ impl Index {
         let place_of = |word: &String| all.binary_search(&word).expect("each word is in the vocabulary");
         // The lines of a scenario follow one another.
         let mut scenarios = vec![(0u16, None); all.len()];
-        let mut indexed: Vec<Line> = Vec::new();
+        let mut indexed: Vec<IndexedLine> = Vec::new();
         for (place, answer, weight, words) in &lines {
             let mut words: Vec<usize> = words.iter().map(place_of).collect();
             words.sort_unstable();
@@ -167,7 +167,7 @@ impl Index {
                     *count += 1;
                 }
             }
-            indexed.push(Line { place: *place, answer: *answer, weight: *weight, words, length: 0.0 });
+            indexed.push(IndexedLine { place: *place, answer: *answer, weight: *weight, words, length: 0.0 });
         }
         let rarity = |word: &String, count: u16| {
             let weight = if PRODUCTS.contains(&word.as_str()) { PRODUCT } else { 1.0 };
@@ -230,7 +230,7 @@ impl Index {
         let symptoms = || self.lines.iter().filter(|line| line.weight == TITLE && !line.words.is_empty());
         let value = |text: &str| {
             let words: Vec<usize> = words(text).iter().filter_map(|word| self.place(word)).collect();
-            let of_line = |line: &Line| {
+            let of_line = |line: &IndexedLine| {
                 let shared = line.words.iter().filter(|word| words.contains(word));
                 shared.map(|word| self.vocabulary[*word].1).sum::<f32>().powi(2) / line.length.powi(2)
             };
@@ -241,8 +241,8 @@ impl Index {
     }
 
     /// Returns the words of a question that count, each once.
-    fn terms(&self, question: &str) -> Vec<Term> {
-        let mut terms: Vec<Term> = Vec::new();
+    fn terms(&self, question: &str) -> Vec<QueryTerm> {
+        let mut terms: Vec<QueryTerm> = Vec::new();
         // `next index` is also `nextIndex`.
         let joined = neighbours(question).into_iter().filter(|word| self.place(word).is_some());
         for term in words(question).into_iter().chain(joined).flat_map(|word| self.term(&word)) {
@@ -264,11 +264,11 @@ impl Index {
 
     /// Returns the word itself, or else the words with one different letter, those that it begins, its two halves, or
     /// the words with two different letters.
-    fn term(&self, word: &str) -> Vec<Term> {
+    fn term(&self, word: &str) -> Vec<QueryTerm> {
         let all = || self.vocabulary.iter().enumerate();
         let term = |words: Vec<usize>, times: f32| {
             let rarest = words.iter().map(|place| self.vocabulary[*place].1).fold(0.0, f32::max);
-            if words.is_empty() { Vec::new() } else { vec![Term { words, value: rarest * times }] }
+            if words.is_empty() { Vec::new() } else { vec![QueryTerm { words, value: rarest * times }] }
         };
         if let Some(place) = self.place(word) {
             return term(vec![place], 1.0);

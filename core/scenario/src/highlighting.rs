@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 pub use self::class::Class;
 use super::keywords;
 use super::keywords::{COMPARISONS, FIELDS, KINDS, RESERVED, STATES};
-use super::lex::{Line, Names, Word, link_ends};
+use super::lex::{Line, Roster, Word, link_ends};
 use super::parse::{ACTIONS, ParseAction, Statement, is_trigger, statements};
 use super::presets::Preset;
 use super::rule;
@@ -68,13 +68,13 @@ pub(crate) fn picks_messages(statement: &str) -> bool {
 
 /// Returns the words of a line in order. White space separates them.
 pub fn tokens(line: &str) -> Vec<Token> {
-    let nobody = Names::default();
-    let mut reader = Reader { line: Line::new(line, 1, &nobody), text: line, head: "", last: "", all: Vec::new() };
+    let nobody = Roster::default();
+    let mut reader = Highlighter { line: Line::new(line, 1, &nobody), text: line, head: "", last: "", all: Vec::new() };
     while reader.next() {}
     reader.all
 }
 
-struct Reader<'a> {
+struct Highlighter<'a> {
     line: Line<'a>,
     text: &'a str,
     /// The current statement.
@@ -84,7 +84,7 @@ struct Reader<'a> {
     all: Vec<Token>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> Highlighter<'a> {
     fn next(&mut self) -> bool {
         let Some(word) = self.line.here() else { return false };
         let end = self.text.trim_end().len();

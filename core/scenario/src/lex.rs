@@ -26,7 +26,7 @@ pub(crate) const CURSOR: &str = "\u{1}";
 
 /// The servers and clients that a scenario can name.
 #[derive(Clone, Default)]
-pub(crate) struct Names {
+pub(crate) struct Roster {
     /// The voters.
     pub(crate) servers: Vec<ServerId>,
     pub(crate) learners: Vec<ServerId>,
@@ -38,7 +38,7 @@ pub(crate) struct Names {
     pub(crate) looked_for: RefCell<Vec<String>>,
 }
 
-impl Names {
+impl Roster {
     /// Returns true if the scenario has this server as a voter, a learner or a spare.
     pub(crate) fn have(&self, server: ServerId) -> bool {
         [&self.servers, &self.learners, &self.spares].into_iter().any(|all| all.contains(&server))
@@ -65,7 +65,7 @@ pub(crate) struct Line<'a> {
     text: &'a str,
     pub(crate) number: u32,
     at: usize,
-    pub(crate) names: &'a Names,
+    pub(crate) names: &'a Roster,
 }
 
 /// A word with its start in bytes.
@@ -78,7 +78,7 @@ pub(crate) struct Word<'a> {
 pub(crate) type Result<T> = core::result::Result<T, ParseError>;
 
 impl<'a> Line<'a> {
-    pub(crate) fn new(text: &'a str, number: u32, names: &'a Names) -> Self {
+    pub(crate) fn new(text: &'a str, number: u32, names: &'a Roster) -> Self {
         Line { text, number, at: 0, names }
     }
 
@@ -239,7 +239,7 @@ impl<'a> Line<'a> {
     /// Records that a server is valid here.
     pub(crate) fn looks_for_server(&self, text: &str) {
         if text == CURSOR {
-            let Names { servers, learners, spares, looked_for, .. } = self.names;
+            let Roster { servers, learners, spares, looked_for, .. } = self.names;
             looked_for.borrow_mut().extend([servers, learners, spares].into_iter().flatten().map(ToString::to_string));
         }
     }

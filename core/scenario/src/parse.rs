@@ -16,7 +16,7 @@ use raft_core::Time;
 use super::ast::{Action, Predicate, Scenario, Step, Trigger};
 use super::characters::{is_forbidden, shown};
 use super::error::{ParseError, Problem};
-use super::lex::{CURSOR, Line, Names, Result, Word};
+use super::lex::{CURSOR, Line, Result, Roster, Word};
 use super::protocol::Protocol;
 use super::settings::Setting;
 use super::{MAX_ACTIONS, MAX_BYTES, MAX_STEPS, MAX_TIME, parse_time};
@@ -132,7 +132,7 @@ pub const MAX_MISTAKES: usize = 20;
 
 /// Parses a scenario. Refuses the whole text at the first mistake and returns its place.
 pub fn parse(text: &str) -> core::result::Result<Parsed, ParseError> {
-    let (text, names) = opened(text)?;
+    let (text, names) = text_and_roster(text)?;
     let mut parser = Parser::new(&names);
     for line in lines(text, &names) {
         parser.statement(line)?;
@@ -144,7 +144,7 @@ pub fn parse(text: &str) -> core::result::Result<Parsed, ParseError> {
 /// from an earlier one are left out. A mistake in the list of servers or clients is returned alone, because every name
 /// depends on it.
 pub fn mistakes(text: &str) -> Vec<ParseError> {
-    let (text, names) = match opened(text) {
+    let (text, names) = match text_and_roster(text) {
         Ok(opened) => opened,
         Err(mistake) => return Vec::from([mistake]),
     };
@@ -170,7 +170,7 @@ pub fn mistakes(text: &str) -> Vec<ParseError> {
 }
 
 /// Checks the first line, and returns the text and the names that it can use.
-fn opened(text: &str) -> Result<(&str, Names)> {
+fn text_and_roster(text: &str) -> Result<(&str, Roster)> {
     if text.len() > MAX_BYTES {
         return Err(at_start(Problem::TooBig));
     }
@@ -184,7 +184,7 @@ fn opened(text: &str) -> Result<(&str, Names)> {
 pub fn parse_condition(text: &str, scenario: &Scenario) -> core::result::Result<(Predicate, Option<Time>), ParseError> {
     check_characters(text)?;
     let Scenario { servers, learners, spares, sites, clients, .. } = scenario.clone();
-    let names = Names { servers, learners, spares, sites, clients, ..Names::default() };
+    let names = Roster { servers, learners, spares, sites, clients, ..Roster::default() };
     let mut line = Line::new(text, 1, &names);
     let predicate = predicate::parse_watched(&mut line)?;
     let within = within(&mut line)?;
@@ -193,7 +193,7 @@ pub fn parse_condition(text: &str, scenario: &Scenario) -> core::result::Result<
 }
 
 /// Checks one line alone: a line of the header, or an action.
-pub(crate) fn check_statement(text: &str, names: &Names, in_steps: bool) -> Result<()> {
+pub(crate) fn check_statement(text: &str, names: &Roster, in_steps: bool) -> Result<()> {
     let mut parser = Parser::new(names);
     if in_steps {
         parser.begin(Trigger::At(Time::ZERO), 1);
@@ -202,7 +202,7 @@ pub(crate) fn check_statement(text: &str, names: &Names, in_steps: bool) -> Resu
     parser.statement(Line::new(text, 1, names))
 }
 
-fn lines<'a>(text: &'a str, names: &'a Names) -> impl Iterator<Item = Line<'a>> {
+fn lines<'a>(text: &'a str, names: &'a Roster) -> impl Iterator<Item = Line<'a>> {
     text.lines().zip(1..).map(|(text, number)| Line::new(text, number, names))
 }
 
@@ -237,8 +237,8 @@ pub(crate) struct Parser {
 }
 
 impl Parser {
-    fn new(names: &Names) -> Self {
-        let Names { servers, learners, spares, sites, clients, protocol, .. } = names.clone();
+    fn new(names: &Roster) -> Self {
+        let Roster { servers, learners, spares, sites, clients, protocol, .. } = names.clone();
         let scenario = Scenario { protocol, servers, learners, spares, sites, clients, ..Scenario::default() };
         let parsed = Parsed { scenario, lines: Lines::default() };
         Parser { parsed, given: Vec::new(), actions: 0, takes_reason: false, earliest: Time::ZERO }

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::ast::{Scenario, Set};
-use super::lex::{Line, Names};
+use super::lex::{Line, Roster};
 use super::settings::parse::parse_set;
 
 /// The default settings of a real system.
@@ -108,7 +108,7 @@ impl Preset {
 
     /// Returns its settings.
     pub fn sets(&self) -> Vec<Set> {
-        let nobody = Names::default();
+        let nobody = Roster::default();
         let read = |text: &&str| parse_set(&mut Line::new(text, 1, &nobody)).expect("a preset has valid settings");
         self.settings.iter().flat_map(read).collect()
     }

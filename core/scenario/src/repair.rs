@@ -20,14 +20,14 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 
-use self::frame::Frame;
+use self::frame::PastedScenario;
 pub use self::frame::has_opening;
-use self::line::Written;
+use self::line::TrackedLine;
 use super::ast::{Predicate, Scenario};
 use super::characters::shown;
 use super::error::{ParseError, Problem};
 use super::highlighting::takes_text;
-use super::lex::{Names, Result};
+use super::lex::{Result, Roster};
 use super::parse::{at_start, check_statement, is_trigger, names_in};
 use super::{MAX_BYTES, MAX_MISTAKES, Parsed, mistakes, parse, parse_condition};
 
@@ -48,7 +48,7 @@ pub fn read(text: &str) -> core::result::Result<Parsed, Vec<ParseError>> {
     match parse(text) {
         Ok(parsed) => Ok(parsed),
         Err(error) if text.len() > MAX_BYTES => Err(Vec::from([error])),
-        Err(_) => Repaired::of(text).and_then(|repaired| repaired.parse(text)),
+        Err(_) => RepairedText::of(text).and_then(|repaired| repaired.parse(text)),
     }
 }
 
@@ -66,34 +66,34 @@ pub fn repaired(text: &str) -> Option<String> {
     if parse(text).is_ok() {
         return Some(String::from(text));
     }
-    let repaired = Repaired::of(text).ok().filter(|_| text.len() <= MAX_BYTES)?.text();
+    let repaired = RepairedText::of(text).ok().filter(|_| text.len() <= MAX_BYTES)?.text();
     parse(&repaired).is_ok().then_some(repaired)
 }
 
 /// Parses a condition as a person wrote it, see [`parse_condition`].
 pub fn read_condition(text: &str, scenario: &Scenario) -> Result<(Predicate, Option<Time>)> {
     parse_condition(text, scenario).or_else(|_| {
-        let mut line = Written::new(text);
+        let mut line = TrackedLine::new(text);
         line.repair(&|text| parse_condition(text, scenario).map(drop));
         parse_condition(&line.text(), scenario).map_err(|error| placed(error, &line, text))
     })
 }
 
 /// A text after its repairs.
-struct Repaired {
-    lines: Vec<Written>,
+struct RepairedText {
+    lines: Vec<TrackedLine>,
 }
 
-impl Repaired {
-    fn of(text: &str) -> core::result::Result<Repaired, Vec<ParseError>> {
+impl RepairedText {
+    fn of(text: &str) -> core::result::Result<RepairedText, Vec<ParseError>> {
         let begins = |start: &str| text.get(..start.len()).is_some_and(|text| text.eq_ignore_ascii_case(start));
         if let Some((_, what)) = DOCUMENTS.iter().find(|(start, _)| begins(start)) {
             return Err(Vec::from([at_start(Problem::Document(what))]));
         }
-        let Frame { mut lines, wrap } = Frame::find(text).map_err(|error| Vec::from([error]))?;
+        let PastedScenario { mut lines, wrap } = PastedScenario::find(text).map_err(|error| Vec::from([error]))?;
         let names = repair_roster(&mut lines);
         repair_statements(&mut lines, &names, wrap);
-        Ok(Repaired { lines })
+        Ok(RepairedText { lines })
     }
 
     fn text(&self) -> String {
@@ -105,14 +105,14 @@ impl Repaired {
         let text = self.text();
         match parse(&text) {
             Ok(mut parsed) => {
-                parsed.lines.renumber(|line| self.line(line).map_or(line, Written::number));
+                parsed.lines.renumber(|line| self.line(line).map_or(line, TrackedLine::number));
                 Ok(parsed)
             }
             Err(_) => Err(mistakes(&text).into_iter().map(|error| self.place(error, written)).collect()),
         }
     }
 
-    fn line(&self, number: u32) -> Option<&Written> {
+    fn line(&self, number: u32) -> Option<&TrackedLine> {
         self.lines.get((number as usize).checked_sub(1)?)
     }
 
@@ -125,7 +125,7 @@ impl Repaired {
 }
 
 /// Returns an error of a repaired line with its place and words in the text as the user wrote it.
-fn placed(error: ParseError, line: &Written, written: &str) -> ParseError {
+fn placed(error: ParseError, line: &TrackedLine, written: &str) -> ParseError {
     let at = error.column.saturating_sub(1) as usize;
     let (at, length, problem) = match word::unclear(&line.plain(), at, &error) {
         Some((at, meanings)) => (at.start, at.len(), Problem::Unclear(meanings)),
@@ -142,7 +142,7 @@ fn placed(error: ParseError, line: &Written, written: &str) -> ParseError {
 }
 
 /// Repairs the first line and the lines that define servers and clients, because all other lines use these names.
-fn repair_roster(lines: &mut [Written]) -> Names {
+fn repair_roster(lines: &mut [TrackedLine]) -> Roster {
     const ROSTER: [&str; 4] = ["servers", "learners", "spares", "clients"];
     let mut roster = String::new();
     for line in lines {
@@ -170,7 +170,7 @@ fn repair_roster(lines: &mut [Written]) -> Names {
 }
 
 /// Repairs all other lines.
-fn repair_statements(lines: &mut Vec<Written>, names: &Names, wrap: Option<usize>) {
+fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap: Option<usize>) {
     let (mut in_steps, mut mistakes, mut ends_lines) = (false, 0, false);
     let mut before: Option<usize> = None;
     let mut at = 0;
@@ -210,7 +210,7 @@ fn repair_statements(lines: &mut Vec<Written>, names: &Names, wrap: Option<usize
         at += 1;
     }
     // If lines end with a semicolon, it does not belong to a value either.
-    let has_value = |line: &&mut Written| !line.statement().is_empty() && !takes_text(&line.statement());
+    let has_value = |line: &&mut TrackedLine| !line.statement().is_empty() && !takes_text(&line.statement());
     for line in lines.iter_mut().filter(|line| ends_lines && has_value(line)) {
         line.cut_end(';');
     }
@@ -218,7 +218,12 @@ fn repair_statements(lines: &mut Vec<Written>, names: &Names, wrap: Option<usize
 
 /// Returns a line joined with the next one if a mail program broke it in two. This is the case if the next word did not
 /// fit into the width.
-fn continued(line: &Written, next: &Written, width: usize, check: &dyn Fn(&str) -> Result<()>) -> Option<Written> {
+fn continued(
+    line: &TrackedLine,
+    next: &TrackedLine,
+    width: usize,
+    check: &dyn Fn(&str) -> Result<()>,
+) -> Option<TrackedLine> {
     let text = next.text();
     let word = text.split_whitespace().next().map_or(0, |word| word.chars().count());
     if line.length() + 1 + word <= width {

@@ -39,7 +39,7 @@ impl<'a> Value<'a> {
     /// Parses the value at the start of a text. Returns it with the rest of the text. The error is the position of the
     /// first invalid byte; for a value that is cut off, it is the length of the text.
     pub fn first(text: &'a str) -> Result<(Value<'a>, &'a str), usize> {
-        let mut reader = Reader { text, at: 0 };
+        let mut reader = ValueParser { text, at: 0 };
         let value = reader.value(0)?;
         Ok((value, &text[reader.at..]))
     }
@@ -85,12 +85,12 @@ pub fn alike(name: &str, plain: &str) -> bool {
     letters.eq(plain.bytes())
 }
 
-struct Reader<'a> {
+struct ValueParser<'a> {
     text: &'a str,
     at: usize,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> ValueParser<'a> {
     fn peek(&self) -> Option<u8> {
         self.text.as_bytes().get(self.at).copied()
     }

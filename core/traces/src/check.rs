@@ -12,17 +12,19 @@ use raft_core::{Index, Log, Payload, Position, ServerId, Term, Time};
 use raft_sim_engine::checks::safety::{Checker, Conflict};
 use raft_sim_scenario::text::Text;
 
-use super::finding::What;
-use super::{Basis, Certainty, Change, Event, Fact, Finding, MOST_AHEAD, MOST_FIRST, Names, Replay, Server, Step};
+use super::finding::Clash;
+use super::{
+    Basis, Certainty, Change, Event, Fact, Finding, MOST_AHEAD, MOST_FIRST, Replay, Server, ServerNames, Step,
+};
 
 /// The maximum number of findings. The first one matters most.
 pub(crate) const MOST_FINDINGS: usize = 50;
 
 /// A finding without its final certainty. Later lines can make it doubtful.
-struct Found {
+struct PendingFinding {
     line: u64,
     earlier: Option<u64>,
-    what: What,
+    what: Clash,
     /// The reason for doubt, if there is one already.
     doubt: Option<Doubt>,
     /// True if the two lines prove it.
@@ -62,7 +64,7 @@ impl Doubt {
     }
 
     /// Says why a finding with this doubt is not certain.
-    fn text(self, context: &Context) -> Text {
+    fn text(self, context: &LogContext) -> Text {
         let (name, shown) = (|id| Text::verbatim(context.names.name(id)), context.line);
         match self {
             Doubt::Implied(line) => text!("line {line} only suggests this, and does not state it", line = shown(line)),
@@ -102,7 +104,7 @@ impl Doubt {
 
 /// The earlier state to which a server returns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Back {
+enum EarlierState {
     /// An earlier term.
     Term,
     /// A candidacy after a vote for another server in the same term, with the line of this vote.
@@ -110,14 +112,14 @@ enum Back {
 }
 
 /// A line that says that a server is the leader, or gets a vote.
-struct Chosen {
+struct ChosenServer {
     id: ServerId,
     line: u64,
     origin: usize,
     doubt: Option<Doubt>,
 }
 
-struct Stored {
+struct StoredEntry {
     by: ServerId,
     line: u64,
     payload: Option<Payload>,
@@ -125,16 +127,16 @@ struct Stored {
 
 /// The facts about one cluster so far.
 #[derive(Default)]
-pub(crate) struct Check {
+pub(crate) struct ClusterCheck {
     pub(crate) servers: BTreeMap<ServerId, Server>,
     /// The votes, with their lines.
-    votes: BTreeMap<(ServerId, Term), Chosen>,
+    votes: BTreeMap<(ServerId, Term), ChosenServer>,
     checker: Checker,
-    leaders: BTreeMap<Term, Chosen>,
+    leaders: BTreeMap<Term, ChosenServer>,
     /// The reason why the last line with a leader proves nothing.
     second: Option<Doubt>,
     /// The first entry at each position, and the line of its commit.
-    stored: BTreeMap<Position, Stored>,
+    stored: BTreeMap<Position, StoredEntry>,
     committed: BTreeMap<Index, (ServerId, u64)>,
     /// The applied entries that servers logged themselves.
     applied: BTreeMap<Index, (Term, ServerId, u64)>,
@@ -151,7 +153,7 @@ pub(crate) struct Check {
     blind: bool,
     /// The number of violations that were copied from the checker.
     seen: usize,
-    found: Vec<Found>,
+    found: Vec<PendingFinding>,
     /// The program that wrote the current line.
     origin: usize,
     /// The servers of lines that do not name them.
@@ -160,7 +162,7 @@ pub(crate) struct Check {
     writers: BTreeMap<ServerId, (usize, u64)>,
     others: BTreeMap<ServerId, u64>,
     /// The lines on which a server returns to an earlier state without a restart in the log.
-    back: BTreeMap<ServerId, (u64, Back)>,
+    back: BTreeMap<ServerId, (u64, EarlierState)>,
     /// For each candidate and term, the first server that voted for it although the candidate voted for another server.
     stands: BTreeMap<(ServerId, Term), ServerId>,
     /// The lines before which lines of the server are missing.
@@ -174,8 +176,8 @@ pub(crate) struct Check {
 }
 
 /// The facts about the whole log that the final certainty needs.
-pub(crate) struct Context<'a> {
-    pub names: &'a Names,
+pub(crate) struct LogContext<'a> {
+    pub names: &'a ServerNames,
     /// The statement that several tests run at the same time, from a line on.
     pub parallel: Option<Text>,
     /// The first line that could not be read, with its name.
@@ -197,14 +199,14 @@ pub(crate) struct Context<'a> {
     pub are_peers: &'a dyn Fn((ServerId, usize), (ServerId, usize)) -> bool,
 }
 
-impl Check {
+impl ClusterCheck {
     /// Starts the check of a cluster after another one.
-    pub(crate) fn after(before: Option<&Check>) -> Check {
-        Check { ahead: before.map_or(MOST_AHEAD, |before| before.ahead), ..Check::default() }
+    pub(crate) fn after(before: Option<&ClusterCheck>) -> ClusterCheck {
+        ClusterCheck { ahead: before.map_or(MOST_AHEAD, |before| before.ahead), ..ClusterCheck::default() }
     }
 
     /// Returns true if no line contains a fact about a log.
-    fn begins(&self) -> bool {
+    fn has_no_entries(&self) -> bool {
         self.stored.is_empty() && self.checker.stored_up_to() == Index(0)
     }
 
@@ -246,7 +248,7 @@ impl Check {
         if stopped && !matches!(event, Event::Restart | Event::Crash) {
             self.gaps.entry(id).or_insert(line);
         }
-        let mut at = Place { check: self, replay, line, id, basis };
+        let mut at = ServerAtLine { check: self, replay, line, id, basis };
         match event {
             Event::Term(term) => at.term(*term),
             Event::Vote(term, to) => at.vote(*term, *to),
@@ -262,7 +264,7 @@ impl Check {
             Event::Follows => at.follows(),
             Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader => {}
         }
-        self.take_over(line);
+        self.copy_violations(line);
     }
 
     /// Returns the reason why a line about a server and a term proves nothing.
@@ -279,35 +281,35 @@ impl Check {
     }
 
     /// Copies the violations that the simulator's checker found.
-    fn take_over(&mut self, line: u64) {
+    fn copy_violations(&mut self, line: u64) {
         let new: Vec<Conflict> =
             self.checker.violations().iter().skip(self.seen).map(|found| found.clash.clone()).collect();
         self.seen += new.len();
         for conflict in new {
             let (earlier, what) = match conflict {
                 Conflict::TwoLeaders { term, first, second } => {
-                    (self.leaders.get(&term).map(|leader| leader.line), What::Leaders { term, first, second })
+                    (self.leaders.get(&term).map(|leader| leader.line), Clash::Leaders { term, first, second })
                 }
                 Conflict::LogsDisagree { at, server } => {
                     let (first, line) = self.stored.get(&at).map_or((server, 0), |stored| (stored.by, stored.line));
-                    (Some(line), What::OtherBefore { at, server, first })
+                    (Some(line), Clash::OtherBefore { at, server, first })
                 }
                 Conflict::LeaderLacks { leader, term, entry, committed_in } => {
                     let (by, line) = self.committed.get(&entry.index).copied().unwrap_or((leader, 0));
-                    (Some(line), What::Lacks { leader, term, entry, committed_in, by })
+                    (Some(line), Clash::Lacks { leader, term, entry, committed_in, by })
                 }
                 Conflict::AppliedDifferently { index, server, first: before, second: term } if before != term => {
                     let (first, line) = self.committed.get(&index).copied().unwrap_or((server, 0));
-                    (Some(line), What::OtherCommit { index, server, term, first, before })
+                    (Some(line), Clash::OtherCommit { index, server, term, first, before })
                 }
                 // An entry with two values is found when it is stored.
                 _ => continue,
             };
             let doubt = match what {
-                What::Leaders { term, .. } => {
+                Clash::Leaders { term, .. } => {
                     Doubt::worse(self.second, self.leaders.get(&term).and_then(|leader| leader.doubt))
                 }
-                What::Lacks { leader, entry, committed_in, .. } => {
+                Clash::Lacks { leader, entry, committed_in, .. } => {
                     // A follower can be in a later term than its lines show.
                     let told = |(term, index): &(Term, Index)| *term <= committed_in && *index >= entry.index;
                     self.second.or((!self.led_commits.iter().any(told)).then_some(Doubt::Order(leader)))
@@ -318,14 +320,14 @@ impl Check {
         }
     }
 
-    fn find(&mut self, line: u64, earlier: Option<u64>, what: What, doubt: Option<Doubt>) {
+    fn find(&mut self, line: u64, earlier: Option<u64>, what: Clash, doubt: Option<Doubt>) {
         // An uncertain finding is reported once for each server.
-        let again = |found: &Found| {
+        let again = |found: &PendingFinding| {
             found.what.rule() == what.rule() && found.what.servers()[0] == what.servers()[0] && found.doubt.is_some()
         };
         if self.found.len() <= MOST_FINDINGS && !(doubt.is_some() && self.found.iter().any(again)) {
             let earlier = earlier.filter(|earlier| *earlier > 0);
-            self.found.push(Found { line, earlier, what, doubt, proven: false, origin: self.origin });
+            self.found.push(PendingFinding { line, earlier, what, doubt, proven: false, origin: self.origin });
         }
     }
 
@@ -338,7 +340,7 @@ impl Check {
     }
 
     /// Returns the findings with their final certainty, after the last line.
-    pub(crate) fn findings(&self, context: &Context) -> Vec<Finding> {
+    pub(crate) fn findings(&self, context: &LogContext) -> Vec<Finding> {
         let mut told = BTreeSet::new();
         let mut findings = Vec::new();
         for found in &self.found {
@@ -353,7 +355,7 @@ impl Check {
         findings
     }
 
-    fn certainty(&self, found: &Found, context: &Context) -> Certainty {
+    fn certainty(&self, found: &PendingFinding, context: &LogContext) -> Certainty {
         let name = |id: ServerId| Text::verbatim(context.names.name(id));
         let (unclear, shown) = (Certainty::Unclear, context.line);
         let is_settled =
@@ -368,12 +370,12 @@ impl Check {
             return unclear("the log has several Raft groups, and these lines do not name theirs".into());
         }
         let servers = found.what.servers();
-        let is_vote = matches!(found.what, What::Votes { .. });
+        let is_vote = matches!(found.what, Clash::Votes { .. });
         let other = self.others.iter().find_map(|(id, line)| Some((*id, self.writers.get(id)?.1, *line)));
         if let Some((id, first, second)) = other.filter(|_| !is_vote) {
             return unclear(Doubt::Writers(id, first, second).text(context));
         }
-        if let What::Leaders { term, first, second } = found.what
+        if let Clash::Leaders { term, first, second } = found.what
             && let Some(leader) = self.leaders.get(&term)
             && !(context.are_peers)((first, leader.origin), (second, found.origin))
         {
@@ -383,7 +385,7 @@ impl Check {
                 second = name(second)
             ));
         }
-        if let What::Leaders { term, .. } = found.what
+        if let Clash::Leaders { term, .. } = found.what
             && let Some(leader) = self.leaders.get(&term)
             && let (Some(first), Some(second)) = (context.labels.get(&leader.line), context.labels.get(&found.line))
             && first != second
@@ -407,7 +409,7 @@ impl Check {
             return unclear(text!("another run with new servers may begin on line {line}", line = shown(*line)));
         }
         match servers.iter().find_map(|id| Some((*id, *self.back.get(id)?))) {
-            Some((id, (line, Back::Stands { voted, to, term }))) => {
+            Some((id, (line, EarlierState::Stands { voted, to, term }))) => {
                 return unclear(text!(
                     "{who} voted for {other} in term {term} on line {voted}, and is a candidate of this term on line {line}, so a new cluster may begin here",
                     who = name(id),
@@ -417,7 +419,7 @@ impl Check {
                     line = shown(line)
                 ));
             }
-            Some((id, (line, Back::Term))) => {
+            Some((id, (line, EarlierState::Term))) => {
                 return unclear(text!(
                     "{who} is in an earlier term again on line {line}, so another server may write under the same name",
                     who = name(id),
@@ -426,7 +428,7 @@ impl Check {
             }
             None => {}
         }
-        if let What::Votes { voter, term, second, .. } = found.what
+        if let Clash::Votes { voter, term, second, .. } = found.what
             && second == voter
             && self.leaders.contains_key(&term)
             && self.last.iter().all(|(id, line)| *id == voter || *line <= found.line)
@@ -436,12 +438,13 @@ impl Check {
                 who = name(voter)
             ));
         }
-        if matches!(found.what, What::OtherEntry { .. }) && !found.proven && self.unlike > 2 && self.alike == 0 {
+        if matches!(found.what, Clash::OtherEntry { .. }) && !found.proven && self.unlike > 2 && self.alike == 0 {
             return unclear(
                 "no two servers write the same value for an entry, so the values may not be comparable".into(),
             );
         }
-        if matches!(found.what, What::Votes { .. } | What::Leaders { .. } | What::OtherEntry { .. }) || found.proven {
+        if matches!(found.what, Clash::Votes { .. } | Clash::Leaders { .. } | Clash::OtherEntry { .. }) || found.proven
+        {
             return Certainty::Certain;
         }
         if let Some((_, line)) = context.unread.as_ref().filter(|(unread, _)| *unread < found.line) {
@@ -451,7 +454,7 @@ impl Check {
         if let Some((id, line)) = self.gaps.iter().next().map(|(id, line)| (*id, *line)).or(leader) {
             return unclear(text!("lines of {who} are missing before line {line}", who = name(id), line = shown(line)));
         }
-        if let What::Lacks { leader, .. } = found.what
+        if let Clash::Lacks { leader, .. } = found.what
             && self.servers.get(&leader).is_none_or(|server| !server.has_log())
         {
             return unclear(text!("no line says what {who} has stored", who = name(leader)));
@@ -463,15 +466,15 @@ impl Check {
 
     /// Returns true if the servers of a finding are known without their names in the lines, because each program writes
     /// as one server.
-    fn is_named_by_program(&self, found: &Found, several: bool) -> bool {
+    fn is_named_by_program(&self, found: &PendingFinding, several: bool) -> bool {
         let is_program = |id: &ServerId| self.unnamed.contains(id);
         match found.what {
-            What::Leaders { term, first, second } => {
+            Clash::Leaders { term, first, second } => {
                 let origin = self.leaders.get(&term).map(|leader| leader.origin);
                 [first, second].iter().all(is_program) && origin != Some(found.origin)
             }
             // A program can call itself `node 0`, and have another name outside.
-            What::Votes { voter, first, second, .. } => {
+            Clash::Votes { voter, first, second, .. } => {
                 several && ([first, second].iter().all(is_program) || ![first, second].contains(&voter))
             }
             _ => false,
@@ -489,15 +492,15 @@ impl Check {
 }
 
 /// A server at a line of the log.
-struct Place<'a> {
-    check: &'a mut Check,
+struct ServerAtLine<'a> {
+    check: &'a mut ClusterCheck,
     replay: &'a mut Option<Replay>,
     line: u64,
     id: ServerId,
     basis: Basis,
 }
 
-impl Place<'_> {
+impl ServerAtLine<'_> {
     fn server(&mut self) -> &mut Server {
         self.check.servers.entry(self.id).or_default()
     }
@@ -511,16 +514,16 @@ impl Place<'_> {
         self.server().take(line, &change);
     }
 
-    fn find(&mut self, earlier: Option<u64>, what: What, doubt: Option<Doubt>) {
+    fn find(&mut self, earlier: Option<u64>, what: Clash, doubt: Option<Doubt>) {
         self.check.find(self.line, earlier, what, doubt);
     }
 
     /// Reports that the server returned to an earlier state. Debug output and messages can be out of order.
-    fn is_back(&mut self, earlier: u64, what: What) {
+    fn report_earlier_state(&mut self, earlier: u64, what: Clash) {
         if !self.basis.is_in_order() {
             return;
         }
-        self.check.back.entry(self.id).or_insert((self.line, Back::Term));
+        self.check.back.entry(self.id).or_insert((self.line, EarlierState::Term));
         if self.basis == Basis::Said {
             self.find(Some(earlier), what, Some(Doubt::Order(self.id)));
         }
@@ -537,7 +540,7 @@ impl Place<'_> {
         if term > before {
             self.change(Change::Term(term));
         } else if term < before {
-            self.is_back(since, What::TermBack { server, before, now: term });
+            self.report_earlier_state(since, Clash::TermBack { server, before, now: term });
         }
     }
 
@@ -545,14 +548,14 @@ impl Place<'_> {
         let (line, voter, basis) = (self.line, self.id, self.basis);
         let (now, since) = (self.server().floor(), self.server().since);
         if term < now {
-            self.is_back(since, What::OldVote { voter, term, now });
+            self.report_earlier_state(since, Clash::OldVote { voter, term, now });
         } else {
             self.term(term);
         }
         // A server that voted for another one is not a candidate in that term. If the log contains every vote, two
         // servers must contradict it, because a single one could be the wrong one.
         let other = self.check.votes.get(&(to, term)).filter(|other| other.id != to && basis.is_in_order());
-        if let Some(voted) = other.map(|other| Back::Stands { voted: other.line, to: other.id, term }) {
+        if let Some(voted) = other.map(|other| EarlierState::Stands { voted: other.line, to: other.id, term }) {
             let first = *self.check.stands.entry((to, term)).or_insert(voter);
             if first != voter || basis != Basis::Said && to != voter {
                 self.check.back.entry(to).or_insert((line, voted));
@@ -567,12 +570,12 @@ impl Place<'_> {
                 let doubt = Doubt::worse(first.doubt, Doubt::worse(doubt, writers));
                 let restarted = self.check.restarts.get(&voter).is_some_and(|restart| *restart > earlier);
                 let early = (restarted && basis == Basis::Early).then_some(Doubt::NotOnDisk(voter));
-                self.find(Some(earlier), What::Votes { voter, term, first: other, second: to }, doubt.or(early));
+                self.find(Some(earlier), Clash::Votes { voter, term, first: other, second: to }, doubt.or(early));
                 self.change(Change::Votes(term, to));
             }
             Some(_) => {}
             None => {
-                self.check.votes.insert((voter, term), Chosen { id: to, line, origin: self.check.origin, doubt });
+                self.check.votes.insert((voter, term), ChosenServer { id: to, line, origin: self.check.origin, doubt });
                 if term >= now {
                     self.change(Change::Votes(term, to));
                 }
@@ -601,7 +604,7 @@ impl Place<'_> {
             return;
         }
         if let Some(vote) = self.check.votes.get(&(id, term)).filter(|vote| vote.id != id && basis.is_in_order()) {
-            let voted = Back::Stands { voted: vote.line, to: vote.id, term };
+            let voted = EarlierState::Stands { voted: vote.line, to: vote.id, term };
             self.check.back.entry(id).or_insert((line, voted));
         }
         if term >= self.server().term {
@@ -611,7 +614,7 @@ impl Place<'_> {
         let doubt = self.check.doubt(line, id, term, basis);
         self.check.second = doubt;
         self.check.checker.elected(Time(line), term, id, &log);
-        self.check.leaders.entry(term).or_insert(Chosen { id, line, origin: self.check.origin, doubt });
+        self.check.leaders.entry(term).or_insert(ChosenServer { id, line, origin: self.check.origin, doubt });
     }
 
     /// Returns the payload that the first server logged, unless this one logs another.
@@ -623,7 +626,7 @@ impl Place<'_> {
             (Some(first), Some(second)) if !alike(first, second) => {
                 let (earlier, first, second, own) = (stored.line, stored.by, self.id, second.clone());
                 self.check.unlike += 1;
-                self.find(Some(earlier), What::OtherEntry { at, first, second }, None);
+                self.find(Some(earlier), Clash::OtherEntry { at, first, second }, None);
                 own
             }
             (Some(first), second) => {
@@ -641,7 +644,7 @@ impl Place<'_> {
 
     fn append(&mut self, at: Position, payload: Option<&Payload>) {
         // A log can start in the middle of a run, and later for some servers.
-        let begins = self.check.begins();
+        let begins = self.check.has_no_entries();
         let most = if begins { MOST_FIRST } else { self.check.checker.stored_up_to().0 + 1 };
         let midway = begins || self.check.midway;
         let last = self.server().log.last();
@@ -651,8 +654,8 @@ impl Place<'_> {
         } else if at.index.0 > last.index.0 + 1 || at.index.0 == 0 {
             let (server, before) = (self.id, last.index);
             self.check.gaps.entry(server).or_insert(self.line);
-            self.find(None, What::Skips { server, before, index: at.index }, Some(Doubt::Gap(server)));
-            if at.index.0 == 0 || !self.passes(at.index) {
+            self.find(None, Clash::Skips { server, before, index: at.index }, Some(Doubt::Gap(server)));
+            if at.index.0 == 0 || !self.may_skip_to(at.index) {
                 return;
             }
             self.change(Change::Misses(at.index.previous()));
@@ -669,7 +672,7 @@ impl Place<'_> {
         self.change(Change::Stores(at, payload.clone()));
         let previous = self.server().log.term(at.index.previous()).unwrap_or_default();
         let (line, by) = (self.line, self.id);
-        let first = self.check.stored.entry(at).or_insert(Stored { by, line, payload: told });
+        let first = self.check.stored.entry(at).or_insert(StoredEntry { by, line, payload: told });
         let same = first.by == by || first.payload.as_ref().is_none_or(|first| alike(first, &payload));
         // If a log starts without a snapshot, the previous term is unknown.
         if same && (previous != Term(0) || at.index == Index(1)) {
@@ -687,7 +690,7 @@ impl Place<'_> {
         self.change(Change::Truncates(from));
         if leads {
             let leader = self.id;
-            self.find(Some(since), What::Rewrites { leader, term, from }, Some(Doubt::SteppedDown(leader)));
+            self.find(Some(since), Clash::Rewrites { leader, term, from }, Some(Doubt::SteppedDown(leader)));
         }
     }
 
@@ -697,11 +700,15 @@ impl Place<'_> {
         let server = self.server();
         let (before, since, last) = (server.commit, server.commit_since, server.log.last_index());
         if index < before {
-            return self.find(Some(since), What::CommitBack { server: id, before, now: index }, Some(Doubt::Order(id)));
+            return self.find(
+                Some(since),
+                Clash::CommitBack { server: id, before, now: index },
+                Some(Doubt::Order(id)),
+            );
         }
         if index > last && known {
             self.check.gaps.entry(id).or_insert(line);
-            return self.find(None, What::Beyond { server: id, commits: true, index, last }, Some(Doubt::Gap(id)));
+            return self.find(None, Clash::Beyond { server: id, commits: true, index, last }, Some(Doubt::Gap(id)));
         }
         if index == before || !known {
             return;
@@ -732,10 +739,10 @@ impl Place<'_> {
         let (before, last, own) = (server.applied, server.log.last_index(), server.log.term(index));
         if known && index > last {
             self.check.gaps.entry(id).or_insert(line);
-            return self.find(None, What::Beyond { server: id, commits: false, index, last }, Some(Doubt::Gap(id)));
+            return self.find(None, Clash::Beyond { server: id, commits: false, index, last }, Some(Doubt::Gap(id)));
         }
         if before > Index(0) && index > before.next() {
-            self.find(None, What::Skips { server: id, before, index }, Some(Doubt::Gap(id)));
+            self.find(None, Clash::Skips { server: id, before, index }, Some(Doubt::Gap(id)));
         }
         if index > before {
             self.change(Change::Applies(index));
@@ -743,7 +750,7 @@ impl Place<'_> {
         if let Some(term) = term {
             let (before, first, earlier) = *self.check.applied.entry(index).or_insert((term, id, line));
             if before != term {
-                self.find(Some(earlier), What::OtherCommit { index, server: id, term, first, before }, None);
+                self.find(Some(earlier), Clash::OtherCommit { index, server: id, term, first, before }, None);
                 if let Some(found) = self.check.found.last_mut() {
                     found.proven = true;
                 }
@@ -758,7 +765,7 @@ impl Place<'_> {
     }
 
     /// Returns true if a server can continue at an index beyond all stored entries.
-    fn passes(&mut self, index: Index) -> bool {
+    fn may_skip_to(&mut self, index: Index) -> bool {
         let ahead = index.0.saturating_sub(self.check.checker.stored_up_to().0);
         let passes = ahead <= self.check.ahead;
         self.check.ahead -= if passes { ahead } else { 0 };
@@ -766,9 +773,9 @@ impl Place<'_> {
     }
 
     fn snapshot(&mut self, last: Position) {
-        let begins = self.check.begins();
+        let begins = self.check.has_no_entries();
         let fits = last.index > self.server().log.base().index;
-        if !fits || begins && last.index.0 > MOST_FIRST || !begins && !self.passes(last.index) {
+        if !fits || begins && last.index.0 > MOST_FIRST || !begins && !self.may_skip_to(last.index) {
             return;
         }
         self.change(Change::Snapshot(last));

@@ -25,16 +25,16 @@ pub struct Clock {
 /// A vote for a server or the leadership of a term, with the Raft group and the server.
 type Landmark = (u32, ServerId, Term, Option<ServerId>);
 /// A file, and a time of its clock.
-type Place = (usize, Moment);
+type FileTime = (usize, Moment);
 
 /// A limit above any real difference.
 const UNLIMITED: i64 = i64::MAX / 4;
 
 /// The limits for each pair of files: clock `a` with its correction is at most `limits[a][b]` ahead of clock `b`.
-struct Limits(Vec<Vec<i64>>);
+struct SkewLimits(Vec<Vec<i64>>);
 
-impl Limits {
-    fn add(&mut self, first: Place, then: Place, exact: &[i64]) {
+impl SkewLimits {
+    fn add(&mut self, first: FileTime, then: FileTime, exact: &[i64]) {
         let ((sender, sent), (receiver, received)) = (first, then);
         if sender != receiver && sent != Moment::default() && received != Moment::default() {
             let limit = &mut self.0[sender][receiver];
@@ -67,11 +67,11 @@ impl Limits {
 /// Returns the clock of each file. `exact` is the precision of its time stamps.
 pub(crate) fn compare(facts: &[Fact], exact: &[i64]) -> Vec<Clock> {
     let files = exact.len();
-    let mut limits = Limits(vec![vec![UNLIMITED; files]; files]);
+    let mut limits = SkewLimits(vec![vec![UNLIMITED; files]; files]);
     (0..files).for_each(|file| limits.0[file][file] = 0);
     let own = |fact: &&Fact| fact.basis.is_in_order();
-    let mut said: BTreeMap<Landmark, Place> = BTreeMap::new();
-    let mut begun: BTreeMap<(u32, Term), Vec<Place>> = BTreeMap::new();
+    let mut said: BTreeMap<Landmark, FileTime> = BTreeMap::new();
+    let mut begun: BTreeMap<(u32, Term), Vec<FileTime>> = BTreeMap::new();
     let landmark = |fact: &Fact| match fact.event {
         Event::Vote(term, to) => Some((fact.group, fact.server, term, Some(to))),
         Event::Leads(Some(term)) => Some((fact.group, fact.server, term, None)),
@@ -104,7 +104,7 @@ pub(crate) fn compare(facts: &[Fact], exact: &[i64]) -> Vec<Clock> {
 }
 
 /// Chooses the correction of a file, and limits the others accordingly.
-fn settle(limits: &mut Limits, file: usize) -> Clock {
+fn settle(limits: &mut SkewLimits, file: usize) -> Clock {
     if file == 0 {
         return Clock { correction: 0, uncertainty: Some(0) };
     }

@@ -17,7 +17,7 @@ use super::{Event, Fact};
 const SOON: usize = 300;
 
 #[derive(Clone, Default)]
-struct Seen {
+struct ServerHistory {
     term: Term,
     /// The last term in which it voted for another server.
     voted_for_other: Term,
@@ -26,14 +26,14 @@ struct Seen {
 }
 
 #[derive(Default)]
-struct Cluster(BTreeMap<ServerId, Seen>);
+struct ClusterHistory(BTreeMap<ServerId, ServerHistory>);
 
 /// A possible new cluster.
-struct Guess {
+struct PossibleCluster {
     from: usize,
     /// True if a server returned to an earlier term.
     is_back: bool,
-    cluster: Cluster,
+    cluster: ClusterHistory,
     new: BTreeSet<ServerId>,
     newest: Term,
 }
@@ -42,7 +42,7 @@ struct Guess {
 pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usize> {
     let mut possible = Vec::new();
     let mut marked = borders.clone().into_iter().peekable();
-    let (mut cluster, mut guess): (Cluster, Option<Guess>) = Default::default();
+    let (mut cluster, mut guess): (ClusterHistory, Option<PossibleCluster>) = Default::default();
     for (place, fact) in facts.iter().enumerate() {
         if matches!(fact.event, Event::Mentions(_) | Event::Campaigns(_) | Event::NoLeader | Event::Follows) {
             continue;
@@ -55,7 +55,7 @@ pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usi
         if guess.is_none() && new.is_some() {
             let is_back = cluster.0.get(&fact.server).is_some_and(|own| fact.term() < own.term);
             let (cluster, new) = Default::default();
-            guess = Some(Guess { from: place, is_back, cluster, new, newest: fact.term() });
+            guess = Some(PossibleCluster { from: place, is_back, cluster, new, newest: fact.term() });
         }
         cluster.take(fact);
         let Some(maybe) = &mut guess else { continue };
@@ -81,7 +81,7 @@ pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usi
     possible
 }
 
-impl Cluster {
+impl ClusterHistory {
     /// Returns the server if it cannot be the earlier server with this name.
     fn new_server(&self, fact: &Fact) -> Option<ServerId> {
         // Messages can be late.

@@ -5,11 +5,11 @@ use raft_core::{Index, Position, ServerId, Term};
 
 use super::lines::payload;
 use super::tidy::leading_digits;
-use super::{Basis, Event, Reader, TraceError};
+use super::{Basis, Event, LogReader, TraceError};
 
 /// The current position in the output.
 #[derive(Default)]
-pub(crate) struct State {
+pub(crate) struct InteractionTest {
     /// The server of the current Ready.
     server: Option<ServerId>,
     /// True in the list after `Entries:`.
@@ -19,12 +19,12 @@ pub(crate) struct State {
     commit: Option<u64>,
 }
 
-impl State {
+impl InteractionTest {
     /// Reads a line.
-    pub(crate) fn read(&mut self, line: &str, reader: &mut Reader) -> Result<(), TraceError> {
+    pub(crate) fn read(&mut self, line: &str, reader: &mut LogReader) -> Result<(), TraceError> {
         let line = line.trim();
         if line.contains("log-level none") || line.contains("log-level=none") {
-            reader.did(ServerId(0), Event::LookAway, Basis::Said);
+            reader.record(ServerId(0), Event::LookAway, Basis::Said);
         }
         let mut words = line.split_whitespace();
         match (words.next(), words.next(), words.next()) {
@@ -49,7 +49,7 @@ impl State {
                 if let (Some(id), Some(index), Some(term)) = (self.server, field(line, "Index:"), field(line, "Term:"))
                 {
                     let at = position(term, index, reader)?;
-                    reader.did(id, Event::Snapshot(at), Basis::Said);
+                    reader.record(id, Event::Snapshot(at), Basis::Said);
                 }
             }
             // In CockroachDB's fork the leader is a part of the hard state.
@@ -67,26 +67,26 @@ impl State {
     }
 
     /// Applies the leadership and the commit index after the entries.
-    pub(crate) fn end(&mut self, reader: &mut Reader) {
+    pub(crate) fn end(&mut self, reader: &mut LogReader) {
         self.in_entries = false;
         let (leads, commit) = (core::mem::take(&mut self.leads), self.commit.take());
         let Some(id) = self.server else { return };
         if leads {
-            reader.did(id, Event::Leads(None), Basis::Said);
+            reader.record(id, Event::Leads(None), Basis::Said);
         }
         if let Some(commit) = commit {
-            reader.did(id, Event::Commit(Index(commit)), Basis::Said);
+            reader.record(id, Event::Commit(Index(commit)), Basis::Said);
         }
     }
 
-    fn hard_state(&mut self, line: &str, reader: &mut Reader) -> Result<(), TraceError> {
+    fn hard_state(&mut self, line: &str, reader: &mut LogReader) -> Result<(), TraceError> {
         let Some(id) = self.server else { return Ok(()) };
         if let Some(term) = field(line, "Term:") {
             let term = Term(reader.number("term", term)?);
-            reader.did(id, Event::Term(term), Basis::Said);
+            reader.record(id, Event::Term(term), Basis::Said);
             if let Some(vote) = field(line, "Vote:").filter(|vote| *vote > 0) {
                 let to = reader.server_or_error(&alloc::format!("{vote}"))?;
-                reader.did(id, Event::Vote(term, to), Basis::Said);
+                reader.record(id, Event::Vote(term, to), Basis::Said);
             }
         }
         self.commit = field(line, "Commit:").map(|commit| reader.number("index", commit)).transpose()?;
@@ -94,36 +94,36 @@ impl State {
     }
 
     /// Reads `1/12 EntryNormal "x"`: term, index and value.
-    fn entry(&mut self, entry: &str, line: &str, reader: &mut Reader) -> Result<(), TraceError> {
+    fn entry(&mut self, entry: &str, line: &str, reader: &mut LogReader) -> Result<(), TraceError> {
         let numbers = entry.split_once('/').and_then(|(term, index)| Some((term.parse().ok()?, index.parse().ok()?)));
         let (Some(id), Some((term, index))) = (self.server, numbers) else {
             reader.passed += 1;
             return Ok(());
         };
         let at = position(term, index, reader)?;
-        reader.did(id, Event::Append(at, payload(Some(line[entry.len()..].trim()))), Basis::Said);
+        reader.record(id, Event::Append(at, payload(Some(line[entry.len()..].trim()))), Basis::Said);
         Ok(())
     }
 }
 
 /// Reads `newRaft 1 [peers: [1,2,3], term: 0, commit: 2, applied: 2, lastindex: 2, lastterm: 1]`: the start of a server
 /// with the content of its disk.
-fn started(line: &str, id: ServerId, reader: &mut Reader) -> Result<(), TraceError> {
-    reader.did(id, Event::Restart, Basis::Said);
+fn started(line: &str, id: ServerId, reader: &mut LogReader) -> Result<(), TraceError> {
+    reader.record(id, Event::Restart, Basis::Said);
     if let (Some(index), Some(term)) = (field(line, "lastindex:"), field(line, "lastterm:")) {
         let at = position(term, index, reader)?;
         if !reader.logged.contains(&id) && index > 0 {
-            reader.did(id, Event::Snapshot(at), Basis::Said);
+            reader.record(id, Event::Snapshot(at), Basis::Said);
         }
     }
     if let Some(term) = field(line, " term:") {
         let term = Term(reader.number("term", term)?);
-        reader.did(id, Event::Term(term), Basis::Said);
+        reader.record(id, Event::Term(term), Basis::Said);
     }
     Ok(())
 }
 
-fn position(term: u64, index: u64, reader: &Reader) -> Result<Position, TraceError> {
+fn position(term: u64, index: u64, reader: &LogReader) -> Result<Position, TraceError> {
     Ok(Position { term: Term(reader.number("term", term)?), index: Index(reader.number("index", index)?) })
 }
 

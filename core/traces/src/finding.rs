@@ -6,7 +6,7 @@ use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_engine::checks::safety::SafetyProperty;
 use raft_sim_scenario::text::Text;
 
-use super::Names;
+use super::ServerNames;
 
 /// A contradiction to Raft in a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -92,7 +92,7 @@ impl Rule {
 
 /// The two contradicting facts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum What {
+pub(crate) enum Clash {
     Votes { voter: ServerId, term: Term, first: ServerId, second: ServerId },
     OldVote { voter: ServerId, term: Term, now: Term },
     TermBack { server: ServerId, before: Term, now: Term },
@@ -107,72 +107,72 @@ pub(crate) enum What {
     OtherCommit { index: Index, server: ServerId, term: Term, first: ServerId, before: Term },
 }
 
-impl What {
+impl Clash {
     pub(crate) fn rule(&self) -> Rule {
         match self {
-            What::Votes { .. } | What::OldVote { .. } => Rule::OneVote,
-            What::TermBack { .. } => Rule::TermGrows,
-            What::CommitBack { .. } => Rule::CommitGrows,
-            What::Beyond { .. } | What::Skips { .. } => Rule::NoGaps,
-            What::Leaders { .. } => Rule::SafetyProperty(SafetyProperty::ElectionSafety),
-            What::Rewrites { .. } => Rule::SafetyProperty(SafetyProperty::LeaderAppendOnly),
-            What::OtherEntry { .. } | What::OtherBefore { .. } => Rule::SafetyProperty(SafetyProperty::LogMatching),
-            What::Lacks { .. } => Rule::SafetyProperty(SafetyProperty::LeaderCompleteness),
-            What::OtherCommit { .. } => Rule::SafetyProperty(SafetyProperty::StateMachineSafety),
+            Clash::Votes { .. } | Clash::OldVote { .. } => Rule::OneVote,
+            Clash::TermBack { .. } => Rule::TermGrows,
+            Clash::CommitBack { .. } => Rule::CommitGrows,
+            Clash::Beyond { .. } | Clash::Skips { .. } => Rule::NoGaps,
+            Clash::Leaders { .. } => Rule::SafetyProperty(SafetyProperty::ElectionSafety),
+            Clash::Rewrites { .. } => Rule::SafetyProperty(SafetyProperty::LeaderAppendOnly),
+            Clash::OtherEntry { .. } | Clash::OtherBefore { .. } => Rule::SafetyProperty(SafetyProperty::LogMatching),
+            Clash::Lacks { .. } => Rule::SafetyProperty(SafetyProperty::LeaderCompleteness),
+            Clash::OtherCommit { .. } => Rule::SafetyProperty(SafetyProperty::StateMachineSafety),
         }
     }
 
     /// Returns the servers that the finding mentions.
     pub(crate) fn servers(&self) -> [ServerId; 3] {
         match *self {
-            What::Votes { voter, first, second, .. } => [voter, first, second],
-            What::Leaders { first, second, .. }
-            | What::OtherEntry { first, second, .. }
-            | What::OtherBefore { first, server: second, .. }
-            | What::Lacks { by: first, leader: second, .. }
-            | What::OtherCommit { first, server: second, .. } => [second, first, first],
-            What::OldVote { voter: id, .. }
-            | What::TermBack { server: id, .. }
-            | What::CommitBack { server: id, .. }
-            | What::Beyond { server: id, .. }
-            | What::Skips { server: id, .. }
-            | What::Rewrites { leader: id, .. } => [id; 3],
+            Clash::Votes { voter, first, second, .. } => [voter, first, second],
+            Clash::Leaders { first, second, .. }
+            | Clash::OtherEntry { first, second, .. }
+            | Clash::OtherBefore { first, server: second, .. }
+            | Clash::Lacks { by: first, leader: second, .. }
+            | Clash::OtherCommit { first, server: second, .. } => [second, first, first],
+            Clash::OldVote { voter: id, .. }
+            | Clash::TermBack { server: id, .. }
+            | Clash::CommitBack { server: id, .. }
+            | Clash::Beyond { server: id, .. }
+            | Clash::Skips { server: id, .. }
+            | Clash::Rewrites { leader: id, .. } => [id; 3],
         }
     }
 
     /// Returns the sentence with the names of the log.
-    pub(crate) fn text(&self, names: &Names) -> Text {
+    pub(crate) fn text(&self, names: &ServerNames) -> Text {
         let name = |id: ServerId| Text::verbatim(names.name(id));
         match *self {
-            What::Votes { voter, term, first, second } => text!(
+            Clash::Votes { voter, term, first, second } => text!(
                 "{who} voted twice in term {term}: for {first}, then for {second}",
                 who = name(voter),
                 term,
                 first = name(first),
                 second = name(second)
             ),
-            What::OldVote { voter, term, now } => {
+            Clash::OldVote { voter, term, now } => {
                 text!("{who} votes in term {term}, and was in term {now} before", who = name(voter), term, now)
             }
-            What::TermBack { server, before, now } => {
+            Clash::TermBack { server, before, now } => {
                 text!("{who} goes back from term {before} to term {now}", who = name(server), before, now)
             }
-            What::CommitBack { server, before, now } => {
+            Clash::CommitBack { server, before, now } => {
                 text!("{who} goes back from commit index {before} to {now}", who = name(server), before, now)
             }
-            What::Beyond { server, commits: true, index, last } => {
+            Clash::Beyond { server, commits: true, index, last } => {
                 text!("{who} commits entry {index}, and its log ends at entry {last}", who = name(server), index, last)
             }
-            What::Beyond { server, commits: false, index, last } => {
+            Clash::Beyond { server, commits: false, index, last } => {
                 text!("{who} applies entry {index}, and its log ends at entry {last}", who = name(server), index, last)
             }
-            What::Skips { server, before, index } => {
+            Clash::Skips { server, before, index } => {
                 text!("{who} goes from entry {before} to entry {index}", who = name(server), before, index)
             }
-            What::Leaders { term, first, second } => {
+            Clash::Leaders { term, first, second } => {
                 text!("{first} and {second} both lead term {term}", first = name(first), second = name(second), term)
             }
-            What::Rewrites { leader, term, from } => {
+            Clash::Rewrites { leader, term, from } => {
                 text!(
                     "{who} leads term {term} and removes its own entries from {from} on",
                     who = name(leader),
@@ -180,21 +180,21 @@ impl What {
                     from
                 )
             }
-            What::OtherEntry { at, first, second } => text!(
+            Clash::OtherEntry { at, first, second } => text!(
                 "{first} and {second} store different entries at index {index} of term {term}",
                 first = name(first),
                 second = name(second),
                 index = at.index,
                 term = at.term
             ),
-            What::OtherBefore { at, server, first } => text!(
+            Clash::OtherBefore { at, server, first } => text!(
                 "{who} stores entry {index} of term {term} after another entry than {first}",
                 who = name(server),
                 index = at.index,
                 term = at.term,
                 first = name(first)
             ),
-            What::Lacks { leader, term, entry, committed_in, .. } => text!(
+            Clash::Lacks { leader, term, entry, committed_in, .. } => text!(
                 "{who} leads term {term} without entry {index} of term {older}, which was committed in term {committed}",
                 who = name(leader),
                 term,
@@ -202,7 +202,7 @@ impl What {
                 older = entry.term,
                 committed = committed_in
             ),
-            What::OtherCommit { index, server, term, first, before } => text!(
+            Clash::OtherCommit { index, server, term, first, before } => text!(
                 "{who} commits an entry of term {term} at index {index}, where {first} committed one of term {before}",
                 who = name(server),
                 term,

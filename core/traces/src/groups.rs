@@ -39,7 +39,7 @@ const LONGEST: usize = 80;
 
 /// A line that names its Raft group.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct Grouped {
+pub(crate) struct GroupedLine {
     /// The name of the group.
     pub name: String,
     /// The line without it. The server of some systems is written as `node=NAME`.
@@ -47,14 +47,14 @@ pub(crate) struct Grouped {
 }
 
 /// A word about a group in a line.
-struct Mark {
+struct GroupLabel {
     place: Range<usize>,
     name: String,
     is_id: bool,
 }
 
 /// Returns the group of a line, if the line names it.
-pub(crate) fn find(line: &str) -> Option<Grouped> {
+pub(crate) fn find(line: &str) -> Option<GroupedLine> {
     let dialect = tuple(line).or_else(|| tablet(line)).or_else(|| replica(line)).or_else(|| shard(line));
     let dialect = dialect.or_else(|| range(line)).or_else(|| letter(line));
     let mut rest = dialect.as_ref().map_or(line, |found| &found.line).to_owned();
@@ -70,13 +70,13 @@ pub(crate) fn find(line: &str) -> Option<Grouped> {
         // The digits of a group are no server and no term.
         rest.replace_range(mark.place.clone(), &" ".repeat(mark.place.len()));
     }
-    Some(Grouped { name: names.join(", "), line: rest })
+    Some(GroupedLine { name: names.join(", "), line: rest })
 }
 
 /// Finds `group_id:4`, `region_id=90`, `queue 'orders' in vhost '/'` and `[gid 100]`.
-fn marks(line: &str) -> Vec<Mark> {
+fn marks(line: &str) -> Vec<GroupLabel> {
     let lower = line.to_ascii_lowercase();
-    let mut found: Vec<Mark> = Vec::new();
+    let mut found: Vec<GroupLabel> = Vec::new();
     let others = PARTS.iter().chain(&SERVICES).map(|part| (*part, false));
     for (label, is_id) in IDS.iter().map(|id| (*id, true)).chain(others) {
         for (from, _) in lower.match_indices(label) {
@@ -93,7 +93,7 @@ fn marks(line: &str) -> Vec<Mark> {
             let is_said = ["for ", "of ", "in "].iter().any(|word| lower[..from].ends_with(word));
             let named = || value(&line[behind..], NUMBERED.contains(&label) && !of_topic);
             if let Some((name, end)) = named().or_else(|| said(&line[behind..]).filter(|_| is_said)).filter(fits) {
-                found.push(Mark { place: from..behind + end, name: format!("{label} {name}"), is_id });
+                found.push(GroupLabel { place: from..behind + end, name: format!("{label} {name}"), is_id });
             }
         }
     }
@@ -147,7 +147,7 @@ fn is_server_or_term(value: &str) -> bool {
 }
 
 /// Reads the server of a queue as Erlang prints it: `{'%2F_orders','rabbit@east'}`.
-fn tuple(line: &str) -> Option<Grouped> {
+fn tuple(line: &str) -> Option<GroupedLine> {
     let at = line.find("@")?;
     let from = line[..at].rfind('{')?;
     let end = at + line[at..].find('}')?;
@@ -155,49 +155,49 @@ fn tuple(line: &str) -> Option<Grouped> {
     let host = node.split_once('@')?.1.trim_end_matches('\'');
     let name = name.trim_matches('\'').to_owned();
     (!host.is_empty() && !host.contains([' ', ',']))
-        .then(|| Grouped { name, line: replaced(line, from..end + 1, host) })
+        .then(|| GroupedLine { name, line: replaced(line, from..end + 1, host) })
 }
 
 /// Reads `T 6082f57e P b80b0623 [term 41550 LEADER]` of Kudu and YugabyteDB.
-fn tablet(line: &str) -> Option<Grouped> {
+fn tablet(line: &str) -> Option<GroupedLine> {
     let from = line.find(" T ")? + 1;
     let mut words = line[from + 2..].split(' ');
     let (tablet, sign, server) = (words.next()?, words.next()?, words.next()?);
     let is_id = |word: &str| word.len() == 32 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
     let end = from + 2 + tablet.len() + 3 + server.len();
     (sign == "P" && is_id(tablet) && is_id(server))
-        .then(|| Grouped { name: tablet.to_owned(), line: replaced(line, from..end, server) })
+        .then(|| GroupedLine { name: tablet.to_owned(), line: replaced(line, from..end, server) })
 }
 
 /// Reads `Node <orders/10.0.0.1:8081>` of JRaft.
-fn replica(line: &str) -> Option<Grouped> {
+fn replica(line: &str) -> Option<GroupedLine> {
     let from = line.find("ode <")? + "ode ".len();
     let end = from + line[from..].find('>')?;
     let (group, server) = line[from + 1..end].split_once('/')?;
-    Some(Grouped { name: group.to_owned(), line: replaced(line, from - "node ".len()..end + 1, server) })
+    Some(GroupedLine { name: group.to_owned(), line: replaced(line, from - "node ".len()..end + 1, server) })
 }
 
 /// Reads `[00001:00002]` of Dragonboat: the shard and its replica.
-fn shard(line: &str) -> Option<Grouped> {
+fn shard(line: &str) -> Option<GroupedLine> {
     let is_id = |text: &str| text.len() == 5 && is_number(text);
     line.match_indices('[').find_map(|(from, _)| {
         let (shard, replica) = line.get(from + 1..from + 12)?.split_once(':')?;
         let fits = is_id(shard) && is_id(replica) && line[from + 12..].starts_with(']');
         let replica = replica.trim_start_matches('0');
-        fits.then(|| Grouped { name: shard.to_owned(), line: replaced(line, from..from + 13, replica) })
+        fits.then(|| GroupedLine { name: shard.to_owned(), line: replaced(line, from..from + 13, replica) })
     })
 }
 
 /// Reads `[n1,s1,r34/2:/Table/53]` of CockroachDB.
-fn range(line: &str) -> Option<Grouped> {
+fn range(line: &str) -> Option<GroupedLine> {
     let (before, rest) = line.split_once(",r")?;
     let (range, _) = rest.split_once('/')?;
     let end = before.len() + 2 + range.len();
-    is_number(range).then(|| Grouped { name: format!("range {range}"), line: format!("{before}{}", &line[end..]) })
+    is_number(range).then(|| GroupedLine { name: format!("range {range}"), line: format!("{before}{}", &line[end..]) })
 }
 
 /// Reads the group before a server: `[G100 S1]`, `G100-S1`, `orders/S1`.
-fn letter(line: &str) -> Option<Grouped> {
+fn letter(line: &str) -> Option<GroupedLine> {
     line.match_indices('S').find_map(|(server, _)| {
         let digits = line[server + 1..].bytes().take_while(u8::is_ascii_digit).count();
         let before = line[..server].strip_suffix([' ', '-', '/', ':', '.'])?;
@@ -206,7 +206,7 @@ fn letter(line: &str) -> Option<Grouped> {
         let group = &before[from..];
         let is_path = line[..server].ends_with('/') && group.starts_with(|c: char| c.is_ascii_lowercase());
         let fits = digits > 0 && (is_path || group.strip_prefix('G').is_some_and(is_number));
-        fits.then(|| Grouped { name: group.to_owned(), line: format!("{}{}", &line[..from], &line[server..]) })
+        fits.then(|| GroupedLine { name: group.to_owned(), line: format!("{}{}", &line[..from], &line[server..]) })
     })
 }
 
@@ -225,14 +225,14 @@ pub(crate) fn label(line: &str) -> Option<&str> {
 }
 
 /// Finds `{kafka/orders/0}`.
-fn path(line: &str) -> Option<Grouped> {
+fn path(line: &str) -> Option<GroupedLine> {
     line.match_indices(['{', '[']).find_map(|(from, _)| {
         let end = from + 1 + line[from + 1..].find(|c: char| "}], ".contains(c))?;
         let path = &line[from + 1..end];
         let (names, number) = path.rsplit_once('/')?;
         let fits = names.starts_with(|c: char| c.is_ascii_alphabetic()) && is_number(number);
         let line = || format!("{}{}", &line[..from + 1], &line[end..]);
-        fits.then(|| Grouped { name: path.to_owned(), line: line() })
+        fits.then(|| GroupedLine { name: path.to_owned(), line: line() })
     })
 }
 

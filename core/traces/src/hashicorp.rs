@@ -5,13 +5,13 @@
 use alloc::string::ToString;
 
 use super::tidy::term_after;
-use super::{Event, Reader};
+use super::{Event, LogReader};
 
 /// Reads a line. Returns true if it contains a fact.
-pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
+pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // Consul and Nomad often run on the same machines.
     if let Some(program) = program(line) {
-        reader.of_program(program);
+        reader.set_program(program);
     }
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
         name_servers(configuration, reader);
@@ -22,7 +22,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
         && reader.names.known(id.trim()).is_some()
         && let (Some(term), Some(own)) = (term(), reader.server(id.trim()))
     {
-        return !line.contains("pre-voting") && reader.serves(id.trim(), Event::Vote(term, own));
+        return !line.contains("pre-voting") && reader.tell_early(id.trim(), Event::Vote(term, own));
     }
     let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
     let node = word(line, "Node at ").or(reader.home()).map(ToString::to_string);
@@ -30,32 +30,32 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
     match role {
         "follower" | "Follower" => {
             if let Some(leader) = word(line, "leader-address=").or_else(|| word(line, "leader=")) {
-                reader.are_peers(node, leader);
+                reader.join_peers(node, leader);
             }
-            reader.serves(node, Event::Follows)
+            reader.tell_early(node, Event::Follows)
         }
         "candidate" | "Candidate" => {
             // The server may only ask for pre-votes. It is then still in the previous term.
             let term = term().unwrap_or_default();
-            reader.stands(node, term);
-            reader.serves(node, Event::Campaigns(term))
+            reader.record_candidacy(node, term);
+            reader.tell_early(node, Event::Campaigns(term))
         }
         "leader" | "Leader" => {
-            let term = reader.stood(node);
-            reader.serves(node, Event::Leads(term))
+            let term = reader.candidacy_term(node);
+            reader.tell_early(node, Event::Leads(term))
         }
         _ => false,
     }
 }
 
 /// Reads `{Suffrage:Voter ID:2e524113-7caf Address:10.0.1.2:8300} …`, because each server has two names.
-fn name_servers(configuration: &str, reader: &mut Reader) {
+fn name_servers(configuration: &str, reader: &mut LogReader) {
     let mut first = None;
     for server in configuration.split("ID:").skip(1) {
         let Some((id, rest)) = server.split_once(" Address:") else { continue };
         if let Some(address) = rest.split(['}', ' ']).next() {
             reader.names.join(address, id);
-            reader.are_peers(first.get_or_insert(address), address);
+            reader.join_peers(first.get_or_insert(address), address);
         }
     }
 }

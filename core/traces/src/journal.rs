@@ -11,7 +11,7 @@ use raft_sim_scenario::characters::is_forbidden;
 use raft_sim_scenario::programs::contract::OF_RUN;
 use raft_sim_scenario::value::Value;
 
-use super::{MOST_NUMBER, Reader};
+use super::{LogReader, MOST_NUMBER};
 
 /// The maximum length of a text in the journal.
 const LONGEST: usize = 2_000;
@@ -77,7 +77,7 @@ impl Journal {
 }
 
 /// Reads an event for the picture. Returns false if it is another event, or lacks a field.
-pub(crate) fn read(server: &str, event: &str, value: &Value<'_>, reader: &mut Reader) -> bool {
+pub(crate) fn read(server: &str, event: &str, value: &Value<'_>, reader: &mut LogReader) -> bool {
     let text = |name: &str| value.field(name).and_then(Value::text);
     let number = || value.field("message").and_then(Value::count);
     match event {

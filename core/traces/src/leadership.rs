@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use super::signals::{Fault, Signal};
 use super::time_stamps::Moment;
-use super::{Event, Fact, Reader};
+use super::{Event, Fact, LogReader};
 
 /// The time before the end of a leadership in which its cause is searched, in microseconds.
 const CAUSE: i64 = 30_000_000;
@@ -93,7 +93,7 @@ impl Leadership {
 
 /// Returns the leaders of each Raft group, and the causes of their losses. The group with the most lines comes first. The
 /// facts are in order.
-pub(crate) fn all(reader: &Reader) -> (Vec<Leadership>, Vec<Cause>) {
+pub(crate) fn all(reader: &LogReader) -> (Vec<Leadership>, Vec<Cause>) {
     let mut causes = Vec::new();
     let groups =
         reader.facts.chunk_by(|a, b| a.group == b.group).map(|facts| Leadership::of(facts, reader, &mut causes));
@@ -101,7 +101,7 @@ pub(crate) fn all(reader: &Reader) -> (Vec<Leadership>, Vec<Cause>) {
 }
 
 impl Leadership {
-    fn of(facts: &[Fact], reader: &Reader, causes: &mut Vec<Cause>) -> Leadership {
+    fn of(facts: &[Fact], reader: &LogReader, causes: &mut Vec<Cause>) -> Leadership {
         let names = &reader.names;
         let group = facts.first().map_or(0, |fact| fact.group);
         let name = reader.groups.iter().find(|(_, id)| **id == group).map(|(name, _)| name.clone());

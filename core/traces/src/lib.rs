@@ -70,9 +70,9 @@ pub use server::{Change, Server};
 pub use time_stamps::Moment;
 pub use write::write;
 
-use names::Names;
+use names::ServerNames;
 use peers::Peers;
-use report::Judge;
+use report::LogCheck;
 use signals::Signal;
 use text::Lacks;
 use tidy::tidy;
@@ -174,7 +174,7 @@ pub(crate) struct Fact {
     /// The time stamp of the line, if it has one, and its file.
     at: Moment,
     source: usize,
-    /// The program that wrote the line: see [`Reader::origins`].
+    /// The program that wrote the line: see [`LogReader::origins`].
     origin: usize,
 }
 
@@ -248,7 +248,7 @@ impl Format {
         if Format::is_interaction_test(text) {
             return Some(Format::Etcd);
         }
-        let mut reader = Reader::default();
+        let mut reader = LogReader::default();
         text.lines().take(500).find_map(|line| {
             reader.line(line, 0).ok()?;
             reader.format()
@@ -305,10 +305,10 @@ pub struct Reading<T> {
     file: usize,
     at: usize,
     /// The state between lines, which only interaction tests need.
-    etcd: Option<etcd::State>,
-    reader: Reader,
+    etcd: Option<etcd::InteractionTest>,
+    reader: LogReader,
     keeps: bool,
-    judge: Option<Judge>,
+    judge: Option<LogCheck>,
 }
 
 impl<T: AsRef<str>> Reading<T> {
@@ -329,8 +329,8 @@ impl<T: AsRef<str>> Reading<T> {
             (None, [(_, text)]) => Format::is_interaction_test(text.as_ref()),
             (None, _) => false,
         };
-        let etcd = interaction.then(etcd::State::default);
-        let reader = Reader { only: format, ..Reader::default() };
+        let etcd = interaction.then(etcd::InteractionTest::default);
+        let reader = LogReader { only: format, ..LogReader::default() };
         Ok(Reading { files, file: 0, at: 0, etcd, reader, keeps: false, judge: None })
     }
 
@@ -381,14 +381,14 @@ impl<T: AsRef<str>> Reading<T> {
                 etcd.end(&mut self.reader);
             }
             self.reader.end()?;
-            self.judge = Some(Judge::new(self.keeps));
+            self.judge = Some(LogCheck::new(self.keeps));
         }
         Ok(false)
     }
 
     /// Returns the result of a complete check, and the changes for a replay if they were stored.
     pub fn end(self) -> Result<(Report, Replay), TraceError> {
-        let mut judge = self.judge.unwrap_or_else(|| Judge::new(self.keeps));
+        let mut judge = self.judge.unwrap_or_else(|| LogCheck::new(self.keeps));
         judge.go_on(&self.reader, u64::MAX);
         Ok(judge.end(self.reader, self.etcd.is_some()))
     }
@@ -396,8 +396,8 @@ impl<T: AsRef<str>> Reading<T> {
 
 /// The common state of the readers for all formats.
 #[derive(Default)]
-pub(crate) struct Reader {
-    names: Names,
+pub(crate) struct LogReader {
+    names: ServerNames,
     facts: Vec<Fact>,
     /// The facts with which another cluster starts, in order and each once. They are complete after the last line.
     borders: Vec<usize>,
@@ -421,17 +421,17 @@ pub(crate) struct Reader {
     /// The server whose lines contain no name.
     home: Option<String>,
     /// The programs that wrote the log, and the one of the current line.
-    origins: Vec<Program>,
+    origins: Vec<LogWriter>,
     by_prefix: BTreeMap<(usize, String), usize>,
     origin: usize,
     /// The job of a continuous integration.
     job: Option<String>,
     /// The time stamp in a field of the current object.
-    stamped: Option<time_stamps::Stamp>,
+    stamped: Option<time_stamps::TimeStamp>,
     /// The servers that belong to one cluster.
     peers: Peers,
     /// The files with their clocks.
-    sources: Vec<Source>,
+    sources: Vec<LogFile>,
     clocks: Vec<Clock>,
     /// For several files, the file and line for each line of the merged log.
     places: Vec<(usize, u64)>,
@@ -472,7 +472,7 @@ pub(crate) struct Reader {
 
 /// A program that wrote lines of the log.
 #[derive(Debug, Default)]
-pub(crate) struct Program {
+pub(crate) struct LogWriter {
     source: usize,
     /// The prefix of its lines: the name of a container, a pod or a host.
     prefix: Option<String>,
@@ -482,7 +482,7 @@ pub(crate) struct Program {
 
 /// A file of a log.
 #[derive(Debug, Default)]
-struct Source {
+struct LogFile {
     name: String,
     /// The server that the file is named after.
     server: String,
@@ -500,16 +500,16 @@ struct Source {
     is_open: bool,
 }
 
-impl Reader {
+impl LogReader {
     fn begin_file(&mut self, name: &str, server: &str) {
         let (name, server) = (name.to_string(), server.to_string());
         self.home = (!name.is_empty()).then(|| server.clone()).or(self.home.take());
-        self.sources.push(Source { name, server, before: self.number, exact: 1, ..Source::default() });
-        self.come_from(None);
+        self.sources.push(LogFile { name, server, before: self.number, exact: 1, ..LogFile::default() });
+        self.set_writer(None);
     }
 
     /// Sets the program that wrote the current line, by the prefix of the line.
-    fn come_from(&mut self, prefix: Option<String>) {
+    fn set_writer(&mut self, prefix: Option<String>) {
         let source = self.sources.len().saturating_sub(1);
         if self.origins.get(self.origin).is_some_and(|now| now.source == source && now.prefix == prefix) {
             return;
@@ -518,7 +518,7 @@ impl Reader {
         let key = (source, prefix.clone().unwrap_or_default());
         self.origin = *self.by_prefix.entry(key).or_insert(next);
         if self.origin == next {
-            self.origins.push(Program { source, prefix, name: None });
+            self.origins.push(LogWriter { source, prefix, name: None });
         }
     }
 
@@ -530,7 +530,7 @@ impl Reader {
         self.table = None;
     }
 
-    fn next_line(&mut self, line: &str, etcd: &mut Option<etcd::State>) -> Result<(), TraceError> {
+    fn next_line(&mut self, line: &str, etcd: &mut Option<etcd::InteractionTest>) -> Result<(), TraceError> {
         self.number += 1;
         if self.number > MOST_LINES {
             return Err(self.error(format!("a log has at most {MOST_LINES} lines")));
@@ -579,8 +579,8 @@ impl Reader {
     /// Uses the name of the container or file for a server that has a number such as `8e9e05c52164694d`.
     fn name_by_origin(&mut self) {
         let several = self.sources.len() > 1;
-        let file = |program: &Program| self.sources[program.source].server.clone();
-        let name = |program: &Program| program.prefix.clone().or_else(|| several.then(|| file(program)));
+        let file = |program: &LogWriter| self.sources[program.source].server.clone();
+        let name = |program: &LogWriter| program.prefix.clone().or_else(|| several.then(|| file(program)));
         let names: Vec<Option<String>> = self.origins.iter().map(name).collect();
         let mut own: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
         let tells = |fact: &&Fact| fact.basis.is_in_order() && !matches!(fact.event, Event::Mentions(_));
@@ -628,7 +628,7 @@ impl Reader {
     }
 
     /// Records the server whose lines contain no name.
-    fn is_home(&mut self, name: &str) {
+    fn set_home(&mut self, name: &str) {
         if let Some(program) = self.origins.get_mut(self.origin) {
             program.name = Some(name.to_string());
             if let Some(prefix) = program.prefix.clone() {
@@ -638,12 +638,12 @@ impl Reader {
     }
 
     /// Records a candidacy in a term.
-    fn stands(&mut self, name: &str, term: Term) {
+    fn record_candidacy(&mut self, name: &str, term: Term) {
         self.candidates.insert((self.group, name.to_string()), term);
     }
 
     /// Returns the term of a server's last candidacy, in which it can win.
-    fn stood(&self, name: &str) -> Option<Term> {
+    fn candidacy_term(&self, name: &str) -> Option<Term> {
         self.candidates.get(&(self.group, name.to_string())).copied().filter(|term| *term > Term(0))
     }
 
@@ -666,11 +666,11 @@ impl Reader {
         let origin = origin::split(line);
         let line = origin.line;
         if depth == 0 || origin.name.is_some() {
-            self.come_from(origin.name);
+            self.set_writer(origin.name);
         }
         if let Some(job) = origin.job.filter(|job| self.job.as_deref() != Some(job)) {
             self.job = Some(job.to_string());
-            self.border();
+            self.begin_cluster();
         }
         if depth == 0 {
             self.group = 0;
@@ -692,7 +692,7 @@ impl Reader {
             self.parallel.get_or_insert(self.number);
         }
         if !is_object && runner::is_border(line) {
-            self.border();
+            self.begin_cluster();
             (self.passed, self.tests) = (self.passed + 1, self.tests + 1);
             return Ok(());
         }
@@ -719,7 +719,7 @@ impl Reader {
             if let Some(table) = self.table.take() {
                 let said = lines::row(line, &table, self)?;
                 self.table = Some(table);
-                return Ok(said && self.counts(Format::Lines));
+                return Ok(said && self.count_fact(Format::Lines));
             }
             if self.facts.is_empty() && !line.contains('{') {
                 self.table = lines::columns(line);
@@ -734,7 +734,7 @@ impl Reader {
         if self.open.is_some() {
             return Ok(false);
         }
-        Ok(self.sentence(line).is_some_and(|format| self.counts(format)))
+        Ok(self.sentence(line).is_some_and(|format| self.count_fact(format)))
     }
 
     /// Reads a sentence of a program: a line, or the message of an object with its fields. Returns the format if it
@@ -751,7 +751,7 @@ impl Reader {
         }
         let grouped = groups::find(line);
         if let Some(grouped) = &grouped {
-            self.of_group(&grouped.name);
+            self.set_group(&grouped.name);
         }
         let line = grouped.as_ref().map_or(line, |grouped| &grouped.line);
         if self.wants(Format::EtcdServer) && records::read(line, self) {
@@ -762,7 +762,7 @@ impl Reader {
         reads.then(|| if text::is_dslog(line) { Format::Dslogs } else { Format::Text })
     }
 
-    fn counts(&mut self, format: Format) -> bool {
+    fn count_fact(&mut self, format: Format) -> bool {
         *self.events.entry(format).or_default() += 1;
         true
     }
@@ -825,16 +825,16 @@ impl Reader {
     /// Reads an object. Returns true if it contains a fact.
     fn object(&mut self, value: &Value<'_>, before: &str, depth: usize) -> Result<bool, TraceError> {
         if self.wants(Format::Lines) && lines::fits(value) {
-            return Ok(lines::read(value, self)? && self.counts(Format::Lines));
+            return Ok(lines::read(value, self)? && self.count_fact(Format::Lines));
         }
         if self.wants(Format::Maelstrom) && maelstrom::fits(value) {
-            return Ok(maelstrom::read(value, before, self) && self.counts(Format::Maelstrom));
+            return Ok(maelstrom::read(value, before, self) && self.count_fact(Format::Maelstrom));
         }
         if let Some(test) = runner::test_of(value)
             && self.test.as_deref() != Some(test)
         {
             self.test = Some(test.to_string());
-            self.border();
+            self.begin_cluster();
         }
         // Test runners and containers put a line of text into an object.
         let wrapped = ["Output", "log", "line", "MESSAGE", "textPayload"].iter().find_map(|name| value.field(name));
@@ -845,13 +845,13 @@ impl Reader {
             let time = value.field("__REALTIME_TIMESTAMP").and_then(Value::text);
             self.stamped = time.and_then(|time| time_stamps::of_journal(&time)).or(self.stamped);
             if let Some(name) = origin::of_object(value) {
-                self.come_from(Some(name));
+                self.set_writer(Some(name));
             }
             self.line(line, depth + 1)?;
             return Ok(self.facts.len() > before);
         }
         let sentence = records::sentence(value);
-        Ok(sentence.and_then(|sentence| self.sentence(&tidy(&sentence))).is_some_and(|format| self.counts(format)))
+        Ok(sentence.and_then(|sentence| self.sentence(&tidy(&sentence))).is_some_and(|format| self.count_fact(format)))
     }
 
     /// Completes the log after the last line.
@@ -921,12 +921,12 @@ impl Reader {
     }
 
     /// Marks the start of another cluster.
-    fn border(&mut self) {
+    fn begin_cluster(&mut self) {
         self.run += 1;
     }
 
     /// Sets the Raft group of the line.
-    fn of_group(&mut self, name: &str) {
+    fn set_group(&mut self, name: &str) {
         let next = self.groups.len() as u32 + 1;
         self.group = self.groups.get(name).copied().unwrap_or_else(|| {
             self.groups.insert(name.to_string(), next);
@@ -935,8 +935,8 @@ impl Reader {
     }
 
     /// Sets the program that writes the line as its Raft group.
-    fn of_program(&mut self, name: &str) {
-        self.of_group(name);
+    fn set_program(&mut self, name: &str) {
+        self.set_group(name);
         self.programs.insert(self.group);
     }
 
@@ -944,7 +944,7 @@ impl Reader {
     fn starts(&mut self, node: &str) -> bool {
         if !self.begun.insert(node.to_string()) {
             self.begun = BTreeSet::from([node.to_string()]);
-            self.border();
+            self.begin_cluster();
         }
         false
     }
@@ -976,7 +976,7 @@ impl Reader {
     }
 
     /// Records that a line connects two servers.
-    fn are_peers(&mut self, first: &str, second: &str) {
+    fn join_peers(&mut self, first: &str, second: &str) {
         if let (Some(first), Some(second)) = (self.server(first), self.server(second)) {
             self.peers.join(self.group, first, second);
         }
@@ -1004,7 +1004,7 @@ impl Reader {
         self.server(name).ok_or_else(|| self.error(format!("more than {MOST_SERVERS} servers")))
     }
 
-    fn did(&mut self, server: ServerId, event: Event, basis: Basis) {
+    fn record(&mut self, server: ServerId, event: Event, basis: Basis) {
         if matches!(event, Event::Append(..) | Event::Snapshot(_)) {
             self.logged.insert(server);
         }
@@ -1029,7 +1029,7 @@ impl Reader {
         let is_too_high = matches!(&event, Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) | Event::Mentions(term) if term.0 > MOST_NUMBER);
         let server = self.server(name).filter(|_| !is_too_high);
         if let Some(server) = server {
-            self.did(server, event, basis);
+            self.record(server, event, basis);
         }
         server.is_some()
     }
@@ -1040,7 +1040,7 @@ impl Reader {
     }
 
     /// Records an event of a server that may not be on its disk yet.
-    fn serves(&mut self, name: &str, event: Event) -> bool {
+    fn tell_early(&mut self, name: &str, event: Event) -> bool {
         self.tell(name, event, Basis::Early)
     }
 

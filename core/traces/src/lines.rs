@@ -10,7 +10,7 @@ use raft_core::{Command, Index, Payload, Position, Term};
 use raft_sim_scenario::value::{Value, alike};
 
 use super::tidy::{separator, split_row};
-use super::{Basis, Event, Reader, TraceError, journal};
+use super::{Basis, Event, LogReader, TraceError, journal};
 
 /// Other names of the fields.
 const SERVER: &[&str] = &["server", "node", "serverid", "nodeid", "me"];
@@ -35,7 +35,7 @@ pub(crate) fn columns(row: &str) -> Option<(char, Vec<String>)> {
 }
 
 /// Reads a row of a table. Returns true if it contains a fact.
-pub(crate) fn row(line: &str, table: &(char, Vec<String>), reader: &mut Reader) -> Result<bool, TraceError> {
+pub(crate) fn row(line: &str, table: &(char, Vec<String>), reader: &mut LogReader) -> Result<bool, TraceError> {
     let cells = split_row(line, table.0);
     let fields = table.1.iter().zip(cells).filter(|(_, cell)| !cell.trim().is_empty());
     let value = Value::Map(
@@ -47,15 +47,15 @@ pub(crate) fn row(line: &str, table: &(char, Vec<String>), reader: &mut Reader) 
 }
 
 /// Reads an object. Returns true if it contains a fact.
-pub(crate) fn read(value: &Value<'_>, reader: &mut Reader) -> Result<bool, TraceError> {
+pub(crate) fn read(value: &Value<'_>, reader: &mut LogReader) -> Result<bool, TraceError> {
     let text = |names: &[&str]| value.any(names).and_then(Value::text);
     let (Some(server), Some(said)) = (text(SERVER), text(EVENT)) else { return Ok(false) };
-    let number = |names: &[&str], reader: &Reader| match value.any(names).map(Value::count) {
+    let number = |names: &[&str], reader: &LogReader| match value.any(names).map(Value::count) {
         Some(Some(number)) => reader.number(names[0], number).map(Some),
         Some(None) => Err(reader.error(format!("\"{}\" is not a whole number from 0 on", names[0]))),
         None => Ok(None),
     };
-    let wanted = |names: &[&str], reader: &Reader| {
+    let wanted = |names: &[&str], reader: &LogReader| {
         number(names, reader)?
             .ok_or_else(|| reader.error(format!("the event \"{said}\" has no field \"{}\"", names[0])))
     };
@@ -91,7 +91,7 @@ pub(crate) fn read(value: &Value<'_>, reader: &mut Reader) -> Result<bool, Trace
         () => return Ok(journal::read(&server, &said, value, reader)),
     };
     let id = reader.server_or_error(&server)?;
-    reader.did(id, event, Basis::Said);
+    reader.record(id, event, Basis::Said);
     Ok(true)
 }
 

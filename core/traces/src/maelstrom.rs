@@ -6,7 +6,7 @@ use alloc::string::ToString;
 use raft_core::Term;
 use raft_sim_scenario::value::{Value, alike};
 
-use super::{Basis, Event, Reader};
+use super::{Basis, Event, LogReader};
 
 /// Returns true if an object is a message or contains one.
 pub(crate) fn fits(value: &Value<'_>) -> bool {
@@ -15,7 +15,7 @@ pub(crate) fn fits(value: &Value<'_>) -> bool {
 }
 
 /// Reads a message. Returns true if it contains a fact.
-pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut Reader) -> bool {
+pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> bool {
     // A journal wraps each message in an object about its sending or arrival.
     let message = value.field("message").unwrap_or(value);
     let text = |name: &str| message.field(name).and_then(Value::text);

@@ -13,12 +13,12 @@ const MOST_SPELLINGS: usize = 8 * MOST_SERVERS;
 
 /// The servers of a log with their names.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Names {
+pub(crate) struct ServerNames {
     by_name: BTreeMap<String, ServerId>,
     by_id: BTreeMap<ServerId, String>,
 }
 
-impl Names {
+impl ServerNames {
     /// Returns the server with a name. `S2`, `s2` and `2` are the server S2, unless another server has that number.
     /// Other names get free numbers. Returns `None` if there are too many servers.
     pub(crate) fn find(&mut self, name: &str) -> Option<ServerId> {

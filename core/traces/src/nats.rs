@@ -6,13 +6,13 @@ use alloc::string::ToString;
 use raft_core::Term;
 
 use super::tidy::term_after;
-use super::{Basis, Event, Reader};
+use super::{Basis, Event, LogReader};
 
 /// The group for metadata.
 const META: &str = "_meta_";
 
 /// Reads a line. Returns true if it contains a fact.
-pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
+pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     if let Some((_, rest)) = line.split_once("RAFT [")
         && let Some((node, message)) = rest.split_once("] ")
         && let Some((id, group)) = node.split_once(" - ")
@@ -20,19 +20,19 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
         if reader.names.known(id).is_none() {
             match reader.prefix() {
                 Some(prefix) => reader.names.join(&prefix, id),
-                None => reader.is_home(id),
+                None => reader.set_home(id),
             }
         }
         match group {
-            META => reader.of_program(META),
-            group => reader.of_group(group),
+            META => reader.set_program(META),
+            group => reader.set_group(group),
         }
         return of_raft(id, message, reader);
     }
     // A server logs its name when it starts.
     if let Some((_, rest)) = line.split_once("[INF]   ") {
         if let Some(name) = rest.strip_prefix("Name:") {
-            reader.is_home(name.trim());
+            reader.set_home(name.trim());
         } else if let Some(id) = rest.strip_prefix("Node:") {
             let home = reader.home().unwrap_or(id.trim()).to_string();
             reader.names.join(&home, id.trim());
@@ -41,7 +41,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
     }
     let Some((_, message)) = line.split_once("JetStream cluster ") else { return false };
     if let Some(leader) = message.strip_prefix("new metadata leader: ") {
-        reader.of_program(META);
+        reader.set_program(META);
         return reader.tell(leader.split('/').next().unwrap_or(leader), Event::Leads(None), Basis::Sent);
     }
     let event = match message {
@@ -49,33 +49,33 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
         "no metadata leader" => Event::NoLeader,
         _ => return false,
     };
-    reader.of_program(META);
+    reader.set_program(META);
     let home = reader.home().map(ToString::to_string);
-    home.is_some_and(|home| reader.serves(&home, event))
+    home.is_some_and(|home| reader.tell_early(&home, event))
 }
 
-fn of_raft(id: &str, message: &str, reader: &mut Reader) -> bool {
+fn of_raft(id: &str, message: &str, reader: &mut LogReader) -> bool {
     let number = |label| term_after(message, label);
     match message {
-        "Switching to candidate" => reader.serves(id, Event::Campaigns(Term(0))),
-        "Switching to follower" => reader.serves(id, Event::Follows),
+        "Switching to candidate" => reader.tell_early(id, Event::Campaigns(Term(0))),
+        "Switching to follower" => reader.tell_early(id, Event::Follows),
         "Switching to leader" => {
-            let term = reader.stood(id);
-            reader.serves(id, Event::Leads(term))
+            let term = reader.candidacy_term(id);
+            reader.tell_early(id, Event::Leads(term))
         }
         _ if message.starts_with("Sending out voteRequest") => {
             let (Some(term), Some(own)) = (number("{term:"), reader.server(id)) else { return false };
-            reader.stands(id, term);
-            reader.serves(id, Event::Vote(term, own))
+            reader.record_candidacy(id, term);
+            reader.tell_early(id, Event::Vote(term, own))
         }
         _ if message.starts_with("Received a voteRequest") => {
             let candidate = message.split_once("candidate:").and_then(|(_, rest)| rest.split([' ', '}']).next());
             let (Some(term), Some(candidate)) = (number("{term:"), candidate) else { return false };
-            reader.are_peers(id, candidate);
+            reader.join_peers(id, candidate);
             reader.tell(candidate, Event::Campaigns(term), Basis::Sent)
         }
         _ if message.contains("detected higher term: ") => {
-            number("detected higher term: ").is_some_and(|term| reader.serves(id, Event::Term(term)))
+            number("detected higher term: ").is_some_and(|term| reader.tell_early(id, Event::Term(term)))
         }
         _ => false,
     }

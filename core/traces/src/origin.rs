@@ -29,7 +29,7 @@ const NOT_NAMES: [&str; 14] = [
 
 /// The source of a line, and the line as its program wrote it.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Origin<'a> {
+pub(crate) struct PrefixedLine<'a> {
     /// The container, pod or host.
     pub name: Option<String>,
     /// The job and the step of a continuous integration.
@@ -38,8 +38,8 @@ pub(crate) struct Origin<'a> {
 }
 
 /// Separates a line from its prefixes. Collectors can add one after the other.
-pub(crate) fn split(line: &str) -> Origin<'_> {
-    let mut origin = Origin { name: None, job: None, line };
+pub(crate) fn split(line: &str) -> PrefixedLine<'_> {
+    let mut origin = PrefixedLine { name: None, job: None, line };
     if line.starts_with('{') {
         return origin;
     }
@@ -159,7 +159,7 @@ mod tests {
             "",
             "é |",
         ] {
-            assert_eq!(split(own), Origin { name: None, job: None, line: own });
+            assert_eq!(split(own), PrefixedLine { name: None, job: None, line: own });
         }
     }
 }

@@ -8,7 +8,7 @@ use raft_core::Term;
 use raft_sim_scenario::value::Value;
 
 use super::tidy::leading_digits;
-use super::{Basis, Event, Reader};
+use super::{Basis, Event, LogReader};
 
 /// Returns the message of a structured log line with its plain fields: `became leader node=1 term=3`.
 pub(crate) fn sentence(value: &Value<'_>) -> Option<String> {
@@ -27,7 +27,7 @@ pub(crate) fn sentence(value: &Value<'_>) -> Option<String> {
 }
 
 /// Reads a message of etcd's raft library. Returns true if it contains a fact.
-pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
+pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // `"msg":"published local member …","local-member-id":"8e9e…","local-member-attributes":"{Name:s1 …"`
     if let (Some(id), Some(name)) =
         (field(line, "local-member-id\":\""), field(line, "local-member-attributes\":\"{Name:"))
@@ -56,7 +56,8 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
                     "pre-candidate" => Event::Campaigns(term.next()),
                     _ => return false,
                 };
-                return reader.serves(before, event) && (role != "follower" || reader.serves(before, Event::Follows));
+                return reader.tell_early(before, event)
+                    && (role != "follower" || reader.tell_early(before, Event::Follows));
             }
             // `8e9e… [logterm: 1, index: 3, vote: 0] cast MsgVote for 91bc… [logterm: 1, index: 3] at term 2`
             "cast" | "voted" => {
@@ -70,11 +71,11 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
             "elected" | "changed" if is_id(before) => {
                 let leader = words().rev().nth(3).filter(|leader| is_id(leader));
                 let (Some(leader), Some(term)) = (leader, term()) else { return false };
-                reader.are_peers(before, leader);
+                reader.join_peers(before, leader);
                 return reader.tell(leader, Event::Leads(Some(term)), Basis::Sent);
             }
             "is" if is_id(before) && all.next() == Some("starting") => {
-                return term().is_some_and(|term| reader.serves(before, Event::Campaigns(term.next())));
+                return term().is_some_and(|term| reader.tell_early(before, Event::Campaigns(term.next())));
             }
             // `91bc… received MsgVoteResp from 8e9e… at term 2`
             "received" if is_id(before) && matches!(all.next(), Some("MsgVoteResp" | "vote")) => {
@@ -83,7 +84,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
                 return reader.tell(voter, Event::Vote(term, to), Basis::Sent);
             }
             // `newRaft 8e9e… [peers: [], term: 2, commit: 4, …]`
-            "newRaft" => return all.next().is_some_and(|id| is_id(id) && reader.serves(id, Event::Restart)),
+            "newRaft" => return all.next().is_some_and(|id| is_id(id) && reader.tell_early(id, Event::Restart)),
             _ => before = word,
         }
     }

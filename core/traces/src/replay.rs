@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use raft_core::{Payload, ServerId};
 use raft_sim_scenario::text::Text;
 
-use super::{Change, Journal, Names, Server};
+use super::{Change, Journal, Server, ServerNames};
 
 /// The number of changes between two stored states.
 const APART: usize = 1_000;
@@ -30,7 +30,7 @@ pub struct Replay {
     steps: Vec<Step>,
     /// The servers before every [`APART`]th change.
     kept: Vec<BTreeMap<ServerId, Server>>,
-    pub(crate) names: Names,
+    pub(crate) names: ServerNames,
     pub(crate) journal: Journal,
 }
 

@@ -8,10 +8,10 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
 
-use super::check::{Check, Context, MOST_FINDINGS};
+use super::check::{ClusterCheck, LogContext, MOST_FINDINGS};
 use super::time_stamps::Moment;
 use super::{
-    Cause, Change, Clock, Failure, Finding, Format, Leadership, MOST_SERVERS, Reader, Replay, Step, leadership,
+    Cause, Change, Clock, Failure, Finding, Format, Leadership, LogReader, MOST_SERVERS, Replay, Step, leadership,
 };
 
 /// The result of the check of a log.
@@ -72,8 +72,8 @@ impl Report {
 
 /// The check of the facts, cluster by cluster.
 #[derive(Default)]
-pub(crate) struct Judge {
-    check: Check,
+pub(crate) struct LogCheck {
+    check: ClusterCheck,
     /// The replay of the largest Raft group, and whether it is complete.
     replay: Option<Replay>,
     done_replay: Option<Replay>,
@@ -92,18 +92,18 @@ pub(crate) struct Judge {
     more: bool,
 }
 
-impl Judge {
-    pub(crate) fn new(keeps: bool) -> Judge {
-        Judge { check: Check::after(None), replay: keeps.then(Replay::default), ..Judge::default() }
+impl LogCheck {
+    pub(crate) fn new(keeps: bool) -> LogCheck {
+        LogCheck { check: ClusterCheck::after(None), replay: keeps.then(Replay::default), ..LogCheck::default() }
     }
 
     /// Returns the progress in thousandths.
-    pub(crate) fn progress(&self, reader: &Reader) -> u64 {
+    pub(crate) fn progress(&self, reader: &LogReader) -> u64 {
         (self.done as u64 * 1_000).checked_div(reader.facts.len() as u64).unwrap_or(1_000)
     }
 
     /// Checks this number of facts. Returns true if the check is complete.
-    pub(crate) fn go_on(&mut self, reader: &Reader, count: u64) -> bool {
+    pub(crate) fn go_on(&mut self, reader: &LogReader, count: u64) -> bool {
         let count = usize::try_from(count).unwrap_or(usize::MAX);
         for fact in reader.facts[self.done..].iter().take(count) {
             let begins = reader.borders.get(self.borders) == Some(&self.done);
@@ -126,17 +126,17 @@ impl Judge {
     }
 
     /// Completes the check of a cluster at a line.
-    fn end_cluster(&mut self, reader: &Reader, line: u64, other: bool) {
+    fn end_cluster(&mut self, reader: &LogReader, line: u64, other: bool) {
         if let Some(replay) = self.replay.as_mut().filter(|_| !other) {
             for server in self.check.servers.keys().copied() {
                 replay.write(Step { line, server, change: Change::Begins }, &self.check.servers);
             }
         }
-        self.take_over(reader);
-        (self.check, self.begun) = (Check::after(Some(&self.check)), false);
+        self.collect_findings(reader);
+        (self.check, self.begun) = (ClusterCheck::after(Some(&self.check)), false);
     }
 
-    fn take_over(&mut self, reader: &Reader) {
+    fn collect_findings(&mut self, reader: &LogReader) {
         let merged = !reader.places.is_empty();
         let line = |line: u64| match line.checked_sub(1).and_then(|line| reader.places.get(usize::try_from(line).ok()?))
         {
@@ -144,7 +144,7 @@ impl Judge {
             None => line.into(),
         };
         let no_group = self.group == 0 && !reader.groups.is_empty();
-        let context = Context {
+        let context = LogContext {
             names: &reader.names,
             parallel: reader.parallel.map(|line| reader.shown(line)),
             unread: reader.cut.map(|line| (if merged { 0 } else { line }, reader.shown(line))),
@@ -165,8 +165,8 @@ impl Judge {
         self.findings.truncate(MOST_FINDINGS);
     }
 
-    pub(crate) fn end(mut self, reader: Reader, interaction: bool) -> (Report, Replay) {
-        self.take_over(&reader);
+    pub(crate) fn end(mut self, reader: LogReader, interaction: bool) -> (Report, Replay) {
+        self.collect_findings(&reader);
         self.findings.sort_by_key(|finding| finding.line);
         let (findings, unclear) = self.findings.into_iter().partition(|finding| finding.certainty.is_violation());
         let events = if interaction { reader.facts.len() as u64 } else { reader.events.values().sum() };
@@ -207,7 +207,7 @@ impl Judge {
     }
 }
 
-fn notes(reader: &Reader, clusters: &[u64]) -> Vec<Text> {
+fn notes(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
     let mut notes = Vec::new();
     let groups = 1 + reader.facts.windows(2).filter(|pair| pair[0].group != pair[1].group).count();
     if groups > 1 {
@@ -242,14 +242,14 @@ fn notes(reader: &Reader, clusters: &[u64]) -> Vec<Text> {
 }
 
 /// Returns the notes about files that were not checked.
-fn unread(reader: &Reader) -> Vec<Text> {
+fn unread(reader: &LogReader) -> Vec<Text> {
     let unread = reader.sources.iter().filter(|source| !source.is_understood);
     let text = |file: Text| text!("No line of {file} is understood, so its server was not checked.", file);
     unread.map(|source| text(Text::verbatim(&source.name))).collect()
 }
 
 /// Returns the notes about the clocks of several files.
-fn clocks(reader: &Reader) -> Vec<Text> {
+fn clocks(reader: &LogReader) -> Vec<Text> {
     let Some(first) = reader.sources.first().map(|source| Text::verbatim(&source.name)) else { return Vec::new() };
     let time = |micros: i64| Text::verbatim(Time(micros.unsigned_abs()));
     let mut notes = Vec::new();
@@ -292,7 +292,7 @@ fn clocks(reader: &Reader) -> Vec<Text> {
     notes
 }
 
-fn lacking(reader: &Reader) -> Vec<Text> {
+fn lacking(reader: &LogReader) -> Vec<Text> {
     let mut notes = Vec::new();
     let (lines, line) = reader.no_term;
     if lines > 0 {
@@ -314,7 +314,7 @@ fn lacking(reader: &Reader) -> Vec<Text> {
 }
 
 /// Returns the reason why nothing was checked.
-pub(crate) fn nothing(reader: &Reader) -> String {
+pub(crate) fn nothing(reader: &LogReader) -> String {
     let mut out =
         vec![String::from("nothing was checked: no line says that a server votes, leads or stores an entry in a term")];
     out.extend(lacking(reader).iter().map(Text::to_string));

@@ -2,7 +2,7 @@
 
 use raft_core::ServerId;
 
-use super::Reader;
+use super::LogReader;
 use super::time_stamps::Moment;
 
 /// A line about a problem.
@@ -13,7 +13,7 @@ pub(crate) struct Signal {
     pub source: usize,
     /// The program that wrote the line.
     pub origin: usize,
-    pub kind: &'static Kind,
+    pub kind: &'static SignalKind,
     /// The other server in the line, if there is one.
     pub about: Option<ServerId>,
 }
@@ -33,7 +33,7 @@ pub(crate) enum Fault {
 
 /// A kind of line.
 #[derive(Debug)]
-pub(crate) struct Kind {
+pub(crate) struct SignalKind {
     /// Its characteristic words.
     sign: &'static str,
     pub fault: Fault,
@@ -50,12 +50,12 @@ const SILENT: &str = "a server heard nothing from a leader";
 const NO_MAJORITY: &str = "the leader did not reach a majority";
 const STOPPED: &str = "a server was told to stop";
 
-const fn kind(sign: &'static str, fault: Fault, meaning: &'static str) -> Kind {
-    Kind { sign, fault, meaning }
+const fn kind(sign: &'static str, fault: Fault, meaning: &'static str) -> SignalKind {
+    SignalKind { sign, fault, meaning }
 }
 
 /// All kinds, from etcd, hashicorp/raft and NATS.
-static KINDS: [Kind; 42] = [
+static KINDS: [SignalKind; 42] = [
     kind("ailed to send out heartbeat on time", Fault::Slow, SLOW_HEARTBEATS),
     kind("slow fdatasync", Fault::Slow, SLOW_DISK),
     kind("sync duration of ", Fault::Slow, SLOW_DISK),
@@ -121,7 +121,7 @@ const SERVERS: [&str; 12] = [
 ];
 
 /// Records a line about a problem of a real server.
-pub(crate) fn read(text: &str, reader: &mut Reader) {
+pub(crate) fn read(text: &str, reader: &mut LogReader) {
     reader.is_server |= SERVERS.iter().any(|sign| text.contains(sign));
     if reader.is_server
         && let Some(kind) = KINDS.iter().find(|kind| text.contains(kind.sign))

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 use raft_core::Term;
 
-use super::{Basis, Event, Reader, quantities};
+use super::{Basis, Event, LogReader, quantities};
 
 /// The number of bytes of a line that are read.
 const LONGEST: usize = 4_000;
@@ -49,9 +49,9 @@ pub(crate) fn may_tell(line: &str) -> bool {
 }
 
 /// Reads a line. Returns true if it contains a fact.
-pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
+pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     let end = (0..=LONGEST.min(line.len())).rev().find(|end| line.is_char_boundary(*end)).unwrap_or(0);
-    let mut words = Words::of(&line[..end]);
+    let mut words = LineWords::of(&line[..end]);
     // Real servers use labels for other servers, too.
     words.has_names = !reader.is_server;
     if let Some((term, voter, to)) = words.reply() {
@@ -102,7 +102,7 @@ pub(crate) fn read(line: &str, reader: &mut Reader) -> bool {
 
 /// Returns the usual name of a server: S1 for `node-1`, `server_1` and `S1`.
 fn usual(name: &str) -> String {
-    let words = Words { has_names: false, ..Words::of(name) };
+    let words = LineWords { has_names: false, ..LineWords::of(name) };
     words.server(0, false).filter(|(_, end)| *end == words.all.len()).map_or_else(|| name.into(), |(name, _)| name)
 }
 
@@ -172,7 +172,7 @@ impl Word<'_> {
     }
 }
 
-struct Words<'a> {
+struct LineWords<'a> {
     all: Vec<Word<'a>>,
     line: &'a str,
     /// True if servers can have names without a number.
@@ -211,8 +211,8 @@ const MESSAGE_STEMS: [&str; 14] = [
 const CHANGE_STEMS: [&str; 9] =
     ["convert", "switch", "turn", "transition", "chang", "promot", "transform", "mov", "back"];
 
-impl<'a> Words<'a> {
-    fn of(line: &'a str) -> Words<'a> {
+impl<'a> LineWords<'a> {
+    fn of(line: &'a str) -> LineWords<'a> {
         // `don't` is one word, and `'S1'` is not.
         let kind = |c: char, before: char| match c {
             '0'..='9' => 0,
@@ -246,7 +246,7 @@ impl<'a> Words<'a> {
             }
             (before, kind_before) = (c, kind);
         }
-        Words { all: words, line, has_names: true }
+        LineWords { all: words, line, has_names: true }
     }
 
     fn at(&self, place: usize) -> Option<&Word<'a>> {
@@ -272,7 +272,7 @@ impl<'a> Words<'a> {
         };
         let votes = self.all[place + 1..].iter().take(3).any(|word| word.is(&["vote", "votes"]));
         let clause = self.clause(place);
-        let fits = votes && clause.iter().any(got) && !Words::denies(clause);
+        let fits = votes && clause.iter().any(got) && !LineWords::denies(clause);
         fits.then(|| Act { implied: true, ..Act::new(ActKind::Leads, place.saturating_sub(1), place + 1) })
     }
 
@@ -302,7 +302,7 @@ impl<'a> Words<'a> {
                 () if word.starts(&["crash", "reboot", "restart"]) => {
                     let other =
                         |word: &Word| word.starts(&["elect", "time", "heart", "vote", "follow", "cand", "lead"]);
-                    let plain = !self.all.iter().any(other) && !Words::denies(self.clause(place));
+                    let plain = !self.all.iter().any(other) && !LineWords::denies(self.clause(place));
                     plain.then_some(Act::new(ActKind::Restart, place, place + 1))
                 }
                 _ => None,
@@ -318,7 +318,7 @@ impl<'a> Words<'a> {
 
     /// Recognises `Granting Vote to S1` and `granted vote request from S1`, and not `vote granted by S1` or `from S1`.
     fn grants(&self, place: usize) -> Option<Act> {
-        if Words::denies(self.clause(place)) || self.clause(place).iter().any(|word| word.starts(&MESSAGE_STEMS)) {
+        if LineWords::denies(self.clause(place)) || self.clause(place).iter().any(|word| word.starts(&MESSAGE_STEMS)) {
             return None;
         }
         let rest = &self.all[place + 1..];
@@ -348,7 +348,7 @@ impl<'a> Words<'a> {
     /// Recognises `votes for S1` and `Vote To 2`, and not `votedFor: 1`, which can be an old state.
     fn votes(&self, place: usize) -> Option<Act> {
         let clause = self.clause(place);
-        if Words::denies(clause) || clause.iter().any(|word| word.starts(&MESSAGE_STEMS)) {
+        if LineWords::denies(clause) || clause.iter().any(|word| word.starts(&MESSAGE_STEMS)) {
             return None;
         }
         let preposition = self.at(place + 1)?;
@@ -412,12 +412,12 @@ impl<'a> Words<'a> {
                 word.is(&ROLES) && (arrow || joined && self.clause(from).iter().any(changes))
             }
         };
-        (verb && !Words::denies(self.clause(from))).then_some(from)
+        (verb && !LineWords::denies(self.clause(from))).then_some(from)
     }
 
     /// Recognises `LEADER ELECTED!` if the line names no other possible server.
     fn is_elected(&self, place: usize) -> Option<usize> {
-        let elected = self.at(place + 1)?.is(&["elected"]) && !Words::denies(self.clause(place));
+        let elected = self.at(place + 1)?.is(&["elected"]) && !LineWords::denies(self.clause(place));
         let named = (place + 2..self.all.len()).any(|at| self.server(at, false).is_some());
         (elected && !named).then_some(place)
     }
@@ -472,7 +472,7 @@ impl<'a> Words<'a> {
     /// Recognises `won the election`, `election success` and `starts an election`.
     fn election(&self, place: usize) -> Option<Act> {
         let near = &self.all[place.saturating_sub(4)..(place + 4).min(self.all.len())];
-        if Words::denies(near) || near.iter().any(|word| word.is(&["false", "result"])) {
+        if LineWords::denies(near) || near.iter().any(|word| word.is(&["false", "result"])) {
             return None;
         }
         let won = near.iter().any(|word| word.is(&["won", "win", "wins", "winning"]));

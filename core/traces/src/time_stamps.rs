@@ -12,7 +12,7 @@ pub struct Moment(pub i64);
 
 /// The known part of a time stamp.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Known {
+enum KnownPart {
     Time,
     Day,
     Date,
@@ -29,9 +29,9 @@ impl fmt::Display for Moment {
         let Some(at) = self.utc().filter(|_| *self != Moment::default()) else { return f.write_str("?") };
         let (date, time, millis) = (at.date(), at.time(), self.0.rem_euclid(1_000_000) / 1_000);
         match self.known() {
-            Known::Date => write!(f, "{:04}-{:02}-{:02} ", date.year(), u8::from(date.month()), date.day())?,
-            Known::Day => write!(f, "{:02}-{:02} ", u8::from(date.month()), date.day())?,
-            Known::Time => match (self.0 - NO_DATE).div_euclid(DAY) {
+            KnownPart::Date => write!(f, "{:04}-{:02}-{:02} ", date.year(), u8::from(date.month()), date.day())?,
+            KnownPart::Day => write!(f, "{:02}-{:02} ", u8::from(date.month()), date.day())?,
+            KnownPart::Time => match (self.0 - NO_DATE).div_euclid(DAY) {
                 0 => {}
                 days => write!(f, "day {} ", days + 1)?,
             },
@@ -47,26 +47,26 @@ impl Moment {
     }
 
     /// Returns the known part of the date.
-    fn known(self) -> Known {
+    fn known(self) -> KnownPart {
         match self.0 {
-            ..NO_YEAR => Known::Time,
-            NO_YEAR..DATED => Known::Day,
-            _ => Known::Date,
+            ..NO_YEAR => KnownPart::Time,
+            NO_YEAR..DATED => KnownPart::Day,
+            _ => KnownPart::Date,
         }
     }
 
     /// Takes the missing part of a time stamp from the previous one in the same file.
     pub(crate) fn after(self, before: Moment) -> Moment {
-        if before == Moment::default() || self.known() == Known::Date {
+        if before == Moment::default() || self.known() == KnownPart::Date {
             return self;
         }
         // The nearest day or year with this time counts, because the lines of several threads can change places.
         match self.known() {
-            Known::Time => {
+            KnownPart::Time => {
                 let same_day = before.0.div_euclid(DAY) * DAY + self.0.rem_euclid(DAY);
                 Moment(same_day + (before.0 - same_day + DAY / 2).div_euclid(DAY) * DAY)
             }
-            _ if before.known() == Known::Time => self,
+            _ if before.known() == KnownPart::Time => self,
             _ => {
                 let year = before.utc().map_or(1_970, OffsetDateTime::year);
                 let in_year = |year: i32| {
@@ -81,7 +81,7 @@ impl Moment {
 }
 
 /// A time stamp, and its precision in microseconds.
-pub(crate) type Stamp = (Moment, i64);
+pub(crate) type TimeStamp = (Moment, i64);
 
 /// The number of bytes of a line that are read.
 const LONGEST: usize = 400;
@@ -90,7 +90,7 @@ const ANY_YEAR: i32 = 1_972;
 
 /// Returns the time stamp of a line. If a log collector added another one, the one with a date counts, and then the more
 /// precise one.
-pub(crate) fn stamp(line: &str) -> Option<Stamp> {
+pub(crate) fn stamp(line: &str) -> Option<TimeStamp> {
     let all = line.as_bytes();
     // An object can have its time at the end, after a long message.
     let end = &all[all.len().saturating_sub(LONGEST)..];
@@ -99,17 +99,17 @@ pub(crate) fn stamp(line: &str) -> Option<Stamp> {
 }
 
 /// Returns the better one of two time stamps of a line.
-pub(crate) fn better(first: Option<Stamp>, second: Option<Stamp>) -> Option<Stamp> {
-    let rank = |(at, exact): &Stamp| (at.known(), -exact);
+pub(crate) fn better(first: Option<TimeStamp>, second: Option<TimeStamp>) -> Option<TimeStamp> {
+    let rank = |(at, exact): &TimeStamp| (at.known(), -exact);
     // Of equal time stamps the first one counts.
     second.into_iter().chain(first).max_by_key(rank)
 }
 
-fn best(bytes: &[u8]) -> Option<Stamp> {
+fn best(bytes: &[u8]) -> Option<TimeStamp> {
     let mut best = None;
     let mut at = 0;
     while at < bytes.len() {
-        let scan = Scan { bytes, at };
+        let scan = StampScanner { bytes, at };
         let found = match at.checked_sub(1).map(|before| bytes[before]) {
             // etcd 3.4 writes `raft2020/06/22 00:09:59`.
             Some(b'a'..=b'z') => scan.dated(),
@@ -130,24 +130,24 @@ fn best(bytes: &[u8]) -> Option<Stamp> {
 pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
     let bytes = &line.as_bytes()[..line.len().min(LONGEST)];
 
-    let (_, end) = Scan { bytes, at: 0 }.any()?;
+    let (_, end) = StampScanner { bytes, at: 0 }.any()?;
     let rest = line.get(end..)?;
     Some(rest.strip_prefix('Z').unwrap_or(rest).trim_start())
 }
 
 /// Returns the time that journald writes as microseconds since 1970.
-pub(crate) fn of_journal(micros: &str) -> Option<Stamp> {
+pub(crate) fn of_journal(micros: &str) -> Option<TimeStamp> {
     micros.parse().ok().map(|micros| (Moment(micros), 1))
 }
 
 #[derive(Clone, Copy)]
-struct Scan<'a> {
+struct StampScanner<'a> {
     bytes: &'a [u8],
     at: usize,
 }
 
-impl Scan<'_> {
-    fn any(self) -> Option<(Stamp, usize)> {
+impl StampScanner<'_> {
+    fn any(self) -> Option<(TimeStamp, usize)> {
         match self.peek()? {
             b'0'..=b'9' => self.dated().or_else(|| self.epoch()).or_else(|| self.clock(1_970, 1, 2)),
             b'A'..=b'Z' => self.syslog().or_else(|| self.klog()),
@@ -173,7 +173,7 @@ impl Scan<'_> {
     }
 
     /// Parses `2024-03-01T09:54:33.212-0300` and `2024/03/01 09:54:33.212345`.
-    fn dated(mut self) -> Option<(Stamp, usize)> {
+    fn dated(mut self) -> Option<(TimeStamp, usize)> {
         let year = self.number(4)?;
         let sign = self.next_if(b"-/")?;
         let month = self.number(2)?;
@@ -185,7 +185,7 @@ impl Scan<'_> {
     }
 
     /// Parses `Apr 29 14:15:09`.
-    fn syslog(mut self) -> Option<(Stamp, usize)> {
+    fn syslog(mut self) -> Option<(TimeStamp, usize)> {
         const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
         let name = self.bytes.get(self.at..self.at + 3)?;
         let month = MONTHS.chunks(3).position(|month| month == name)? as i64 + 1;
@@ -198,7 +198,7 @@ impl Scan<'_> {
     }
 
     /// Parses `I0829 12:12:12.123456` and `I210101 12:00:00.000000`.
-    fn klog(mut self) -> Option<(Stamp, usize)> {
+    fn klog(mut self) -> Option<(TimeStamp, usize)> {
         self.next_if(b"IWEFD")?;
         let long = self.bytes.get(self.at + 4)?.is_ascii_digit();
         let year = if long { 2_000 + self.number(2)? } else { i64::from(ANY_YEAR) };
@@ -208,7 +208,7 @@ impl Scan<'_> {
     }
 
     /// Parses the time of day with its fraction and its time zone.
-    fn clock(mut self, year: i32, month: i64, day: i64) -> Option<(Stamp, usize)> {
+    fn clock(mut self, year: i32, month: i64, day: i64) -> Option<(TimeStamp, usize)> {
         let hour = self.number(2)?;
         self.next_if(b":")?;
         let minute = self.number(2)?;
@@ -252,7 +252,7 @@ impl Scan<'_> {
     }
 
     /// Parses `1526587299.0737681`: seconds since 1970 in the format of etcd.
-    fn epoch(mut self) -> Option<(Stamp, usize)> {
+    fn epoch(mut self) -> Option<(TimeStamp, usize)> {
         let seconds = self.number(10)?;
         if self.peek() != Some(b'.') {
             return None;

@@ -15,7 +15,7 @@ use raft_sim_scenario::{Protocol, Scenario};
 
 /// The last written state of a server.
 #[derive(Default)]
-struct Known {
+struct WrittenState {
     is_down: bool,
     term: Term,
     vote: Option<ServerId>,
@@ -29,7 +29,7 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
     let mut trace = Trace::silent();
     let mut run = Run::new(scenario, &mut trace);
     let mut out = String::new();
-    let mut known: Vec<Known> = run.world().servers().iter().map(|_| Known::default()).collect();
+    let mut known: Vec<WrittenState> = run.world().servers().iter().map(|_| WrittenState::default()).collect();
     for _ in 0..budget {
         for (server, known) in run.world().servers().iter().zip(&mut known) {
             known.tell(run.world().now(), run.world().protocol(), server, &mut out);
@@ -41,7 +41,7 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
     out
 }
 
-impl Known {
+impl WrittenState {
     /// Writes the changes of a server.
     fn tell(&mut self, at: Time, protocol: Protocol, server: &Server, out: &mut String) {
         let mut say = |event: &str, fields: &str| {

@@ -67,13 +67,15 @@ pub fn split(text: &str, delimiter: u8) -> Vec<Vec<String>> {
 
 /// Reads the submissions in the rows of a table.
 pub fn read(rows: Vec<Vec<String>>) -> ClassList {
-    let rows: Vec<Vec<Cell>> = rows.iter().map(|row| row.iter().map(|cell| Cell::new(cell)).collect()).collect();
-    let first = rows.iter().position(|row| row.iter().any(Cell::is_solution)).unwrap_or(rows.len());
-    let count = |column: &usize| rows.iter().filter(|row| row.get(*column).is_some_and(Cell::is_solution)).count();
+    let rows: Vec<Vec<TableCell>> =
+        rows.iter().map(|row| row.iter().map(|cell| TableCell::new(cell)).collect()).collect();
+    let first = rows.iter().position(|row| row.iter().any(TableCell::is_solution)).unwrap_or(rows.len());
+    let count = |column: &usize| rows.iter().filter(|row| row.get(*column).is_some_and(TableCell::is_solution)).count();
     let width = rows.iter().map(Vec::len).max().unwrap_or(0);
     let links = (0..width).rev().max_by_key(count).filter(|column| count(column) > 0);
     // A header names the column with the links. The cell of a student without a link is empty.
-    let names_links = |row: &[Cell]| links.is_none_or(|links| row.get(links).is_some_and(|cell| !cell.text.is_empty()));
+    let names_links =
+        |row: &[TableCell]| links.is_none_or(|links| row.get(links).is_some_and(|cell| !cell.text.is_empty()));
     let known = rows[..first].iter().position(|row| names_links(row) && headings::is_header(&texts(row)));
     let guessed = || (first > 0 && links.is_some() && names_links(&rows[0])).then_some(0);
     let header = known.or_else(guessed);
@@ -83,7 +85,7 @@ pub fn read(rows: Vec<Vec<String>>) -> ClassList {
     let filled = |column| cells(column).filter(|cell| !is_nobody(&cell.text) && !cell.is_solution()).count();
     let accounts = || (0..headings.len()).filter(|column| headings::is_account(headings[*column]));
     let identity = accounts().find(|column| headings::is_identity(headings[*column]) && filled(*column) > 0);
-    let table = Table {
+    let table = TableColumns {
         width: if headings.is_empty() { width } else { headings.len() },
         links: links.or_else(|| headings.iter().position(|heading| headings::is_link(heading))),
         names: headings::name_columns(&headings, filled),
@@ -102,15 +104,15 @@ pub fn read(rows: Vec<Vec<String>>) -> ClassList {
 }
 
 /// A cell without HTML.
-struct Cell {
+struct TableCell {
     text: String,
     solutions: Vec<Solution>,
 }
 
-impl Cell {
-    fn new(cell: &str) -> Cell {
+impl TableCell {
+    fn new(cell: &str) -> TableCell {
         let text = html::text(cell).trim().to_owned();
-        Cell { solutions: solutions(&text), text }
+        TableCell { solutions: solutions(&text), text }
     }
 
     fn is_solution(&self) -> bool {
@@ -125,12 +127,12 @@ impl Cell {
     }
 }
 
-fn texts(row: &[Cell]) -> Vec<&str> {
+fn texts(row: &[TableCell]) -> Vec<&str> {
     row.iter().map(|cell| &*cell.text).collect()
 }
 
 /// The columns of a table.
-struct Table {
+struct TableColumns {
     width: usize,
     links: Option<usize>,
     /// The columns with the parts of a name; empty if no header names them.
@@ -141,15 +143,15 @@ struct Table {
     identity: Option<usize>,
 }
 
-impl Table {
+impl TableColumns {
     /// Parses a row. Returns the account and the submission. Empty rows and sums are not submissions.
-    fn submission(&self, row: &[Cell], before: Option<(String, Submission)>) -> Option<(String, Submission)> {
+    fn submission(&self, row: &[TableCell], before: Option<(String, Submission)>) -> Option<(String, Submission)> {
         let text = |column: usize| row.get(column).map_or("", |cell| &cell.text);
         let (mut name, mut account) = (self.name(row), self.identity.map_or("", text).to_owned());
         // A name can stand beside several rows, in merged cells or only once.
         let is_named = self.names.iter().chain(&self.account).any(|column| !text(*column).is_empty());
         if let Some((known, before)) = before.filter(|_| !is_named && !self.names.is_empty())
-            && row.iter().any(Cell::is_solution)
+            && row.iter().any(TableCell::is_solution)
         {
             (account, name) = (known, before.name);
         }
@@ -168,8 +170,8 @@ impl Table {
         is_student.then(|| (account, Submission { name, solutions, file: String::new() }))
     }
 
-    fn name(&self, row: &[Cell]) -> String {
-        let link = row.iter().position(Cell::is_solution);
+    fn name(&self, row: &[TableCell]) -> String {
+        let link = row.iter().position(TableCell::is_solution);
         // A name such as `Example, Ada` without quotes uses two cells and moves the link.
         let more = if self.names.len() == 1 { row.len().saturating_sub(self.width) } else { 0 };
         let more = if link == self.links.map(|links| links + more) { more } else { 0 };

@@ -24,11 +24,11 @@ use raft_core::{Index, Position, Term};
 pub(super) const MOST_SERVERS: usize = 7;
 
 /// Some servers, one bit each.
-pub(super) type Set = u8;
+pub(super) type ServerSet = u8;
 
 /// The logs that a run must produce, and facts about the run.
 #[derive(Clone, Debug)]
-pub(super) struct Search<'a> {
+pub(super) struct ElectionSearch<'a> {
     /// The terms of each server's entries. All of them are prefixes of one tree, and each term has one leader.
     pub logs: &'a [Vec<Term>],
     /// The current term of each server, if it is known: the server does nothing in later terms.
@@ -47,11 +47,11 @@ pub(super) struct Search<'a> {
     /// impossible.
     pub only: &'a [Term],
     /// The moments without a way to the start.
-    pub failed: RefCell<BTreeSet<Failed>>,
+    pub failed: RefCell<BTreeSet<DeadEnd>>,
 }
 
 /// The place of a moment in the search, and the needed logs in ascending order.
-pub(super) type Failed = ([usize; 3], [Position; MOST_SERVERS]);
+pub(super) type DeadEnd = ([usize; 3], [Position; MOST_SERVERS]);
 
 /// A term with a leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -63,7 +63,7 @@ pub(super) struct Election {
     /// The end of its log after its own entries. An empty entry that another leader replaces does not count.
     pub end: Position,
     /// The servers that can vote for the leader, and the leader.
-    pub voters: Set,
+    pub voters: ServerSet,
     /// The servers that get entries, and the last entry that each of them gets.
     pub copies: Vec<(usize, Position)>,
 }
@@ -80,7 +80,7 @@ pub(super) struct Chain {
 
 /// The needs of the servers at one moment, and the elections after it.
 #[derive(Clone, Debug)]
-struct Moment {
+struct Needs {
     /// The end of the log that each server needs. Zero if its log can be empty.
     needs: [Position; MOST_SERVERS],
     /// For a server that needs nothing: the term in which it gets entries next, and the last one of them.
@@ -109,7 +109,7 @@ pub(super) fn common(one: &[Term], other: &[Term]) -> usize {
 }
 
 /// Returns the ends of the needed logs, in ascending order.
-fn ends(moment: &Moment) -> Vec<Position> {
+fn ends(moment: &Needs) -> Vec<Position> {
     let mut ends: Vec<Position> = moment.needs.iter().copied().filter(|need| *need != EMPTY).collect();
     ends.sort_unstable();
     ends.dedup();
@@ -132,7 +132,7 @@ pub(super) fn chains(logs: &[Vec<Term>]) -> Vec<Chain> {
     chains
 }
 
-impl Search<'_> {
+impl ElectionSearch<'_> {
     /// Returns the elections of a shortest run, in order; `None` if no run has these logs.
     pub fn run(&self) -> Option<Vec<Election>> {
         let chains = chains(self.logs);
@@ -141,7 +141,7 @@ impl Search<'_> {
             *need = end(log);
         }
         let (next, checked) = ([None; MOST_SERVERS], Term(u64::MAX));
-        let last = Moment { needs, next, checked, elections: Vec::new() };
+        let last = Needs { needs, next, checked, elections: Vec::new() };
         // Each additional election frees a server, and none is needed for the last one.
         let found = (0..self.logs.len().max(1)).find_map(|more| self.before(&last, &chains, chains.len(), more))?;
         Some(found.elections.into_iter().rev().collect())
@@ -167,7 +167,7 @@ impl Search<'_> {
     }
 
     /// Undoes the terms before `chains[count]`, with `more` elections of terms that have no entries here.
-    fn before(&self, moment: &Moment, chains: &[Chain], count: usize, more: usize) -> Option<Moment> {
+    fn before(&self, moment: &Needs, chains: &[Chain], count: usize, more: usize) -> Option<Needs> {
         let Some(previous) = count.checked_sub(1) else {
             if more > 0 {
                 return None;
@@ -181,12 +181,12 @@ impl Search<'_> {
             None => more,
         };
         let free = free.min(self.most_copying(moment));
-        (0..=free).find_map(|now| self.extra(moment, chains, previous, now, more - now))
+        (0..=free).find_map(|now| self.undo_elections(moment, chains, previous, now, more - now))
     }
 
     /// Returns the maximum number of elections that only copy entries, before this moment and without other ones. Each
     /// of them frees a server whose log is a part of another one.
-    fn most_copying(&self, moment: &Moment) -> usize {
+    fn most_copying(&self, moment: &Needs) -> usize {
         if self.until.iter().any(Option::is_some) {
             return self.logs.len();
         }
@@ -197,7 +197,7 @@ impl Search<'_> {
     }
 
     /// Undoes `now` elections after the entries of `chains[place]`, then this term, and everything before it.
-    fn extra(&self, moment: &Moment, chains: &[Chain], place: usize, now: usize, more: usize) -> Option<Moment> {
+    fn undo_elections(&self, moment: &Needs, chains: &[Chain], place: usize, now: usize, more: usize) -> Option<Needs> {
         // Which server needs which log makes no difference, unless something else is known about the servers.
         let is_equal = !self.no_op && self.until.iter().all(Option::is_none);
         let mut needs = moment.needs;
@@ -206,14 +206,21 @@ impl Search<'_> {
         if is_equal && self.failed.borrow().contains(&here) {
             return None;
         }
-        let found = self.earlier(moment, chains, place, now, more);
+        let found = self.undo_last_election(moment, chains, place, now, more);
         if is_equal && found.is_none() {
             self.failed.borrow_mut().insert(here);
         }
         found
     }
 
-    fn earlier(&self, moment: &Moment, chains: &[Chain], place: usize, now: usize, more: usize) -> Option<Moment> {
+    fn undo_last_election(
+        &self,
+        moment: &Needs,
+        chains: &[Chain],
+        place: usize,
+        now: usize,
+        more: usize,
+    ) -> Option<Needs> {
         let term = Term(chains[place].term.0 + now as u64);
         self.check_votes(moment, term, &|moment| {
             if now == 0 {
@@ -222,8 +229,8 @@ impl Search<'_> {
                 });
             }
             ends(moment).iter().rev().find_map(|end| {
-                let undo = |moment: &Moment, leader| {
-                    self.extra(&self.undo_copying(moment, term, *end, leader)?, chains, place, now - 1, more)
+                let undo = |moment: &Needs, leader| {
+                    self.undo_elections(&self.undo_copying(moment, term, *end, leader)?, chains, place, now - 1, more)
                 };
                 match self.no_op {
                     true => self.leaders(moment, term).find_map(|leader| undo(moment, leader)),
@@ -236,11 +243,11 @@ impl Search<'_> {
     /// Continues with each server that can be the leader with this log at the end of its term.
     fn with_leader(
         &self,
-        moment: &Moment,
+        moment: &Needs,
         term: Term,
         end: Position,
-        then: &dyn Fn(&Moment, usize) -> Option<Moment>,
-    ) -> Option<Moment> {
+        then: &dyn Fn(&Needs, usize) -> Option<Needs>,
+    ) -> Option<Needs> {
         let mut holders = self.leaders(moment, term).filter(|server| moment.needs[*server] == end);
         // Without known terms and votes, it makes no difference which server leads.
         let others = self.leaders(moment, term).filter(|_| self.until.iter().any(Option::is_some));
@@ -250,7 +257,7 @@ impl Search<'_> {
     }
 
     /// Lets a server that needs nothing have a log from a term until it gets its next entries.
-    fn keep(&self, moment: &Moment, server: usize, end: Position, from: Term) -> Option<Moment> {
+    fn keep(&self, moment: &Needs, server: usize, end: Position, from: Term) -> Option<Needs> {
         let (until, next) = moment.next[server].filter(|_| moment.needs[server] == EMPTY)?;
         if end != next && self.contains(end, next) {
             return None;
@@ -262,7 +269,7 @@ impl Search<'_> {
     }
 
     /// Returns the servers that can lead a term, but only one of those with the same needs.
-    fn leaders(&self, moment: &Moment, term: Term) -> impl Iterator<Item = usize> {
+    fn leaders(&self, moment: &Needs, term: Term) -> impl Iterator<Item = usize> {
         let kind = |server: usize| {
             // Other servers can have voted for it.
             let vote = self.votes.iter().any(Option::is_some).then_some(server);
@@ -273,7 +280,7 @@ impl Search<'_> {
     }
 
     /// Undoes a term with entries in the picture.
-    fn undo(&self, moment: &Moment, chain: Chain, leader: usize) -> Option<Moment> {
+    fn undo(&self, moment: &Needs, chain: Chain, leader: usize) -> Option<Needs> {
         let Chain { term, start, end } = chain;
         if let Some(open) = self.open
             && self.contains(end, open)
@@ -300,7 +307,7 @@ impl Search<'_> {
     }
 
     /// Undoes a term in which a leader only copies older entries.
-    fn undo_copying(&self, moment: &Moment, term: Term, end: Position, leader: usize) -> Option<Moment> {
+    fn undo_copying(&self, moment: &Needs, term: Term, end: Position, leader: usize) -> Option<Needs> {
         if self.committed.iter().any(|entry| entry.term < term && !self.contains(end, *entry)) {
             return None;
         }
@@ -325,7 +332,7 @@ impl Search<'_> {
     }
 
     /// Returns the moment before a leader with this log copied everything that it can.
-    fn undo_copies(&self, moment: &Moment, term: Term, end: Position, leader: usize) -> Moment {
+    fn undo_copies(&self, moment: &Needs, term: Term, end: Position, leader: usize) -> Needs {
         let mut earlier = moment.clone();
         let mut copies = Vec::new();
         for server in self.servers().filter(|server| *server != leader && self.is_active(*server, term)) {
@@ -341,7 +348,7 @@ impl Search<'_> {
 
     /// Gives an entry to a majority in the term of its leader. It stays in their logs (§5.4.3), and so it is in the logs
     /// of all later leaders. A server that has it can vote for each of them.
-    fn undo_commit(&self, moment: &Moment, earlier: &mut Moment, entry: Position, leader: usize) -> Option<()> {
+    fn undo_commit(&self, moment: &Needs, earlier: &mut Needs, entry: Position, leader: usize) -> Option<()> {
         let election = earlier.elections.last_mut()?;
         let has_it = |election: &Election, server: usize| {
             server == leader
@@ -365,7 +372,7 @@ impl Search<'_> {
     }
 
     /// The leader tells a server that an entry is committed. The server must have the entry.
-    fn undo_learning(&self, moment: &Moment, earlier: &mut Moment, server: usize, entry: Position) -> Option<()> {
+    fn undo_learning(&self, moment: &Needs, earlier: &mut Needs, server: usize, entry: Position) -> Option<()> {
         let election = earlier.elections.last_mut()?;
         if server == election.leader
             || election.copies.iter().any(|(to, last)| *to == server && last.index >= entry.index)
@@ -383,7 +390,7 @@ impl Search<'_> {
     }
 
     /// Checks that a majority votes for the leader of the newest undone term.
-    fn elect(&self, mut earlier: Moment, leader: usize, start: Position, end: Position) -> Option<Moment> {
+    fn elect(&self, mut earlier: Needs, leader: usize, start: Position, end: Position) -> Option<Needs> {
         let needs = earlier.needs;
         let election = earlier.elections.last_mut()?;
         (election.start, election.end) = (start, end);
@@ -411,7 +418,7 @@ impl Search<'_> {
 
     /// Checks the known votes after a term, and continues. A candidate needs a log that is not older than that of its
     /// voter, also if it lost the election.
-    fn check_votes(&self, moment: &Moment, after: Term, then: &dyn Fn(&Moment) -> Option<Moment>) -> Option<Moment> {
+    fn check_votes(&self, moment: &Needs, after: Term, then: &dyn Fn(&Needs) -> Option<Needs>) -> Option<Needs> {
         let terms =
             self.servers().filter(|server| self.votes[*server].is_some()).filter_map(|server| self.until[server]);
         let Some(term) = terms.filter(|term| *term > after && *term < moment.checked).max() else {
@@ -442,7 +449,7 @@ impl Search<'_> {
     }
 
     /// A server without a need has this last entry until a term. It does not vote for leaders with older logs.
-    fn hold(&self, earlier: &mut Moment, server: usize, last: Position, from: Term, until: Term) -> Option<()> {
+    fn hold(&self, earlier: &mut Needs, server: usize, last: Position, from: Term, until: Term) -> Option<()> {
         let later = earlier.elections.iter_mut().filter(|election| election.term > from && election.term <= until);
         for election in later {
             if election.start < last {

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Chain, Logs, View, end, has};
+use super::{Chain, Logs, SearchInput, end, has};
 
 /// A reason why no run leads to the logs.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -108,8 +108,8 @@ impl Logs {
 
     /// Returns the reason why the search finds no run.
     pub(super) fn contradiction(&self) -> Contradiction {
-        let view = View::new(self);
-        let fails = |terms: &[Term]| view.search(&super::Facts::default(), None, terms).run().is_none();
+        let view = SearchInput::new(self);
+        let fails = |terms: &[Term]| view.search(&super::Commitments::default(), None, terms).run().is_none();
         if !fails(&[]) {
             return self.lost_commit(&view);
         }
@@ -145,8 +145,8 @@ impl Logs {
                 let vote = row.vote.filter(|_| place < votes);
                 super::ServerLog { vote, commit: Index(0), ..row.clone() }
             });
-            let view = View::new(&Logs { servers: known.collect(), no_op: self.no_op, confirmed: Vec::new() });
-            view.search(&super::Facts::default(), None, &[]).run().is_some()
+            let view = SearchInput::new(&Logs { servers: known.collect(), no_op: self.no_op, confirmed: Vec::new() });
+            view.search(&super::Commitments::default(), None, &[]).run().is_some()
         };
         let place = (0..self.servers.len()).find(|place| is_possible(*place) && !is_possible(place + 1))?;
         let row = &self.servers[place];
@@ -191,7 +191,7 @@ impl Logs {
     }
 
     /// The logs are possible, but not with these committed entries.
-    fn lost_commit(&self, view: &View) -> Contradiction {
+    fn lost_commit(&self, view: &SearchInput) -> Contradiction {
         let known = self.servers.iter().map(|row| end(&row.log[..row.commit.0 as usize]));
         let facts = || known.clone().chain(self.confirmed.iter().copied()).filter(|entry| entry.index > Index(0));
         let entry =

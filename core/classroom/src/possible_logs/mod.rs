@@ -30,7 +30,7 @@ use core::cell::RefCell;
 use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_scenario::{Scenario, Start};
 
-use self::backwards::{Chain, Election, Search, Set, chains, common, end, has};
+use self::backwards::{Chain, Election, ElectionSearch, ServerSet, chains, common, end, has};
 pub use self::contradiction::{Cell, Contradiction};
 pub use self::outlook::{Candidate, Committed, Fate, Outlook};
 pub use self::read::ReadError;
@@ -133,7 +133,7 @@ impl Logs {
         terms.max().unwrap_or_default()
     }
 
-    fn elections(&self) -> Result<(Facts, Vec<Election>), Contradiction> {
+    fn elections(&self) -> Result<(Commitments, Vec<Election>), Contradiction> {
         match self.static_contradiction() {
             Some(reason) => Err(reason),
             None => self.find(None, None).ok_or_else(|| self.contradiction()),
@@ -141,25 +141,25 @@ impl Logs {
     }
 
     /// Returns the shortest run in which one entry is committed, or another one is not.
-    fn find(&self, committed: Option<Position>, open: Option<Position>) -> Option<(Facts, Vec<Election>)> {
-        let view = View::new(self);
+    fn find(&self, committed: Option<Position>, open: Option<Position>) -> Option<(Commitments, Vec<Election>)> {
+        let view = SearchInput::new(self);
         let mut facts: Vec<(Option<usize>, Position)> = Vec::new();
         facts.extend(committed.into_iter().chain(self.confirmed.iter().copied()).map(|entry| (None, entry)));
         for (server, known) in self.servers.iter().enumerate().filter(|(_, known)| known.commit > Index(0)) {
             facts.push((Some(server), end(&known.log[..known.commit.0 as usize])));
         }
         // Without a run to the logs alone, the facts need no search.
-        let any = view.search(&Facts::default(), open, &[]).run()?;
+        let any = view.search(&Commitments::default(), open, &[]).run()?;
         match facts.is_empty() {
-            true => Some((Facts::default(), any)),
-            false => view.with_facts(&facts, Facts::default(), open),
+            true => Some((Commitments::default(), any)),
+            false => view.with_facts(&facts, Commitments::default(), open),
         }
     }
 }
 
 /// The entries that a run must commit.
 #[derive(Clone, Debug, Default)]
-struct Facts {
+struct Commitments {
     /// Entries that the leader of their term stores on a majority.
     committed: Vec<Position>,
     /// Servers that learn in this term that an entry is committed.
@@ -167,7 +167,7 @@ struct Facts {
 }
 
 /// The logs as the search needs them.
-struct View {
+struct SearchInput {
     logs: Vec<Vec<Term>>,
     until: Vec<Option<Term>>,
     votes: Vec<Option<usize>>,
@@ -175,29 +175,29 @@ struct View {
     no_op: bool,
 }
 
-impl View {
-    fn new(logs: &Logs) -> View {
+impl SearchInput {
+    fn new(logs: &Logs) -> SearchInput {
         let terms: Vec<Vec<Term>> = logs.servers.iter().map(|server| server.log.clone()).collect();
         let until = logs.servers.iter().map(|server| server.term).collect();
         let place = |vote| logs.servers.iter().position(|row| row.server == vote);
         let votes = logs.servers.iter().map(|row| row.vote.and_then(place)).collect();
-        View { chains: chains(&terms), logs: terms, until, votes, no_op: logs.no_op }
+        SearchInput { chains: chains(&terms), logs: terms, until, votes, no_op: logs.no_op }
     }
 
-    fn search<'a>(&'a self, facts: &'a Facts, open: Option<Position>, only: &'a [Term]) -> Search<'a> {
-        let Facts { committed, learns } = facts;
-        let View { logs, until, votes, no_op, .. } = self;
+    fn search<'a>(&'a self, facts: &'a Commitments, open: Option<Position>, only: &'a [Term]) -> ElectionSearch<'a> {
+        let Commitments { committed, learns } = facts;
+        let SearchInput { logs, until, votes, no_op, .. } = self;
         let failed = RefCell::default();
-        Search { logs, until, votes, no_op: *no_op, committed, learns, open, only, failed }
+        ElectionSearch { logs, until, votes, no_op: *no_op, committed, learns, open, only, failed }
     }
 
     /// Chooses the term in which each fact becomes true, and returns the shortest run for the first choice that works.
     fn with_facts(
         &self,
         open: &[(Option<usize>, Position)],
-        chosen: Facts,
+        chosen: Commitments,
         must_stay_open: Option<Position>,
-    ) -> Option<(Facts, Vec<Election>)> {
+    ) -> Option<(Commitments, Vec<Election>)> {
         let Some(((server, entry), rest)) = open.split_first() else {
             let elections = self.search(&chosen, must_stay_open, &[]).run()?;
             return Some((chosen, elections));

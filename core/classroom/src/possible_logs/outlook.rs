@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use raft_core::{Position, ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Logs, View, end, has};
+use super::{Logs, SearchInput, end, has};
 
 /// The future of some logs that exist.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -73,7 +73,7 @@ impl Logs {
         let mut entries: Vec<Position> = logs.collect();
         entries.sort_unstable_by_key(|entry| (entry.index, entry.term));
         entries.dedup();
-        let view = View::new(self);
+        let view = SearchInput::new(self);
         let next = candidates.iter().filter(|candidate| candidate.can_win).map(|candidate| candidate.server);
         let winners: Vec<ServerId> = next.chain(self.later_winners()).collect();
         let fate = |at: Position| {
@@ -117,7 +117,7 @@ impl Logs {
         Candidate { server, can_win: voters.len() > self.servers.len() / 2, voters }
     }
 
-    fn committed(&self, view: &View, entry: Position) -> Committed {
+    fn committed(&self, view: &SearchInput, entry: Position) -> Committed {
         if view.commits_of(entry).is_empty() || self.find(Some(entry), None).is_none() {
             return Committed::No;
         }

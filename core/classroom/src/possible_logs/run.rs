@@ -10,20 +10,20 @@ use alloc::{format, vec};
 use raft_core::{Index, Position, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Election, Facts, Logs, Set};
+use super::{Commitments, Election, Logs, ServerSet};
 
 /// The settings with which nothing happens without a step, and each message takes the same time.
 pub(super) const CALM: &str =
     "set election-timeout 60s..61s\nset heartbeat 30s\nset latency 10ms\nset client-timeout 10ms\n";
 
 /// The text of a scenario, and what it has done so far.
-struct Script<'a> {
+struct ScenarioWriter<'a> {
     logs: &'a Logs,
     text: String,
     /// The current term of each server.
     terms: Vec<Term>,
     /// The servers that consider themselves leaders.
-    leaders: Set,
+    leaders: ServerSet,
     writes: u32,
     /// The last `partition` line.
     links: String,
@@ -68,11 +68,12 @@ impl Logs {
         format!("raft 1\ntitle {title}\nabout {about}\nservers {}\n{no_op}", names.join(" "))
     }
 
-    pub(super) fn scenario(&self, facts: &Facts, elections: &[Election]) -> String {
+    pub(super) fn scenario(&self, facts: &Commitments, elections: &[Election]) -> String {
         let text = self.header("How these logs arise") + CALM + "set batch 1\n\n";
         let terms = vec![Term(0); self.servers.len()];
         let (links, reached) = (String::new(), Vec::new());
-        let mut script = Script { logs: self, text, terms, leaders: 0, writes: 0, links, reached, is_first: true };
+        let mut script =
+            ScenarioWriter { logs: self, text, terms, leaders: 0, writes: 0, links, reached, is_first: true };
         for election in elections {
             script.lose_until(election.term, Some(election));
             script.separate();
@@ -93,7 +94,7 @@ pub(super) fn shown(log: &[Term]) -> String {
     if log.is_empty() { "none".into() } else { words(log) }
 }
 
-impl Script<'_> {
+impl ScenarioWriter<'_> {
     fn line(&mut self, line: &str) {
         self.text += line;
         self.text.push('\n');
@@ -219,7 +220,7 @@ impl Script<'_> {
         self.leaders |= 1 << leader;
     }
 
-    fn replicate(&mut self, election: &Election, facts: &Facts) {
+    fn replicate(&mut self, election: &Election, facts: &Commitments) {
         let Election { term, leader, start, end, ref copies, .. } = *election;
         for (server, _) in copies {
             self.joins(*server, term);

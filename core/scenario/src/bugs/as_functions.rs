@@ -51,10 +51,10 @@ impl fmt::Debug for InForce {
 }
 
 /// The name of a bug, and its effect on the table.
-type Change = (&'static str, fn(&mut Rules));
+type RuleChange = (&'static str, fn(&mut Rules));
 
 /// The bugs that replace a rule. A function cannot contain the text of an expression, so the rules are written again.
-const CHANGES: &[Change] = &[
+const CHANGES: &[RuleChange] = &[
     ("double-vote", |rules| rules.vote_is_free = |_, _| true),
     ("vote-reset-same-term", |rules| rules.vote_lapses = |_, _| true),
     ("votes-counted-by-message", |rules| rules.counts_vote = |_| true),

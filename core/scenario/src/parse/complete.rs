@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 use super::super::highlighting::picks_messages;
 use super::super::keywords::{KINDS, STATES};
-use super::super::lex::{CURSOR, Line, Names};
+use super::super::lex::{CURSOR, Line, Roster};
 use super::super::rule;
 use super::super::settings::Setting;
 use super::super::units::named;
@@ -47,7 +47,7 @@ pub fn complete(text: &str, at: usize) -> Help {
     let typed = &before[start..];
     let word = from + start..at + text[at..until].find(ends_word).unwrap_or(until - at);
     let names = names_around(text, from, until);
-    let place = Place { above: &text[..from], before: &before[..start], names: &names };
+    let place = CursorContext { above: &text[..from], before: &before[..start], names: &names };
     let hint = place.ask();
     let looked_for = names.looked_for.take();
     // With several possibilities, the offers show them.
@@ -66,9 +66,9 @@ pub fn complete(text: &str, at: usize) -> Help {
 }
 
 /// Returns the servers and clients that the other lines define. Any line may have errors.
-fn names_around(text: &str, from: usize, until: usize) -> Names {
+fn names_around(text: &str, from: usize, until: usize) -> Roster {
     let usual = super::Scenario::default();
-    let usual = || Names { servers: usual.servers.clone(), clients: usual.clients, ..Names::default() };
+    let usual = || Roster { servers: usual.servers.clone(), clients: usual.clients, ..Roster::default() };
     let rest = || format!("{}{}", &text[..from], &text[until..]);
     header::names(text).or_else(|_| header::names(&rest())).unwrap_or_else(|_| usual())
 }
@@ -93,15 +93,15 @@ fn word_start(before: &str) -> usize {
 }
 
 /// The position of the cursor.
-struct Place<'a> {
+struct CursorContext<'a> {
     /// The lines above.
     above: &'a str,
     /// The line up to the word.
     before: &'a str,
-    names: &'a Names,
+    names: &'a Roster,
 }
 
-impl Place<'_> {
+impl CursorContext<'_> {
     /// Parses the line with the cursor. Returns the expected kind of value.
     fn ask(&self) -> Option<String> {
         let first_words = || self.above.lines().filter_map(|line| line.split_whitespace().next());

@@ -7,7 +7,7 @@ use raft_core::{Index, ServerId, Term};
 
 use super::super::ast::{Goal, Scenario, Site, Start};
 use super::super::error::Problem;
-use super::super::lex::{Line, Names, Result, Word};
+use super::super::lex::{Line, Result, Roster, Word};
 use super::super::presets::{PRESETS, Preset};
 use super::super::protocol::Protocol;
 use super::super::settings::parse::parse_set;
@@ -20,13 +20,13 @@ use crate::bugs::Bug;
 use crate::operation::Operation;
 use crate::{budget, rule};
 
-type Parse = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
+type ParseHeader = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
 
 /// The statements that may occur only once, beside those that [`names`] reads.
 pub(super) const ONCE: [&str; 8] = ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow"];
 
 /// All statements of the header in canonical order.
-pub(crate) const HEADER: &[Statement<Parse>] = &[
+pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
     Statement {
         word: "raft",
         takes: "1",
@@ -265,14 +265,14 @@ fn read_already(_: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
 }
 
 /// Checks the first line, and reads the lines that define servers and clients. Other lines may come before them.
-pub(crate) fn names(text: &str) -> Result<Names> {
-    let nobody = Names::default();
+pub(crate) fn names(text: &str) -> Result<Roster> {
+    let nobody = Roster::default();
     let statements = || lines(text, &nobody).filter_map(|mut line| Some((line.take()?, line)));
     let Some((word, mut line)) = statements().next() else { return Err(at_start(Problem::Opening)) };
     opening(word, &mut line)?;
     let header = || statements().take_while(|(word, _)| !is_trigger(word.text));
     let usual = Scenario::default();
-    let mut names = Names { servers: usual.servers, clients: usual.clients, ..Names::default() };
+    let mut names = Roster { servers: usual.servers, clients: usual.clients, ..Roster::default() };
     let mut given = Vec::new();
     // Each group of lines needs the names of the group before it.
     for group in [&["servers", "clients"][..], &["protocol", "learners", "spares"], &["site"]] {
@@ -294,7 +294,7 @@ pub(crate) fn names(text: &str) -> Result<Names> {
 }
 
 /// `east S1 S2`
-fn site(line: &mut Line<'_>, names: &Names) -> Result<Site> {
+fn site(line: &mut Line<'_>, names: &Roster) -> Result<Site> {
     const WHAT: &str = "the name of a site: letters, digits and \"_\", such as east";
     let name = line.want(WHAT)?;
     let is_plain =
@@ -325,7 +325,7 @@ fn site(line: &mut Line<'_>, names: &Names) -> Result<Site> {
 }
 
 /// Parses servers that are not `known` yet: `S6 S7`.
-fn others(line: &mut Line<'_>, known: &Names) -> Result<Vec<ServerId>> {
+fn others(line: &mut Line<'_>, known: &Roster) -> Result<Vec<ServerId>> {
     let mut more = Vec::new();
     loop {
         let (word, server) = line.new_server()?;
@@ -357,7 +357,7 @@ fn opening(word: Word<'_>, line: &mut Line<'_>) -> Result<()> {
 /// Parses `5` or `S1 S2 S4`.
 fn parse_servers(line: &mut Line<'_>) -> Result<Vec<ServerId>> {
     if line.peek().is_some_and(|word| word.text.starts_with('S')) {
-        return others(line, &Names::default());
+        return others(line, &Roster::default());
     }
     last_number(line, "the number of servers", MAX_SERVERS as u32).map(Scenario::first_servers)
 }

@@ -6,17 +6,17 @@ use alloc::vec::Vec;
 use super::super::characters::shown;
 use super::super::error::{ParseError, Problem};
 use super::super::lex::Result;
-use super::line::Written;
+use super::line::TrackedLine;
 
 /// The lines of a scenario, and their width.
-pub(super) struct Frame {
-    pub(super) lines: Vec<Written>,
+pub(super) struct PastedScenario {
+    pub(super) lines: Vec<TrackedLine>,
     /// The width at which a mail program broke the lines of a quoted scenario.
     pub(super) wrap: Option<usize>,
 }
 
 /// The mark before each line of the scenario.
-enum Mark {
+enum LinePrefix {
     /// At least this number of `>` from a mail program.
     Quote(usize),
     /// The number of the line.
@@ -28,24 +28,24 @@ enum Mark {
     None,
 }
 
-impl Frame {
+impl PastedScenario {
     /// Finds the scenario in a text. A second scenario in the text is an error.
-    pub(super) fn find(text: &str) -> Result<Frame> {
+    pub(super) fn find(text: &str) -> Result<PastedScenario> {
         let mut lines = split(text);
-        let Some((first, start)) = opening(&lines, 0) else { return Ok(Frame { lines, wrap: None }) };
-        let mark = Mark::of(&lines[first].plain()[..start]);
+        let Some((first, start)) = opening(&lines, 0) else { return Ok(PastedScenario { lines, wrap: None }) };
+        let mark = LinePrefix::of(&lines[first].plain()[..start]);
         let (mut from, mut until) = (0, lines.len());
-        if let Mark::Quote(depth) = mark {
+        if let LinePrefix::Quote(depth) = mark {
             // A mail can have additional lines around the quoted ones.
-            let is_quoted = |line: &Written| quote(&line.plain()).0 >= depth;
+            let is_quoted = |line: &TrackedLine| quote(&line.plain()).0 >= depth;
             from = lines[..first].iter().rposition(|line| !is_quoted(line)).map_or(0, |line| line + 1);
             until = lines.iter().rposition(is_quoted).map_or(until, |line| line + 1);
         }
         lines.iter_mut().for_each(|line| mark.remove(line));
-        if let Mark::Cell = mark {
+        if let LinePrefix::Cell = mark {
             uncell(&mut lines[first..]);
         }
-        let is_filler = |line: &Written| line.statement().is_empty() && !is_fence(line);
+        let is_filler = |line: &TrackedLine| line.statement().is_empty() && !is_fence(line);
         if let Some(fence) = lines[from..first].iter().rposition(|line| !is_filler(line)).map(|line| from + line)
             && is_fence(&lines[fence])
         {
@@ -57,13 +57,13 @@ impl Frame {
         }
         lines.truncate(until);
         lines.drain(..from);
-        let width = lines.iter().map(Written::length).max().unwrap_or_default();
-        let wrap = Some(width).filter(|width| matches!(mark, Mark::Quote(_)) && WRAPS.contains(width));
+        let width = lines.iter().map(TrackedLine::length).max().unwrap_or_default();
+        let wrap = Some(width).filter(|width| matches!(mark, LinePrefix::Quote(_)) && WRAPS.contains(width));
         let statements = || lines.iter().filter(|line| !line.statement().is_empty());
         if statements().count() > 1 && statements().all(|line| line.ends_with(';')) {
             lines.iter_mut().for_each(|line| line.cut_end(';'));
         }
-        Ok(Frame { lines, wrap })
+        Ok(PastedScenario { lines, wrap })
     }
 }
 
@@ -72,7 +72,7 @@ const WRAPS: core::ops::RangeInclusive<usize> = 60..=80;
 
 /// Removes the marks that a spreadsheet adds to a cell with several lines: one at each end, and a second one beside
 /// each mark inside.
-fn uncell(lines: &mut [Written]) {
+fn uncell(lines: &mut [TrackedLine]) {
     lines[0].cut_sign('"');
     if let Some(last) = lines.iter_mut().rfind(|line| !line.text().trim().is_empty()) {
         last.cut_end('"');
@@ -80,16 +80,16 @@ fn uncell(lines: &mut [Written]) {
     lines.iter_mut().for_each(|line| line.halve('"'));
 }
 
-fn second_scenario(line: &Written, start: usize) -> ParseError {
+fn second_scenario(line: &TrackedLine, start: usize) -> ParseError {
     let (number, column) = line.origin(start);
     let found = shown(&line.text().chars().skip(start).collect::<alloc::string::String>());
     ParseError { line: number, column, found, problem: Problem::Second, nearest: None }
 }
 
 /// Returns the lines of a text. Line ends of old programs are recognised, too.
-fn split(text: &str) -> Vec<Written> {
+fn split(text: &str) -> Vec<TrackedLine> {
     let (mut number, mut column) = (1, 1);
-    let mut lines = Vec::from([Written::at((1, 1))]);
+    let mut lines = Vec::from([TrackedLine::at((1, 1))]);
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
         column += 1;
@@ -98,9 +98,9 @@ fn split(text: &str) -> Vec<Written> {
             '\r' if chars.peek() == Some(&'\n') => {}
             '\n' | '\r' => {
                 (number, column) = (number + 1, 1);
-                lines.push(Written::at((number, column)));
+                lines.push(TrackedLine::at((number, column)));
             }
-            '\u{B}' | '\u{C}' | '\u{85}' | '\u{2028}' | '\u{2029}' => lines.push(Written::at((number, column))),
+            '\u{B}' | '\u{C}' | '\u{85}' | '\u{2028}' | '\u{2029}' => lines.push(TrackedLine::at((number, column))),
             c if is_invisible(c) => line.skip((number, column)),
             c => line.push(c, (number, column)),
         }
@@ -135,7 +135,7 @@ pub fn has_opening(text: &str) -> bool {
 }
 
 /// Returns the first line from `from` on that contains only `raft 1`, and the position of these words.
-fn opening(lines: &[Written], from: usize) -> Option<(usize, usize)> {
+fn opening(lines: &[TrackedLine], from: usize) -> Option<(usize, usize)> {
     (from..lines.len()).find_map(|line| Some((line, opening_of(&lines[line].plain())?)))
 }
 
@@ -149,7 +149,7 @@ fn opening_of(line: &[char]) -> Option<usize> {
     (is_raft && has_version && is_over).then_some(start)
 }
 
-fn is_fence(line: &Written) -> bool {
+fn is_fence(line: &TrackedLine) -> bool {
     let plain = line.plain();
     let text = plain.iter().skip_while(|c| c.is_whitespace());
     let sign = text.clone().next().copied().filter(|c| matches!(c, '`' | '~'));
@@ -162,32 +162,32 @@ fn quote(line: &[char]) -> (usize, usize) {
     (line[..length].iter().filter(|c| **c == '>').count(), length)
 }
 
-impl Mark {
+impl LinePrefix {
     /// Returns the mark from the characters before `raft 1`.
-    fn of(before: &[char]) -> Mark {
+    fn of(before: &[char]) -> LinePrefix {
         let (depth, _) = quote(before);
         let sign = before.iter().copied().find(|c| !c.is_whitespace());
         match sign {
-            _ if depth > 0 => Mark::Quote(depth),
-            Some(c) if c.is_ascii_digit() => Mark::Number,
-            Some('"') => Mark::Cell,
-            Some(c) if c != '`' => Mark::Sign(c),
-            _ => Mark::None,
+            _ if depth > 0 => LinePrefix::Quote(depth),
+            Some(c) if c.is_ascii_digit() => LinePrefix::Number,
+            Some('"') => LinePrefix::Cell,
+            Some(c) if c != '`' => LinePrefix::Sign(c),
+            _ => LinePrefix::None,
         }
     }
 
-    fn remove(&self, line: &mut Written) {
+    fn remove(&self, line: &mut TrackedLine) {
         let plain = line.plain();
         let indent = plain.iter().take_while(|c| c.is_whitespace()).count();
         let rest = &plain[indent..];
         match self {
-            Mark::Quote(_) if quote(&plain).0 > 0 => line.cut_start(quote(&plain).1),
-            Mark::Number if rest.first().is_some_and(char::is_ascii_digit) => {
+            LinePrefix::Quote(_) if quote(&plain).0 > 0 => line.cut_start(quote(&plain).1),
+            LinePrefix::Number if rest.first().is_some_and(char::is_ascii_digit) => {
                 let digits = rest.iter().take_while(|c| c.is_ascii_digit()).count();
                 let is_sign = |c: &&char| c.is_whitespace() || matches!(c, '.' | ':' | ')' | '|');
                 line.cut_start(indent + digits + rest[digits..].iter().take_while(is_sign).count());
             }
-            Mark::Sign(sign) if rest.first() == Some(sign) => line.cut_start(indent + 1),
+            LinePrefix::Sign(sign) if rest.first() == Some(sign) => line.cut_start(indent + 1),
             _ => {}
         }
     }

@@ -9,36 +9,36 @@ use super::super::lex::Result;
 use super::{MAX_REPAIRS, MAX_WORK, word};
 
 /// Line and column in the text as the user wrote it, from 1.
-pub(super) type Place = (u32, u32);
+pub(super) type LineAndColumn = (u32, u32);
 
 /// A line of a scenario, and the origin of each character and of the end.
 #[derive(Clone)]
-pub(super) struct Written {
+pub(super) struct TrackedLine {
     chars: Vec<char>,
-    origins: Vec<Place>,
+    origins: Vec<LineAndColumn>,
 }
 
-impl Written {
+impl TrackedLine {
     /// Creates a line from the first line of a text.
-    pub(super) fn new(text: &str) -> Written {
+    pub(super) fn new(text: &str) -> TrackedLine {
         let chars: Vec<char> = text.chars().collect();
         let origins = (1..=chars.len() as u32 + 1).map(|column| (1, column)).collect();
-        Written { chars, origins }
+        TrackedLine { chars, origins }
     }
 
     /// Creates an empty line with this origin.
-    pub(super) fn at(place: Place) -> Written {
-        Written { chars: Vec::new(), origins: Vec::from([place]) }
+    pub(super) fn at(place: LineAndColumn) -> TrackedLine {
+        TrackedLine { chars: Vec::new(), origins: Vec::from([place]) }
     }
 
     /// Adds a character. `next` is the place after it.
-    pub(super) fn push(&mut self, c: char, next: Place) {
+    pub(super) fn push(&mut self, c: char, next: LineAndColumn) {
         self.chars.push(c);
         self.origins.push(next);
     }
 
     /// Moves the end of the line after a removed character.
-    pub(super) fn skip(&mut self, next: Place) {
+    pub(super) fn skip(&mut self, next: LineAndColumn) {
         if let Some(end) = self.origins.last_mut() {
             *end = next;
         }
@@ -58,7 +58,7 @@ impl Written {
         self.origins[0].0
     }
 
-    pub(super) fn origin(&self, at: usize) -> Place {
+    pub(super) fn origin(&self, at: usize) -> LineAndColumn {
         self.origins[at.min(self.chars.len())]
     }
 
@@ -85,9 +85,9 @@ impl Written {
     }
 
     /// Splits the line at the first such sign; `None` if nothing follows the sign.
-    pub(super) fn split_at(&self, sign: char) -> Option<(Written, Written)> {
+    pub(super) fn split_at(&self, sign: char) -> Option<(TrackedLine, TrackedLine)> {
         let at = self.chars.iter().position(|c| word::plain(*c) == sign)?;
-        let part = |from: usize, to: usize| Written {
+        let part = |from: usize, to: usize| TrackedLine {
             chars: self.chars[from..to].into(),
             origins: self.origins[from..=to].into(),
         };
@@ -131,7 +131,7 @@ impl Written {
     }
 
     /// Joins this line and the next one.
-    pub(super) fn joined(&self, next: &Written) -> Written {
+    pub(super) fn joined(&self, next: &TrackedLine) -> TrackedLine {
         let mut whole = self.clone();
         while whole.chars.last().is_some_and(|c| c.is_whitespace()) {
             whole.chars.pop();

@@ -113,7 +113,9 @@ pub(super) fn meanings(written: &[char], at: usize) -> Vec<Meaning> {
     }
     all.extend(link(line, at));
     all.extend(
-        Groups::of(line, at).filter(|groups| !groups.is_unclear).map(|groups| (groups.at.clone(), groups.text())),
+        PartitionGroups::of(line, at)
+            .filter(|groups| !groups.is_unclear)
+            .map(|groups| (groups.at.clone(), groups.text())),
     );
     let word = spelled(&line[at..end]);
     let bare = bare(&word, is_last);
@@ -132,7 +134,7 @@ pub(super) fn meanings(written: &[char], at: usize) -> Vec<Meaning> {
 
 /// Returns the possible meanings if only the user can choose between them.
 pub(super) fn unclear(line: &[char], at: usize, error: &ParseError) -> Option<(Range<usize>, Vec<String>)> {
-    if let Some(groups) = Groups::of(line, at).filter(|groups| groups.is_unclear) {
+    if let Some(groups) = PartitionGroups::of(line, at).filter(|groups| groups.is_unclear) {
         return Some((groups.at.clone(), Vec::from([groups.text()])));
     }
     let wanted = error.wanted()?;
@@ -402,15 +404,15 @@ fn groups_start(line: &[char], at: usize) -> Option<usize> {
 }
 
 /// The groups of a `partition`.
-struct Groups {
+struct PartitionGroups {
     at: Range<usize>,
     all: Vec<Vec<String>>,
     /// True if the names can also form other groups: `S1,S2 S3,S4`, `S1 S2 - S3`.
     is_unclear: bool,
 }
 
-impl Groups {
-    fn of(line: &[char], at: usize) -> Option<Groups> {
+impl PartitionGroups {
+    fn of(line: &[char], at: usize) -> Option<PartitionGroups> {
         let start = groups_start(line, at)?;
         let end = statement_end(line, start);
         let (mut names, mut place) = (Vec::new(), start);
@@ -439,7 +441,7 @@ impl Groups {
                 _ => all.push(Vec::from([name])),
             }
         }
-        Some(Groups { at: start..end, all, is_unclear })
+        Some(PartitionGroups { at: start..end, all, is_unclear })
     }
 
     fn text(&self) -> String {

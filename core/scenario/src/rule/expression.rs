@@ -163,7 +163,7 @@ impl Expression {
 
     /// The canonical text, with the names of this rule's inputs.
     pub fn shown(&self, rule: Rule) -> impl fmt::Display + '_ {
-        Shown { expression: self, rule, least: 0 }
+        ExpressionText { expression: self, rule, least: 0 }
     }
 
     /// The binding of its outermost operator.
@@ -179,19 +179,19 @@ impl Expression {
 }
 
 /// An expression as text. It stands in parentheses if its operator binds less than `least`.
-struct Shown<'a> {
+struct ExpressionText<'a> {
     expression: &'a Expression,
     rule: Rule,
     least: u8,
 }
 
-impl Shown<'_> {
-    fn part<'b>(&self, expression: &'b Expression, least: u8) -> Shown<'b> {
-        Shown { expression, rule: self.rule, least }
+impl ExpressionText<'_> {
+    fn part<'b>(&self, expression: &'b Expression, least: u8) -> ExpressionText<'b> {
+        ExpressionText { expression, rule: self.rule, least }
     }
 }
 
-impl fmt::Display for Shown<'_> {
+impl fmt::Display for ExpressionText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let binding = self.expression.binding();
         if binding < self.least {

@@ -43,7 +43,7 @@ pub struct EditedRule {
 impl EditedRule {
     /// Reads `up-to-date = candidate.index >= voter.index`. The columns of an error are those of this text.
     pub fn parse(text: &str) -> Result<EditedRule, super::ParseError> {
-        let nobody = super::lex::Names::default();
+        let nobody = super::lex::Roster::default();
         let mut line = super::lex::Line::new(text, 1, &nobody);
         let edited = parse::edited_rule(&mut line)?;
         line.end()?;

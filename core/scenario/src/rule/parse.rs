@@ -9,7 +9,7 @@ use super::super::error::{ParseError, Problem};
 use super::super::highlighting::Class;
 use super::super::keywords;
 use super::super::keywords::KINDS;
-use super::super::lex::{CURSOR, Line, Names, Result, Word};
+use super::super::lex::{CURSOR, Line, Result, Roster, Word};
 use super::super::predicate::Compare;
 use super::super::units::number;
 use super::expression::{Expression, Extreme, NOT, Operator, Part};
@@ -47,12 +47,12 @@ pub(crate) fn edited_rule(line: &mut Line<'_>) -> Result<EditedRule> {
 
 /// A condition of a rule's inputs, from the table.
 pub(super) fn condition(rule: Rule, text: &str) -> Result<Expression> {
-    let nobody = Names::default();
+    let nobody = Roster::default();
     read(rule, Type::Truth, &mut Line::new(text, 1, &nobody))
 }
 
 fn read(rule: Rule, answer: Type, line: &mut Line<'_>) -> Result<Expression> {
-    let mut reader = Reader { line, rule, words: 0 };
+    let mut reader = ExpressionParser { line, rule, words: 0 };
     let whole = reader.operand(0)?;
     if let Some(word) = reader.peek() {
         return Err(reader.no_operator(word, OPERATOR));
@@ -120,13 +120,13 @@ struct Operand {
     to: usize,
 }
 
-struct Reader<'r, 'a> {
+struct ExpressionParser<'r, 'a> {
     line: &'r mut Line<'a>,
     rule: Rule,
     words: usize,
 }
 
-impl<'a> Reader<'_, 'a> {
+impl<'a> ExpressionParser<'_, 'a> {
     fn peek(&self) -> Option<Word<'a>> {
         self.line.peek_by(word_end)
     }

@@ -8,14 +8,14 @@ use raft_core::Time;
 
 use super::{Change, Scope, Scopes, Set, Setting, TABLE, Takes};
 use crate::error::{ParseError, Problem};
-use crate::lex::{Line, Names, Result, link_ends};
+use crate::lex::{Line, Result, Roster, link_ends};
 use crate::sites;
 use crate::units::Bytes;
 
 impl Setting {
     /// Parses a value of this setting, such as `50ms`.
     pub fn read(&self, value: &str) -> core::result::Result<Change, ParseError> {
-        let nobody = Names::default();
+        let nobody = Roster::default();
         let mut line = Line::new(value, 1, &nobody);
         let change = self.takes.parse(&mut line)?;
         line.end()?;

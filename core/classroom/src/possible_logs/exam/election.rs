@@ -7,17 +7,17 @@ use raft_core::{Position, Term};
 use raft_sim_engine::world::rng::Chance;
 
 use super::super::run::shown;
-use super::super::{Logs, Set, common, end};
+use super::super::{Logs, ServerSet, common, end};
 use super::Misconception::{self, *};
-use super::{Choice, Level, Question, Tested, boxes, choices, draw, entry};
+use super::{AimsByLevel, Choice, Level, Question, boxes, choices, draw, entry};
 
-pub const TESTED_BY_WINNER: Tested = [
+pub const TESTED_BY_WINNER: AimsByLevel = [
     &[AnyLogWins, NewestLogWins, NewestLogWins, LongerLogWins],
     &[LongerLogWins, LastTermOnly, EqualLogLoses],
     &[RunningMajority, RunningMajority, LongerLogWins, LastTermOnly],
 ];
 
-pub const TESTED_BY_SAFE: Tested =
+pub const TESTED_BY_SAFE: AimsByLevel =
     [&[SafeOnAll, NewestLogWins], &[SafeOnAll, LongerLogWins], &[MajorityIsSafe, MajorityIsSafe, LongerLogWins]];
 
 /// Returns true if a log is good enough for a vote, in Raft or by a misconception.
@@ -32,16 +32,16 @@ pub fn is_up_to_date(candidate: Position, voter: Position, belief: Option<Miscon
 }
 
 /// A cluster before an election.
-struct Cluster {
+struct Electorate {
     logs: Logs,
-    down: Set,
+    down: ServerSet,
 }
 
 /// Draws a question about the possible winners.
 pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
     let count = 3 + 2 * level as usize;
     let down = if level == Level::Hard { 1 << draw::below(chance, count) | 1 << draw::below(chance, count) } else { 0 };
-    let cluster = Cluster { logs: draw::logs(chance, level, count, true), down };
+    let cluster = Electorate { logs: draw::logs(chance, level, count, true), down };
     let beliefs = [LongerLogWins, RunningMajority, NewestLogWins, AnyLogWins, LastTermOnly, EqualLogLoses];
     let beliefs = if level == Level::Easy { &beliefs[..4] } else { &beliefs };
     // Of three random logs, nearly always two can win.
@@ -64,7 +64,7 @@ pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Q
 /// Draws a question about the safe entries.
 pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
     let count = if level == Level::Easy { 3 } else { 5 };
-    let cluster = Cluster { logs: draw::logs(chance, level, count, true), down: 0 };
+    let cluster = Electorate { logs: draw::logs(chance, level, count, true), down: 0 };
     let (logs, safe, on_majority) = (&cluster.logs, cluster.safe(None), cluster.safe(Some(MajorityIsSafe)));
     // The next election alone decides, and only hard questions have the case of Figure 8.
     if (safe != on_majority) != (aim == MajorityIsSafe) || !logs.later_winners().is_empty() {
@@ -107,7 +107,7 @@ fn are_enough(choices: &[Choice], chance: &mut Chance) -> bool {
     choices.len() > 2 || chance.once_in(3)
 }
 
-impl Cluster {
+impl Electorate {
     fn log(&self, place: usize) -> &[Term] {
         &self.logs.servers[place].log
     }

@@ -208,7 +208,7 @@ impl Sheet {
         let mut questions: Vec<Question> = Vec::new();
         while questions.len() < self.answers.len() {
             let kind = if self.kind == Kind::Mixed { Kind::ALL[1 + questions.len() % 4] } else { self.kind };
-            let (tested, ask): (_, Ask) = match kind {
+            let (tested, ask): (_, DrawQuestion) = match kind {
                 Kind::Mixed | Kind::Possible => (possible::TESTED, possible::question),
                 Kind::Winner => (election::TESTED_BY_WINNER, election::winner),
                 Kind::Safe => (election::TESTED_BY_SAFE, election::safe),
@@ -241,10 +241,10 @@ impl Sheet {
 }
 
 /// Draws logs, and returns a question about them if they can show the misconception.
-type Ask = fn(&mut Chance, Level, Misconception) -> Option<Question>;
+type DrawQuestion = fn(&mut Chance, Level, Misconception) -> Option<Question>;
 
 /// The misconceptions that a kind of questions aims at, for each level.
-type Tested = [&'static [Misconception]; 3];
+type AimsByLevel = [&'static [Misconception]; 3];
 
 impl Question {
     /// Returns the place of the right answer.

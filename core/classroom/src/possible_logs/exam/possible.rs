@@ -7,12 +7,12 @@ use alloc::{format, vec};
 use raft_core::Term;
 use raft_sim_engine::world::rng::Chance;
 
-use super::super::{Contradiction, Election, Facts, Logs, View, common, end, has};
+use super::super::{Commitments, Contradiction, Election, Logs, SearchInput, common, end, has};
 use super::Misconception::{self, *};
-use super::{Choice, Level, Question, Tested, draw, entry};
+use super::{AimsByLevel, Choice, Level, Question, draw, entry};
 
 /// At each level, half of the answers are yes.
-pub const TESTED: Tested = [
+pub const TESTED: AimsByLevel = [
     &[TermsDecrease, IndexOnly, NoTermSkipped, LogsNeverConflict],
     &[IndexOnly, TwoLeaders, NoTermSkipped, LogsNeverConflict],
     &[AnyLogWins, AnyLogWins, TwoLeaders, MajorityIsSafe, MajorityIsSafe, LogsNeverConflict],
@@ -101,7 +101,7 @@ fn refutation(logs: &Logs, aim: Misconception, reason: Contradiction) -> Option<
              same index in all logs.",
             one.index, one.server, other.index, other.server
         )),
-        AnyLogWins if View::new(logs).search(&Facts::default(), None, &[*term]).run().is_some() => None,
+        AnyLogWins if SearchInput::new(logs).search(&Commitments::default(), None, &[*term]).run().is_some() => None,
         AnyLogWins => {
             let earlier =
                 logs.servers.iter().map(|row| (row.server, end(&row.log[..row.log.partition_point(|own| own < term)])));

@@ -11,9 +11,9 @@ use super::super::run::shown;
 use super::super::{Logs, common, end, has};
 use super::Misconception::{self, *};
 use super::election::is_up_to_date;
-use super::{Choice, Level, Question, Tested, boxes, choices, draw};
+use super::{AimsByLevel, Choice, Level, Question, boxes, choices, draw};
 
-pub const TESTED: Tested = [
+pub const TESTED: AimsByLevel = [
     &[VotesTwice, VoteStays, OldTermCounts, LongerLogWins, EqualLogLoses],
     &[LongerLogWins, LastTermOnly, VoteStays, OldTermCounts, IndexOnly, NeverDeletes, NeverDeletes],
     &[IndexOnly, HeartbeatUnchecked, AlwaysTruncates, KeepsTail],
@@ -24,7 +24,7 @@ const OF_ENTRIES: &[Misconception] =
     &[OldTermCounts, IndexOnly, HeartbeatUnchecked, AlwaysTruncates, KeepsTail, NeverDeletes];
 
 /// A request in a cluster of three servers.
-struct Request {
+struct ExamRequest {
     /// The logs before the election of the sender.
     logs: Logs,
     from: ServerId,
@@ -42,7 +42,7 @@ pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option
     let [from, to, third] = [0, 1, 2].map(|n| ServerId(1 + (first + n * step) % 3));
     // The terms of the receiver have no entries, so the logs say nothing about its vote.
     let term = Term(logs.newest_term().0 + 2);
-    let request = Request { logs, from, to, third, term, own: Term(term.0 - 1 + chance.below(3)) };
+    let request = ExamRequest { logs, from, to, third, term, own: Term(term.0 - 1 + chance.below(3)) };
     match level != Level::Easy && OF_ENTRIES.contains(&aim) {
         true => request.append(aim, draw::below(chance, 3), draw::below(chance, 3)),
         false => request.vote(aim, chance.once_in(2).then_some(third)),
@@ -53,13 +53,13 @@ fn place(server: ServerId) -> usize {
     server.0 as usize - 1
 }
 
-impl Request {
+impl ExamRequest {
     fn log(&self, server: ServerId) -> &[Term] {
         &self.logs.servers[place(server)].log
     }
 
     fn vote(self, aim: Misconception, vote: Option<ServerId>) -> Option<Question> {
-        let Request { from, to, third, term, own, .. } = self;
+        let ExamRequest { from, to, third, term, own, .. } = self;
         let (last, own_last) = (end(self.log(from)), end(self.log(to)));
         if vote.is_some() && end(self.log(third)) < own_last {
             return None;
@@ -96,7 +96,7 @@ impl Request {
 
     /// The sender has appended `new` entries as the leader, and the receiver has rejected some of its requests.
     fn append(mut self, aim: Misconception, new: usize, rejected: usize) -> Option<Question> {
-        let Request { from, to, third, term, own, .. } = self;
+        let ExamRequest { from, to, third, term, own, .. } = self;
         let (mut leader, log) = (self.log(from).to_vec(), self.log(to));
         if end(&leader) < end(self.log(third)) || rejected > 0 && own != term {
             return None;
@@ -180,7 +180,7 @@ impl Request {
 
     /// Returns the whole reason: the receiver compares the terms before its decision.
     fn reason(&self, decision: String) -> String {
-        let Request { to, term, own, .. } = self;
+        let ExamRequest { to, term, own, .. } = self;
         if term < own {
             return format!("{to} rejects each request of an older term, and replies with its own term {own}.");
         }
@@ -189,7 +189,7 @@ impl Request {
 
     /// Returns a run in which the sender starts its election, and the request arrives after some steps.
     fn proof(&self, vote: Option<ServerId>, steps: &str, expected: &str, reason: &str) -> Option<String> {
-        let Request { from, to, third, term, own, .. } = *self;
+        let ExamRequest { from, to, third, term, own, .. } = *self;
         let mut logs = self.logs.clone();
         for row in &mut logs.servers {
             let knows = row.server == to || row.server == third && vote.is_some();

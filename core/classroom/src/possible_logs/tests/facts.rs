@@ -9,13 +9,13 @@ use super::{Log, all_logs, check_run, newness, replicated};
 use crate::possible_logs::Logs;
 
 /// The last term of each server, and its vote in this term.
-type Facts = [(u8, Option<usize>); 3];
+type Commitments = [(u8, Option<usize>); 3];
 
 /// The maximum number of entries in a log.
 const LENGTH: usize = 2;
 
 /// Returns all logs that three servers can have with these facts.
-fn states(facts: &Facts) -> BTreeSet<Vec<Log>> {
+fn states(facts: &Commitments) -> BTreeSet<Vec<Log>> {
     let mut all = BTreeSet::from([vec![Log::new(); 3]]);
     for term in 1..=facts.iter().map(|(last, _)| *last).max().unwrap_or_default() {
         let vote = |server: usize| facts[server].1.filter(|_| facts[server].0 == term);
@@ -65,7 +65,7 @@ fn known_terms_and_votes_agree_with_an_exhaustive_search() {
         (seed >> 33) % below
     };
     for _ in 0..25 {
-        let facts: Facts = core::array::from_fn(|_| {
+        let facts: Commitments = core::array::from_fn(|_| {
             let (last, vote) = (draw(4) as u8 + 1, draw(5) as usize);
             (last, (vote < 3).then_some(vote))
         });
