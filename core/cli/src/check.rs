@@ -2,12 +2,10 @@
 
 use std::io::Write;
 use std::process::ExitCode;
-use std::sync::Arc;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_classroom::possible_logs::Logs;
-use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::verdict::Unexpected;
@@ -133,9 +131,7 @@ fn check(file: &str) -> (Verdict, Vec<Warning>) {
     let impossible = Logs::of_start(&loaded.parsed.scenario).and_then(|logs| logs.run().err());
     warnings.extend(impossible.map(|reason| Warning { line: None, text: reason.at_start().into() }));
     let lines = loaded.parsed.lines;
-    let mut trace = Trace::silent();
-    let mut run = Run::new(Arc::new(loaded.parsed.scenario), &mut trace);
-    let is_over = run.finish(MOST_EVENTS, &mut trace);
+    let (run, is_over) = Run::played(loaded.parsed.scenario, MOST_EVENTS);
     let (world, mut failures) = (run.world(), failures(&run, &lines));
     if !is_over {
         let text = format!("not at its last step after {MOST_EVENTS} events");

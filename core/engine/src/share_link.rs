@@ -383,16 +383,8 @@ fn packed(rest: &str, unpack: fn(&str) -> Result<String, LinkError>) -> Result<L
 
 /// Returns the text of a link with the prefix `s1.`.
 fn inflate(payload: &str) -> Result<String, LinkError> {
-    let mut letters: Vec<u8> = payload
-        .bytes()
-        .filter(|byte| *byte != b'=')
-        // The other alphabet of base64.
-        .map(|byte| match byte {
-            b'+' => b'-',
-            b'/' => b'_',
-            byte => byte,
-        })
-        .collect();
+    // `+` and `/` belong to the other alphabet of base64.
+    let mut letters = payload.replace('=', "").replace('+', "-").replace('/', "_").into_bytes();
     // Four letters contain three bytes. A single letter at the end means that others are missing.
     if letters.len() % 4 == 1 {
         letters.pop();

@@ -12,7 +12,7 @@ use raft_core::{Index, Log, Position, RoleName, Term};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Marks;
 use raft_sim_engine::world::network::Parcel;
-use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::Reads;
 use raft_sim_scenario::hasher::Digest;
 
@@ -166,14 +166,8 @@ fn one(server: &Server, among: &Among<'_>) -> u64 {
     let mut bits = Bits(1);
     let process = server.process();
     let last = server.log().last();
-    bits.add(
-        2,
-        match server.condition() {
-            Condition::Up => 0,
-            Condition::Paused => 1,
-            Condition::Down => 2,
-        },
-    );
+    // Another order of the conditions or the roles would change the schedule of each seed.
+    bits.add(2, server.condition() as u64);
     bits.add(2, (newest.0 - server.term().0).min(3));
     bits.add(2, (best.term.0 - last.term.0).min(3));
     bits.add(2, best.index.0.saturating_sub(last.index.0).min(3));
@@ -187,15 +181,7 @@ fn one(server: &Server, among: &Among<'_>) -> u64 {
     };
     let view = process.node.view_in_place();
     bits.flag(view.voted_for.is_some());
-    bits.add(
-        2,
-        match view.role {
-            RoleName::Follower => 0,
-            RoleName::PreCandidate => 1,
-            RoleName::Candidate => 2,
-            RoleName::Leader => 3,
-        },
-    );
+    bits.add(2, view.role as u64);
     bits.add(2, committed.0.saturating_sub(view.commit.0).min(2));
     bits.flag(view.commit.0 > committed.0);
     bits.flag(!process.disk.unsynced.is_empty());
@@ -204,13 +190,7 @@ fn one(server: &Server, among: &Among<'_>) -> u64 {
     bits.flag(view.members_index > view.commit);
     bits.flag(view.snapshot.index.0 > 0);
     bits.add(4, view.votes.len() as u64);
-    bits.add(
-        2,
-        match view.stream {
-            Some((_, verified)) => 1 + u64::from(verified >= last.index),
-            None => 0,
-        },
-    );
+    bits.add(2, view.stream.map_or(0, |(_, verified)| 1 + u64::from(verified >= last.index)));
     let known = view.followers.iter().filter(|follower| follower.matched >= last.index).count();
     bits.add(4, known as u64);
     mix(mix(bits.0))

@@ -53,11 +53,7 @@ pub(crate) fn simpler(action: &Action, servers: &[ServerId]) -> Vec<Action> {
 }
 
 fn each_left_out(all: &[Who]) -> impl Iterator<Item = Vec<Who>> {
-    (0..all.len()).map(|out| {
-        let mut rest = all.to_vec();
-        rest.remove(out);
-        rest
-    })
+    (0..all.len()).map(|out| [&all[..out], &all[out + 1..]].concat())
 }
 
 fn oldest(select: &Select) -> Option<Select> {

@@ -89,7 +89,7 @@ impl<'a> Walk<'a> {
         // The highest numbers select planned sequences.
         match self.chance.below(if self.aiming { 66 } else { 45 }) {
             0..=19 => self.message(world, Action::Deliver),
-            20 if !self.aiming && self.chance.once_in(6) => self.compact(world),
+            20 if !self.aiming && self.chance.once_in(6) => self.at_any(world, Server::is_up, Action::Snapshot),
             20..=25 => Some(self.settle(world)),
             26..=28 => self.stand(world),
             29..=30 => {
@@ -97,8 +97,8 @@ impl<'a> Walk<'a> {
                 Some(Action::Heartbeat(Who::Server(leader.id)))
             }
             31..=34 => self.request(world),
-            35 => self.crash(world),
-            36..=37 => self.restart(world),
+            35 => self.at_any(world, Server::is_up, Action::Crash),
+            36..=37 => self.at_any(world, |server| !server.is_up(), Action::Restart),
             38 => self.message(world, Action::Drop),
             39..=40 => self.message(world, Action::Duplicate),
             41 if self.chance.once_in(3) => self.pause(world),
@@ -112,12 +112,8 @@ impl<'a> Walk<'a> {
             61 => self.leader_fails(world),
             62 => self.read_at_an_old_leader(world),
             63..=64 => self.take_turns(world, budget),
-            _ => self.compact(world),
+            _ => self.at_any(world, Server::is_up, Action::Snapshot),
         }
-    }
-
-    fn compact(&mut self, world: &World) -> Option<Action> {
-        Some(Action::Snapshot(Who::Server(self.any(world, Server::is_up)?)))
     }
 
     pub(crate) fn any(&mut self, world: &World, fits: impl Fn(&Server) -> bool) -> Option<ServerId> {
@@ -129,17 +125,13 @@ impl<'a> Walk<'a> {
         world.servers().iter().filter(|server| fits(server)).nth(nth).map(|server| server.id)
     }
 
+    /// Returns an action at a random server that fits.
+    fn at_any(&mut self, world: &World, fits: impl Fn(&Server) -> bool, action: fn(Who) -> Action) -> Option<Action> {
+        self.any(world, fits).map(|id| action(Who::Server(id)))
+    }
+
     fn stand(&mut self, world: &World) -> Option<Action> {
-        let id = self.any(world, |server| may_stand(world, server))?;
-        Some(Action::Timeout(Who::Server(id)))
-    }
-
-    fn crash(&mut self, world: &World) -> Option<Action> {
-        self.any(world, Server::is_up).map(|id| Action::Crash(Who::Server(id)))
-    }
-
-    fn restart(&mut self, world: &World) -> Option<Action> {
-        self.any(world, |server| !server.is_up()).map(|id| Action::Restart(Who::Server(id)))
+        self.at_any(world, |server| may_stand(world, server), Action::Timeout)
     }
 
     /// Crashes a server, preferably during a disk write, and restarts it later.
@@ -150,10 +142,8 @@ impl<'a> Walk<'a> {
     }
 
     fn pause(&mut self, world: &World) -> Option<Action> {
-        match self.any(world, |server| server.condition() == Condition::Paused) {
-            Some(id) => Some(Action::Resume(Who::Server(id))),
-            None => self.any(world, Server::runs).map(|id| Action::Pause(Who::Server(id))),
-        }
+        let resume = self.at_any(world, |server| server.condition() == Condition::Paused, Action::Resume);
+        resume.or_else(|| self.at_any(world, Server::runs, Action::Pause))
     }
 
     fn forget(&mut self, world: &World) -> Option<Action> {

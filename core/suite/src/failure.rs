@@ -89,24 +89,14 @@ impl Answered {
         if is_slow || best.difference.is_some() || !is_search && is_expected {
             return best;
         }
-        let mut attempt = |scenario: &Scenario| {
+        let mut fails_alike = |scenario: &Scenario| {
             let run = play(scenario);
-            let found = run.played.problem.clone().filter(|found| found.kind() == problem.kind());
-            let is_same = found.is_some();
-            if let Some(problem) = found {
-                best = Failure { run, problem, difference: None };
-            }
-            is_same
+            let problem = run.played.problem.clone().filter(|found| found.kind() == problem.kind())?;
+            Some(Failure { run, problem, difference: None })
         };
-        shorten(&scenario, problem, MOST_RUNS, |scenario| goes_on() && attempt(scenario));
-        if !is_expected {
-            let ended = until_failure(&best.run.played);
-            let run = play(&ended);
-            if let Some(problem) = run.played.problem.clone().filter(|found| found.kind() == problem.kind()) {
-                best = Failure { run, problem, difference: None };
-            }
-        }
-        best
+        let attempt = |scenario: &Scenario| goes_on() && fails_alike(scenario).map(|shorter| best = shorter).is_some();
+        shorten(&scenario, problem, MOST_RUNS, attempt);
+        if is_expected { best } else { fails_alike(&until_failure(&best.run.played)).unwrap_or(best) }
     }
 }
 

@@ -26,10 +26,8 @@ pub fn first_line(scenario: &Scenario) -> String {
 /// Returns the line of an input. `answer` is the line of the program; without one, the program failed.
 pub fn step_line(at: Time, server: ServerId, input: &Input, answer: Option<&str>) -> String {
     let place = format!(r#""event":"{}","t":{},"server":"{server}""#, EVENTS[1], protocol::millis(at));
-    match answer {
-        Some(answer) => format!(r#"{{{place},"input":{},"answer":{answer}}}"#, protocol::line(input)),
-        None => format!(r#"{{{place},"input":{}}}"#, protocol::line(input)),
-    }
+    let answer = answer.map(|answer| format!(r#","answer":{answer}"#)).unwrap_or_default();
+    format!(r#"{{{place},"input":{}{answer}}}"#, protocol::line(input))
 }
 
 /// Reads a recording and plays it once. Returns `None` for other files, and for a recording whose run has another course

@@ -138,16 +138,11 @@ impl Schedule {
                 }
             }
             4 if faults.partitions => {
-                let ids: Vec<ServerId> = world.voters().to_vec();
-                let group: Vec<String> =
-                    ids.iter().filter(|_| self.chance.once_in(2)).map(|id| alloc::format!("{id}")).collect();
-                match group.len() {
-                    some if some > 0 && some < ids.len() => {
-                        let rest = ids.iter().map(|id| alloc::format!("{id}")).filter(|id| !group.contains(id));
-                        let rest: Vec<String> = rest.collect();
-                        alloc::format!("partition {} | {}", group.join(" "), rest.join(" "))
-                    }
-                    _ => String::from("heal"),
+                let names = world.voters().iter().map(|id| alloc::format!("{id}"));
+                let (group, rest): (Vec<String>, Vec<String>) = names.partition(|_| self.chance.once_in(2));
+                match group.is_empty() || rest.is_empty() {
+                    true => String::from("heal"),
+                    false => alloc::format!("partition {} | {}", group.join(" "), rest.join(" ")),
                 }
             }
             5 if faults.partitions => String::from("heal"),
@@ -231,8 +226,7 @@ impl Director for Schedule {
             }
             Phase::CatchUp => {
                 self.phase = Phase::Repeat(0);
-                let have = |id: &ServerId| alloc::format!("{id} end = 1");
-                let voters: Vec<String> = staying(world).map(|id| have(&id)).collect();
+                let voters: Vec<String> = staying(world).map(|id| alloc::format!("{id} end = 1")).collect();
                 Some(step(world, &alloc::format!("at {now} expect {} within 25s", voters.join(" and "))))
             }
             Phase::Repeat(MOST_REPEATS) => None,

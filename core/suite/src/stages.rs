@@ -28,16 +28,7 @@ pub struct Stage {
 }
 
 /// Every fault that needs no optional input.
-const ALL: Faults = Faults {
-    crashes: true,
-    partitions: true,
-    delays: true,
-    disks: true,
-    requests: true,
-    snapshots: false,
-    changes: false,
-    reads: false,
-};
+const ALL: Faults = Faults { crashes: true, partitions: true, delays: true, disks: true, requests: true, ..NONE };
 
 /// No fault.
 const NONE: Faults = Faults {

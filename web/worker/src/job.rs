@@ -103,23 +103,19 @@ impl Job {
     }
 
     fn new(start: Start, begins: Time, budget: Budget, seed: u64, most_runs: u64) -> Job {
-        let explorer = Explorer::new(start.clone(), budget, seed);
-        let before = Tally::default();
-        let stage = Stage::Looks;
-        let rules = Vec::new();
         Job {
+            explorer: Explorer::new(start.clone(), budget, seed),
             protocol: Protocol::Raft,
             start,
-            rules,
+            rules: Vec::new(),
             budget,
             begins,
             seed,
-            explorer,
-            before,
+            before: Tally::default(),
             minimiser: None,
             steps_found: 0,
             most_runs,
-            stage,
+            stage: Stage::Looks,
         }
     }
 

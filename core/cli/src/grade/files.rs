@@ -123,8 +123,8 @@ fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result
             false,
         ));
     }
-    if let Some(kind) = kind(bytes) {
-        return Err(kind.to_owned());
+    if let Some((_, kind)) = OTHERS.iter().find(|(start, _)| bytes.starts_with(start)) {
+        return Err((*kind).to_owned());
     }
     if bytes.starts_with(b"From ") {
         let mails = MessageIterator::new(Cursor::new(bytes)).filter_map(Result::ok);
@@ -148,10 +148,6 @@ fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result
         }
     }
     Ok((plain(list(file, ClassList::of_file(file, &text))), false))
-}
-
-fn kind(bytes: &[u8]) -> Option<&'static str> {
-    OTHERS.iter().find(|(start, _)| bytes.starts_with(start)).map(|(_, kind)| *kind)
 }
 
 fn list(file: &str, list: ClassList) -> Vec<Submission> {

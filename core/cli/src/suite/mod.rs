@@ -40,7 +40,7 @@ use raft_sim_suite::{Feature, Played, refused};
 use crate::arguments::{count, duration, seeds, threads};
 use crate::input::load;
 use crate::outcome::{Outcome, verdict};
-use crate::output::Output;
+use crate::output::{Output, note};
 use process::{Cluster, Limits, Pool};
 use report::{Failure, Report, Tested};
 
@@ -322,13 +322,7 @@ impl TestSuite {
             let written = fs::create_dir_all(&self.failures).and_then(|()| fs::write(&path, text));
             written.map(|()| path.display().to_string()).map_err(|error| format!("{}: {error}", path.display()))
         };
-        match write("raft", scenario).and_then(|file| Ok((file, write("jsonl", recording)?))) {
-            Ok(files) => Some(files),
-            Err(error) => {
-                crate::output::note(error);
-                None
-            }
-        }
+        write("raft", scenario).and_then(|file| Ok((file, write("jsonl", recording)?))).map_err(note).ok()
     }
 }
 

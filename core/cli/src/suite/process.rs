@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::ffi::OsString;
 use std::io::{self, Read};
-use std::process::{Child, ChildStderr, Command, ExitStatus, Stdio};
+use std::process::{Child, ChildStderr, Command, Stdio};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{JoinHandle, sleep, spawn};
 use std::time::{Duration, Instant};
@@ -261,16 +261,13 @@ impl Program {
 
     /// Describes a program that ended by itself.
     fn ended(&mut self, line: &str) -> Fault {
-        let status = self.exit_status();
+        let status = within_a_second(|| self.child.try_wait().ok().flatten());
         let how = status.map_or("closed its output".to_owned(), |status| format!("ended ({status})"));
         // The last lines can still be on their way.
         if status.is_some()
             && let Some(reader) = self.reader.take()
         {
-            let began = Instant::now();
-            while !reader.is_finished() && began.elapsed() < Duration::from_secs(1) {
-                sleep(Duration::from_millis(5));
-            }
+            within_a_second(|| reader.is_finished().then_some(()));
         }
         let text = format!(
             "The program {how} instead of an answer.\n    input:  {}{}",
@@ -278,17 +275,6 @@ impl Program {
             self.last_errors()
         );
         Fault { kind: "ended", text }
-    }
-
-    fn exit_status(&mut self) -> Option<ExitStatus> {
-        let began = Instant::now();
-        while began.elapsed() < Duration::from_secs(1) {
-            if let Ok(Some(status)) = self.child.try_wait() {
-                return Some(status);
-            }
-            sleep(Duration::from_millis(5));
-        }
-        None
     }
 
     /// Returns the last lines of standard error, or those from the last panic on.
@@ -311,6 +297,18 @@ impl Drop for Program {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
+}
+
+/// Asks again and again until there is a result, for at most a second.
+fn within_a_second<T>(mut ask: impl FnMut() -> Option<T>) -> Option<T> {
+    let began = Instant::now();
+    while began.elapsed() < Duration::from_secs(1) {
+        if let Some(result) = ask() {
+            return Some(result);
+        }
+        sleep(Duration::from_millis(5));
+    }
+    None
 }
 
 /// Reads standard error to its end and keeps the last bytes.

@@ -95,7 +95,7 @@ impl Pair {
         let [first, second] = scenarios;
         let runs = [Run::new(first, &mut traces[0]), Run::new(second, &mut traces[1])];
         let mut pair = Pair { runs, traces, parted: None, same: 0 };
-        pair.watch(0, Time::ZERO);
+        pair.watch(Time::ZERO);
         pair
     }
 
@@ -137,19 +137,18 @@ impl Pair {
                 self.runs.iter_mut().zip(&mut self.traces).for_each(|(run, trace)| _ = run.advance(time, 1, trace));
                 return true;
             };
-            let before = self.same;
             for (n, due) in due.into_iter().enumerate() {
                 if due == Some(next) {
                     self.runs[n].step(&mut self.traces[n]);
                 }
             }
-            self.watch(before, next);
+            self.watch(next);
         }
         false
     }
 
     /// Compares the latest events. Returns true if they are the same in both runs.
-    fn watch(&mut self, same: u64, at: Time) {
+    fn watch(&mut self, at: Time) {
         let [first, second] = self.traces.each_mut().map(|trace| trace.drain().collect::<Vec<Record>>());
         if first == second {
             self.same = self.runs[0].world().events().min(self.runs[1].world().events());
@@ -157,7 +156,7 @@ impl Pair {
         }
         let differs = first.iter().zip(&second).position(|(a, b)| a != b).unwrap_or(first.len().min(second.len()));
         let first = [first.into_iter().nth(differs), second.into_iter().nth(differs)];
-        self.parted = Some(Divergence { same, at, first });
+        self.parted = Some(Divergence { same: self.same, at, first });
     }
 
     /// Returns the current differences.

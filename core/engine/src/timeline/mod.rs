@@ -344,11 +344,10 @@ impl Timeline {
             return None;
         }
         let taken = self.branches.remove(place);
-        let mut branches = core::mem::take(&mut self.branches);
         let name = core::mem::take(&mut self.name);
-        branches.push(Branch { scenario: self.run.scenario().clone(), from: taken.from, end: self.end, name });
-        *self = Timeline::new(Scenario::clone(&taken.scenario));
-        (self.branches, self.name) = (branches, taken.name);
+        self.branches.push(Branch { scenario: self.run.scenario().clone(), from: taken.from, end: self.end, name });
+        self.begin_anew(Scenario::clone(&taken.scenario));
+        self.name = taken.name;
         Some((taken.end, taken.from))
     }
 

@@ -150,7 +150,7 @@ impl World {
             Action::Heal(heal) => self.heal(heal, trace)?,
             Action::Partition(groups) => self.partition(groups, trace)?,
             Action::Isolate(who) => self.isolate(*who, trace)?,
-            Action::Set(set) => self.set(set, action, trace)?,
+            Action::Set(set) => self.set(set, action, trace),
             Action::Hold(select) => self.hold(select, action, trace)?,
             Action::Release(select) => self.release(select, action, trace)?,
             Action::Deliver(select) => self.deliver(select, trace)?,
@@ -419,8 +419,7 @@ impl World {
     /// Cuts all links between groups. The servers that no group names form one more group.
     fn partition(&mut self, groups: &[Vec<Who>], trace: &mut Trace) -> Result<(), ActError> {
         let mut named = groups.iter().map(|group| self.resolve_all(group)).collect::<Result<Vec<_>, _>>()?;
-        let rest: Vec<ServerId> =
-            self.servers.iter().map(|s| s.id).filter(|id| !named.iter().any(|group| group.contains(id))).collect();
+        let rest: Vec<ServerId> = self.ids().filter(|id| !named.iter().any(|group| group.contains(id))).collect();
         if !rest.is_empty() {
             named.push(rest);
         }
@@ -431,18 +430,17 @@ impl World {
 
     fn isolate(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
-        let others = self.servers.iter().map(|server| server.id).filter(|other| *other != id);
+        let others = self.ids().filter(|other| *other != id);
         let links: Vec<_> = others.flat_map(|other| [(id, other), (other, id)]).collect();
         self.network.cuts.extend(&links);
         self.write(&mut trace.pages, || What::Cut(links));
         Ok(())
     }
 
-    fn set(&mut self, set: &Set, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
+    fn set(&mut self, set: &Set, action: &Action, trace: &mut Trace) {
         Arc::make_mut(&mut self.settings).apply(set);
         self.set_load();
-        let ids: Vec<ServerId> = self.servers.iter().map(|server| server.id).collect();
-        for id in ids {
+        for id in self.ids().collect::<Vec<_>>() {
             let config = self.config_of(id);
             if let Some(process) = self.server_mut(id).and_then(|server| server.process_mut()) {
                 process.node.configure(config, &mut trace.outbox);
@@ -453,7 +451,6 @@ impl World {
         if set.change == Change::Network(scenario::Network::Auto) {
             self.let_go(|_| true, trace);
         }
-        Ok(())
     }
 }
 

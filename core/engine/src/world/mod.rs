@@ -661,9 +661,7 @@ impl World {
                 self.checker.fresh().applied(&request, index);
             }
             if let Some(waiting) = waiting {
-                let reply = Reply::Outcome(applied.outcome);
-                let parcel = Parcel::Answer { serial: waiting.serial, tries: waiting.tries, reply };
-                self.send(Place::Server(id), Place::Client(waiting.client), parcel);
+                self.reply(id, waiting.client, waiting.serial, waiting.tries, Reply::Outcome(applied.outcome));
             }
         }
         self.write(pages, || What::Applied { server: id, first, last });
@@ -703,16 +701,15 @@ impl World {
                 }
             }
             // The entry was not appended: the client can retry at the next leader.
-            Answer::HandingOver(_) => {
-                let parcel = Parcel::Answer { serial, tries, reply: Reply::NotLeader(None) };
-                self.send(Place::Server(id), Place::Client(client), parcel);
-            }
+            Answer::HandingOver(_) => self.reply(id, client, serial, tries, Reply::NotLeader(None)),
             Answer::Refused(_) => {}
-            Answer::NotLeader(leader) => {
-                let parcel = Parcel::Answer { serial, tries, reply: Reply::NotLeader(leader) };
-                self.send(Place::Server(id), Place::Client(client), parcel);
-            }
+            Answer::NotLeader(leader) => self.reply(id, client, serial, tries, Reply::NotLeader(leader)),
         }
+    }
+
+    /// Sends a server's reply to one attempt of a client's request.
+    fn reply(&mut self, id: ServerId, client: ClientId, serial: u64, tries: u32, reply: Reply) {
+        self.send(Place::Server(id), Place::Client(client), Parcel::Answer { serial, tries, reply });
     }
 }
 

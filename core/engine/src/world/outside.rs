@@ -14,7 +14,7 @@ mod inputs;
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 
-use raft_core::{Command, Image, Index, Payload, Position, RoleName, ServerId};
+use raft_core::{Command, Image, Index, Payload, Position, ServerId};
 use raft_sim_scenario::programs::answers::{Answers, Question, Reply};
 use raft_sim_scenario::programs::contract::Feature;
 
@@ -36,7 +36,7 @@ pub const MOST_INPUTS: usize = 200_000;
 type Snapshots = BTreeMap<(Index, Arc<str>), (Image, Progress)>;
 
 /// The part of a world that only programs need.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Outside {
     pub(crate) answers: Answers,
     /// The input without an answer. Until then, nothing happens.
@@ -65,23 +65,7 @@ pub(crate) struct Outside {
 impl Outside {
     /// Returns the state before the first server starts.
     pub(crate) fn new(answers: Answers, voters: &[ServerId]) -> Outside {
-        Outside {
-            answers,
-            question: None,
-            problem: None,
-            answered: None,
-            changes: Changes::default(),
-            starts: 0,
-            inputs: 0,
-            requests: 0,
-            checks: Checks::default(),
-            majority: Majority::of(voters),
-            elections: Elections::default(),
-            storms: Storms::default(),
-            commands: Arc::default(),
-            entries: Arc::default(),
-            snapshots: Arc::default(),
-        }
+        Outside { answers, majority: Majority::of(voters), ..Outside::default() }
     }
 }
 
@@ -154,9 +138,7 @@ impl World {
     /// Returns a running server that still believes that it leads, although another server leads a later term.
     pub fn outdated_leader(&self) -> Option<ServerId> {
         let leader = self.leader()?;
-        let leads =
-            |id: &ServerId| self.server(*id).and_then(Server::view).is_some_and(|view| view.role == RoleName::Leader);
-        self.up().find(|id| *id != leader && leads(id))
+        self.up().find(|id| *id != leader && self.server(*id).is_some_and(Server::leads))
     }
 
     /// Returns true if a running server has set one of Raft's two timers: `election` or `heartbeat`.

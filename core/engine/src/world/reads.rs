@@ -5,7 +5,7 @@ use raft_sim_scenario as scenario;
 
 use super::event_log::Trace;
 use super::kv_store::{ClientId, Operation, Outcome, Request};
-use super::network::{Parcel, Place, Reply};
+use super::network::Reply;
 use super::node_host::{Reading, Server};
 use crate::world::World;
 
@@ -62,8 +62,7 @@ impl World {
             }
             ReadAnswer::NotLeader(leader) => {
                 let Some(Reading { client, serial, tries, .. }) = process.reads.remove(&read) else { return };
-                let parcel = Parcel::Answer { serial, tries, reply: Reply::NotLeader(leader) };
-                self.send(Place::Server(id), Place::Client(client), parcel);
+                self.reply(id, client, serial, tries, Reply::NotLeader(leader));
             }
         }
     }
@@ -78,8 +77,7 @@ impl World {
             let Some(Reading { client, serial, tries, key, .. }) = process.reads.remove(&read) else { return };
             let value = process.store.values.get(&key).cloned();
             self.checker.read(now, id, applied, (client, serial, &key));
-            let parcel = Parcel::Answer { serial, tries, reply: Reply::Outcome(Outcome::Value(value)) };
-            self.send(Place::Server(id), Place::Client(client), parcel);
+            self.reply(id, client, serial, tries, Reply::Outcome(Outcome::Value(value)));
         }
     }
 }

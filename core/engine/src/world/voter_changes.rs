@@ -84,9 +84,7 @@ impl World {
         let via = via.filter(|via| *via != Who::Leader).map(|via| self.resolve(via)).transpose()?;
         let mut voters = self.planned().unwrap_or_else(|| self.voters()).to_vec();
         match change {
-            Reconfiguration::Become { voters: all, .. } => {
-                voters = all.iter().map(|who| self.resolve(*who)).collect::<Result<_, _>>()?;
-            }
+            Reconfiguration::Become { voters: all, .. } => voters = self.resolve_all(all)?,
             Reconfiguration::Add(who) | Reconfiguration::Promote(who) => voters.push(self.resolve(*who)?),
             Reconfiguration::Remove(who) => {
                 let gone = self.resolve(*who)?;

@@ -71,6 +71,7 @@ pub fn json(excerpt: &Excerpt) -> String {
         let places = excerpt.places().filter(|place| place.server().is_some() == servers);
         places.map(|place| place.to_string()).collect()
     };
+    let State { t, playing, digest, servers, in_flight, violations, warning: _ } = State::of(excerpt.world(), false);
     let mut out = to_json(&Head {
         format: "raft-playground-run",
         version: 1,
@@ -80,7 +81,7 @@ pub fn json(excerpt: &Excerpt) -> String {
         servers: names(true),
         clients: names(false),
         left_out: excerpt.left_out,
-        state: FinalState::of(State::of(excerpt.world(), false)),
+        state: FinalState { t, playing, digest, servers, in_flight, violations },
     });
     // The last field of the object contains the events.
     out.pop();
@@ -89,13 +90,6 @@ pub fn json(excerpt: &Excerpt) -> String {
     out.push_str(&events.join(",\n"));
     out.push_str("\n]}\n");
     out
-}
-
-impl FinalState {
-    fn of(state: State) -> FinalState {
-        let State { t, playing, digest, servers, in_flight, violations, warning: _ } = state;
-        FinalState { t, playing, digest, servers, in_flight, violations }
-    }
 }
 
 impl Event {

@@ -60,24 +60,23 @@ impl World {
             notes.clear();
         }
         let after = Standing::of(&process.node);
-        let has_heard = after.term > before.term && matches!(input, Input::Message { .. });
+        let from = match input {
+            Input::Message { from, .. } => Some(*from),
+            _ => None,
+        };
+        let has_heard = after.term > before.term && from.is_some();
         if before.role == RoleName::Leader && after.role != RoleName::Leader && !has_heard {
             self.write(&mut trace.pages, || What::GivesUp(id));
         }
-        let changes =
-            self.changes_of(id, input, promised.vote.filter(|_| promised.term == after.term), (before, after));
+        let changes = self.changes_of(id, from, promised.vote.filter(|_| promised.term == after.term), (before, after));
         for note in changes.into_iter().chain(notes) {
             self.write(&mut trace.pages, || What::Decided(id, note));
         }
         if let Some(text) = &answer.note {
             self.write(&mut trace.pages, || What::Notes(id, text.clone()));
         }
-        let sign = match input {
-            Input::Message { from, .. } => Some(*from),
-            _ => None,
-        };
         let after = self.server(id).and_then(Server::process).map_or(after, |process| Standing::of(&process.node));
-        self.measure(id, before, after, sign);
+        self.measure(id, before, after, from);
         checked
     }
 
@@ -85,14 +84,10 @@ impl World {
     fn changes_of(
         &mut self,
         id: ServerId,
-        input: &Input,
+        from: Option<ServerId>,
         vote: Option<ServerId>,
         (before, after): (Standing, Standing),
     ) -> Vec<Note> {
-        let from = match input {
-            Input::Message { from, .. } => Some(*from),
-            _ => None,
-        };
         let sender = from.and_then(|from| self.program(from));
         let leads = sender.is_some_and(|sender| {
             sender.report.role == Some(RoleName::Leader) && sender.report.term == Some(after.term)

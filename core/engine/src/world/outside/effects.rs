@@ -142,8 +142,7 @@ impl World {
         }
         let waiting = self.process_mut(id).and_then(|process| process.waiting.remove(&index));
         if let Some(Waiting { client, serial, tries, .. }) = waiting {
-            let parcel = Parcel::Answer { serial, tries, reply: Reply::Outcome(applied.outcome) };
-            self.send(Place::Server(id), Place::Client(client), parcel);
+            self.reply(id, client, serial, tries, Reply::Outcome(applied.outcome));
         }
         self.write(&mut trace.pages, || What::Applied { server: id, first: first.min(index), last: index });
         if let Some(raft_core::Input::Compact(index, image)) = self.due_snapshot(id, index) {

@@ -58,14 +58,13 @@ pub fn log(excerpt: &Excerpt) -> String {
 
 fn cell(canvas: &mut Canvas, (x, y): (i64, i64), server: &raft_sim_engine::world::node_host::Server, index: Index) {
     let committed = index <= server.commit();
-    let frame = if committed { (COMMIT, "2", "") } else { (SOFT, "1", " stroke-dasharray=\"4 3\"") };
+    let (colour, wide, dashes) = if committed { (COMMIT, "2", "") } else { (SOFT, "1", " stroke-dasharray=\"4 3\"") };
     let (term, words, fill) = match server.log().entry(index) {
         Some(entry) if *entry == raft_paxos::HOLE => (String::new(), String::from("hole"), LINE),
         Some(entry) => (format!("{}", entry.term), caption(&entry.payload), canvas::fill(entry.term)),
         // A snapshot replaced this entry.
         None => (String::from("…"), String::new(), LINE),
     };
-    let (colour, wide, dashes) = frame;
     canvas.put(format_args!(
         "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"4\" fill=\"{fill}\" stroke=\"{colour}\" stroke-width=\"{wide}\"{dashes}/>\n",
         x + 2,

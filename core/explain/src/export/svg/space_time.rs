@@ -147,15 +147,9 @@ fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
 /// Draws about ten round times.
 fn axis(canvas: &mut Canvas, frame: &Frame, bottom: i64) {
     let span = frame.to.since(frame.from).0;
-    let mut step = 1;
+    let mut step: u64 = 1;
     while span / step > 12 {
-        step = if span / (step * 2) <= 12 {
-            step * 2
-        } else if span / (step * 5) <= 12 {
-            step * 5
-        } else {
-            step * 10
-        };
+        step *= [2, 5].into_iter().find(|times| span / (step * times) <= 12).unwrap_or(10);
     }
     canvas.line((LEFT, bottom), (WIDTH - RIGHT, bottom), SOFT, "");
     let mut at = frame.from.0.div_ceil(step) * step;
