@@ -131,7 +131,7 @@ fn respond(mut connection: TcpStream, answer: &(dyn Fn(&Request) -> Answer + Syn
 
 /// Reads a request to its end: the browser reports an error if the connection ends before.
 fn read(connection: &TcpStream) -> std::io::Result<Request> {
-    let mut reader = BufReader::new(connection.take(MOST_HEAD + MOST_BODY));
+    let mut reader = BufReader::new(connection).take(MOST_HEAD);
     let mut request = Request::default();
     let mut first = String::new();
     reader.read_line(&mut first)?;
@@ -139,14 +139,15 @@ fn read(connection: &TcpStream) -> std::io::Result<Request> {
     let method = words.next().unwrap_or_default();
     let (path, query) = words.next().map_or(("", ""), |path| path.split_once('?').unwrap_or((path, "")));
     (request.what, request.query) = (format!("{method} {path}"), query.to_owned());
-    loop {
-        let mut line = String::new();
-        if reader.read_line(&mut line)? == 0 || line.trim().is_empty() {
-            break;
-        }
-        request.head.push(line.trim().to_ascii_lowercase());
+    let mut line = String::new();
+    while reader.read_line(&mut line)? > 0 && !line.trim().is_empty() {
+        request.head.push(std::mem::take(&mut line).trim().to_ascii_lowercase());
+    }
+    // A head that is cut may lack the fields that show the site of its sender.
+    if reader.limit() == 0 && !line.ends_with('\n') {
+        return Err(std::io::ErrorKind::InvalidData.into());
     }
     let length = request.field("content-length").and_then(|length| length.parse().ok()).unwrap_or(0);
-    reader.take(length).read_to_string(&mut request.body)?;
+    reader.into_inner().take(MOST_BODY.min(length)).read_to_string(&mut request.body)?;
     Ok(request)
 }
