@@ -32,34 +32,34 @@ pub struct Check {
 
 /// The results of all files.
 #[derive(Serialize)]
-struct Report {
+struct CheckReport {
     passed: usize,
     failed: usize,
-    files: Vec<Checked>,
+    files: Vec<CheckedFile>,
 }
 
 /// The result of one file.
 #[derive(Serialize)]
-struct Checked {
+struct CheckedFile {
     file: String,
     #[serde(flatten)]
-    verdict: Verdict,
+    verdict: FileVerdict,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<Warning>,
 }
 
 #[derive(Serialize)]
 #[serde(tag = "result", rename_all = "lowercase", rename_all_fields = "camelCase")]
-enum Verdict {
+enum FileVerdict {
     Ok { steps: usize, events: u64, simulated_us: u64 },
-    Failed { failures: Vec<Failure> },
+    Failed { failures: Vec<CheckFailure> },
     Error { errors: Vec<String> },
 }
 
 /// An expectation that failed, or a safety property that is violated although no line expects it.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Failure {
+struct CheckFailure {
     /// The line in the file; `None` if the whole run fails.
     line: Option<u32>,
     text: String,
@@ -81,18 +81,18 @@ impl Check {
         let mut files = Vec::new();
         for file in self.files {
             let (verdict, warnings) = check(&file);
-            let checked = Checked { file, verdict, warnings };
+            let checked = CheckedFile { file, verdict, warnings };
             if !self.json {
                 checked.print(out)?;
             }
             files.push(checked);
         }
-        let count = |fits: fn(&Verdict) -> bool| files.iter().filter(|checked| fits(&checked.verdict)).count();
-        let passed = count(|verdict| matches!(verdict, Verdict::Ok { .. }));
-        let invalid = count(|verdict| matches!(verdict, Verdict::Error { .. }));
+        let count = |fits: fn(&FileVerdict) -> bool| files.iter().filter(|checked| fits(&checked.verdict)).count();
+        let passed = count(|verdict| matches!(verdict, FileVerdict::Ok { .. }));
+        let invalid = count(|verdict| matches!(verdict, FileVerdict::Error { .. }));
         let failed = files.len() - passed;
         if self.json {
-            writeln!(out, "{}", serde_json::to_string(&Report { passed, failed, files })?)?;
+            writeln!(out, "{}", serde_json::to_string(&CheckReport { passed, failed, files })?)?;
         } else {
             writeln!(out, "{passed} passed, {failed} failed")?;
         }
@@ -104,28 +104,30 @@ impl Check {
     }
 }
 
-impl Checked {
+impl CheckedFile {
     fn print(&self, out: &mut Output) -> std::io::Result<()> {
         let file = &self.file;
         let place = |line: &Option<u32>| line.map(|line| format!(":{line}")).unwrap_or_default();
         match &self.verdict {
-            Verdict::Ok { steps, events, simulated_us } => {
+            FileVerdict::Ok { steps, events, simulated_us } => {
                 writeln!(out, "ok      {file}: {steps} steps, {events} events, {} simulated", Time(*simulated_us))?;
             }
-            Verdict::Failed { failures } => failures.iter().try_for_each(|Failure { line, text, at_us }| {
-                writeln!(out, "FAILED  {file}{}: {text} (at {})", place(line), Time(*at_us))
-            })?,
-            Verdict::Error { errors } => errors.iter().try_for_each(|error| writeln!(out, "ERROR   {error}"))?,
+            FileVerdict::Failed { failures } => {
+                failures.iter().try_for_each(|CheckFailure { line, text, at_us }| {
+                    writeln!(out, "FAILED  {file}{}: {text} (at {})", place(line), Time(*at_us))
+                })?
+            }
+            FileVerdict::Error { errors } => errors.iter().try_for_each(|error| writeln!(out, "ERROR   {error}"))?,
         }
         let mut warnings = self.warnings.iter();
         warnings.try_for_each(|Warning { line, text }| writeln!(out, "warning {file}{}: {text}", place(line)))
     }
 }
 
-fn check(file: &str) -> (Verdict, Vec<Warning>) {
+fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     let loaded = match load(file) {
         Ok(loaded) => loaded,
-        Err(errors) => return (Verdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
+        Err(errors) => return (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
     };
     let mut warnings: Vec<Warning> = texts_that_name_servers(&loaded.parsed).collect();
     let impossible = Logs::of_start(&loaded.parsed.scenario).and_then(|logs| logs.run().err());
@@ -135,12 +137,12 @@ fn check(file: &str) -> (Verdict, Vec<Warning>) {
     let (world, mut failures) = (run.world(), failures(&run, &lines));
     if !is_over {
         let text = format!("not at its last step after {MOST_EVENTS} events");
-        failures.push(Failure { line: None, text, at_us: world.now().0 });
+        failures.push(CheckFailure { line: None, text, at_us: world.now().0 });
     }
     let verdict = if failures.is_empty() {
-        Verdict::Ok { steps: run.steps_done(), events: world.events(), simulated_us: world.now().0 }
+        FileVerdict::Ok { steps: run.steps_done(), events: world.events(), simulated_us: world.now().0 }
     } else {
-        Verdict::Failed { failures }
+        FileVerdict::Failed { failures }
     };
     warnings.extend(warnings_of(&run, &lines));
     (verdict, warnings)
@@ -165,8 +167,8 @@ pub fn texts_that_name_servers(parsed: &Parsed) -> impl Iterator<Item = Warning>
     })
 }
 
-fn failures(run: &Run, lines: &Lines) -> Vec<Failure> {
-    let expected = run.failures().iter().map(|failure| Failure {
+fn failures(run: &Run, lines: &Lines) -> Vec<CheckFailure> {
+    let expected = run.failures().iter().map(|failure| CheckFailure {
         line: Some(match failure.action {
             Some(action) => lines.action(failure.step, action),
             None => lines.trigger(failure.step),
@@ -177,7 +179,7 @@ fn failures(run: &Run, lines: &Lines) -> Vec<Failure> {
     let violations = run.unexpected_violations().into_iter().map(|Unexpected { property, at, facts }| {
         let (title, name) = (title(property), property.name());
         let text = format!("{title} is violated: {facts} If the scenario is about this, add: expect violated {name}");
-        Failure { line: None, text, at_us: at.0 }
+        CheckFailure { line: None, text, at_us: at.0 }
     });
     expected.chain(violations).collect()
 }

@@ -114,7 +114,7 @@ fn nearest(word: &str, words: impl Iterator<Item = String>) -> Option<String> {
 }
 
 /// A part of a command line: a word, or an option with its value.
-struct Part {
+struct CommandLinePart {
     /// `--until`; `None` for a word.
     option: Option<String>,
     tokens: Vec<OsString>,
@@ -152,12 +152,12 @@ fn arrange(program: &Command, line: impl IntoIterator<Item = OsString>) -> (Vec<
 }
 
 /// Splits a command line into words and options with their values.
-fn split(program: &Command, line: impl Iterator<Item = OsString>) -> Vec<Part> {
+fn split(program: &Command, line: impl Iterator<Item = OsString>) -> Vec<CommandLinePart> {
     let (mut line, mut parts, mut only_words) = (line.peekable(), Vec::new(), false);
     while let Some(mut token) = line.next() {
         let text = token.to_string_lossy().into_owned();
         if only_words || !text.starts_with('-') || text == "-" {
-            parts.push(Part { option: None, tokens: vec![token] });
+            parts.push(CommandLinePart { option: None, tokens: vec![token] });
             continue;
         }
         only_words = text == "--";
@@ -174,7 +174,7 @@ fn split(program: &Command, line: impl Iterator<Item = OsString>) -> Vec<Part> {
             }
         }
         tokens.insert(0, token);
-        parts.push(Part { option: Some(option.to_owned()), tokens });
+        parts.push(CommandLinePart { option: Some(option.to_owned()), tokens });
     }
     parts
 }

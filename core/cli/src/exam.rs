@@ -31,7 +31,7 @@ pub struct Exam {
     seed: u32,
     /// Set the format
     #[arg(long = "as", value_name = "FORMAT", default_value = "text")]
-    format: Format,
+    format: ExamFormat,
     /// Print the questions and their key as JSON
     #[arg(long, conflicts_with = "format")]
     json: bool,
@@ -48,7 +48,7 @@ pub struct Exam {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum Format {
+enum ExamFormat {
     /// The questions as plain text
     Text,
     /// The key as plain text
@@ -76,29 +76,30 @@ impl Exam {
             }
             _ if self.json => {
                 let page = page()?;
-                let questions: Vec<Value> = sheet.questions().iter().map(|question| data(question, &page)).collect();
+                let questions: Vec<Value> =
+                    sheet.questions().iter().map(|question| question_json(question, &page)).collect();
                 let all = json!({ "exam": exam.link(), "sheet": sheet.name(), "rules": RULES, "questions": questions });
                 format!("{all}\n")
             }
-            (_, Format::Text) => {
-                let questions: String = numbered().map(|(question, number)| asked(number, &question)).collect();
+            (_, ExamFormat::Text) => {
+                let questions: String = numbered().map(|(question, number)| question_text(number, &question)).collect();
                 format!("Questions about Raft, sheet {}\n\n{RULES}\n{questions}", sheet.name())
             }
-            (_, Format::TextKey) => {
+            (_, ExamFormat::TextKey) => {
                 let page = page()?;
-                let answers: String = numbered().map(|(question, number)| answered(number, &question, &page)).collect();
+                let answers: String = numbered().map(|(question, number)| key_text(number, &question, &page)).collect();
                 format!("Key, sheet {} of {}\n{answers}", sheet.name(), exam.link())
             }
-            (_, Format::Sheet) => exam_files::sheet(&sheet),
-            (_, Format::Key) => exam_files::key(&exam, &sheet, &page()?),
-            (_, Format::Moodle) => exam_files::moodle(&sheet, &page()?),
+            (_, ExamFormat::Sheet) => exam_files::sheet(&sheet),
+            (_, ExamFormat::Key) => exam_files::key(&exam, &sheet, &page()?),
+            (_, ExamFormat::Moodle) => exam_files::moodle(&sheet, &page()?),
         };
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }
 }
 
-fn asked(number: usize, question: &Question) -> String {
+fn question_text(number: usize, question: &Question) -> String {
     let indexes: String = (1..=question.columns()).map(|index| format!("{index:>3}")).collect();
     let mut text = format!("\n{number}. {}\n   index{indexes}\n", question.text);
     for row in &question.logs.servers {
@@ -111,7 +112,7 @@ fn asked(number: usize, question: &Question) -> String {
     text
 }
 
-fn answered(number: usize, question: &Question, page: &str) -> String {
+fn key_text(number: usize, question: &Question, page: &str) -> String {
     let right = question.right();
     let mut text = format!("\n{number}. {}. {}\n   {}\n", letter(right), question.choices[right].text, question.reason);
     for (place, choice) in question.choices.iter().enumerate() {
@@ -127,7 +128,7 @@ fn answered(number: usize, question: &Question, page: &str) -> String {
     text + &format!("   {page}{}\n", proof_link(question))
 }
 
-fn data(question: &Question, page: &str) -> Value {
+fn question_json(question: &Question, page: &str) -> Value {
     let logs = question.logs.servers.iter().map(|row| row.log.iter().map(|term| term.0).collect::<Vec<_>>());
     let choice = |(place, choice): (usize, &Choice)| {
         let names: Vec<&str> = choice.mistakes.iter().map(|mistake| mistake.name()).collect();

@@ -110,12 +110,12 @@ impl Explore {
         let goal = self.goal(&start)?;
         let (began, here) = (Instant::now(), ThreadTime::now());
         let seeds = self.seeds.clone().unwrap_or(0..u64::MAX);
-        let shared = Shared {
+        let shared = SharedSearch {
             next: AtomicU64::new(seeds.start),
             end: seeds.end,
             lowest: AtomicU64::new(u64::MAX),
             spent: AtomicU64::new(0),
-            sum: Mutex::new(Sum::default()),
+            sum: Mutex::new(SearchTotals::default()),
         };
         std::thread::scope(|scope| {
             for _ in 0..threads(self.jobs) {
@@ -218,7 +218,7 @@ fn protocol(name: &str) -> Result<Protocol, String> {
 }
 
 /// The state that all threads share.
-struct Shared {
+struct SharedSearch {
     /// The next seed.
     next: AtomicU64,
     /// The seed after the last one.
@@ -227,11 +227,11 @@ struct Shared {
     lowest: AtomicU64,
     /// The events of all seeds.
     spent: AtomicU64,
-    sum: Mutex<Sum>,
+    sum: Mutex<SearchTotals>,
 }
 
 #[derive(Default)]
-struct Sum {
+struct SearchTotals {
     progress: Progress,
     /// The number of seeds that were tried.
     seeds: u64,
@@ -240,7 +240,7 @@ struct Sum {
     found: Option<(u64, Minimiser)>,
 }
 
-impl Shared {
+impl SharedSearch {
     fn work(&self, search: &Explore, start: &Start, goal: &Goal, began: Instant) {
         let here = ThreadTime::now();
         let late = || search.is_late(self.spent.load(Ordering::Relaxed), began, here);

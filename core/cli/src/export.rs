@@ -32,7 +32,7 @@ pub struct Export {
     json: bool,
     /// Choose the picture, with --as svg
     #[arg(long, default_value = "spacetime")]
-    view: View,
+    view: SvgView,
     /// Start at this simulated time
     #[arg(long, value_name = "TIME", value_parser = time, default_value = "0ms")]
     from: Time,
@@ -71,7 +71,7 @@ pub enum Format {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum View {
+enum SvgView {
     /// Space-time diagram
     Spacetime,
     /// Logs of all servers
@@ -122,12 +122,12 @@ impl Export {
             (Format::Shiviz, _) => export::shiviz(excerpt),
             (Format::Transcript, _) => export::transcript(excerpt, self.all),
             (Format::Json, _) => export::json(excerpt),
-            (_, View::Spacetime) => export::space_time(excerpt),
-            (_, View::Log) => export::log(excerpt),
-            (_, View::Ring) => export::ring(excerpt),
-            (_, View::History) => export::history(excerpt),
-            (_, View::Metrics) => export::metrics(excerpt),
-            (_, View::Moving) => export::moving(excerpt, self.slower()),
+            (_, SvgView::Spacetime) => export::space_time(excerpt),
+            (_, SvgView::Log) => export::log(excerpt),
+            (_, SvgView::Ring) => export::ring(excerpt),
+            (_, SvgView::History) => export::history(excerpt),
+            (_, SvgView::Metrics) => export::metrics(excerpt),
+            (_, SvgView::Moving) => export::moving(excerpt, self.slower()),
         }
     }
 

@@ -47,22 +47,22 @@ fn encoding(name: &str) -> Result<&'static Encoding, &'static str> {
 
 /// A row of the results for programs.
 #[derive(Serialize)]
-struct Graded {
+struct GradedRow {
     number: usize,
     name: String,
     verdict: &'static str,
     solved_at_us: Option<u64>,
     reason: String,
     same_run_as: Vec<String>,
-    answers: Vec<Answer>,
+    answers: Vec<StudentAnswer>,
     explanations: Vec<String>,
     #[serde(flatten)]
-    marks: Option<Marks>,
+    marks: Option<ExamMarks>,
 }
 
 /// The additional fields for the sheet of an exam.
 #[derive(Serialize)]
-struct Marks {
+struct ExamMarks {
     sheet: u32,
     points: usize,
     misconceptions: BTreeMap<&'static str, usize>,
@@ -70,7 +70,7 @@ struct Marks {
 
 /// A student's answer to a question of the exercise.
 #[derive(Serialize)]
-struct Answer {
+struct StudentAnswer {
     question: String,
     answer: String,
 }
@@ -112,8 +112,8 @@ impl Grade {
     }
 }
 
-fn graded(results: &Results, row: usize, result: &Row) -> Graded {
-    Graded {
+fn graded(results: &Results, row: usize, result: &Row) -> GradedRow {
+    GradedRow {
         number: row + 1,
         name: result.name.clone(),
         verdict: result.word(),
@@ -125,7 +125,7 @@ fn graded(results: &Results, row: usize, result: &Row) -> Graded {
         same_run_as: results.same_run(row),
         answers: answers(results, result).collect(),
         explanations: result.written.explanations.clone(),
-        marks: result.marks.as_ref().map(|marks| Marks {
+        marks: result.marks.as_ref().map(|marks| ExamMarks {
             sheet: marks.sheet.student,
             points: marks.points,
             misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
@@ -134,9 +134,9 @@ fn graded(results: &Results, row: usize, result: &Row) -> Graded {
 }
 
 /// Returns the answers of a student, without the questions that the student left open.
-fn answers(results: &Results, row: &Row) -> impl Iterator<Item = Answer> {
+fn answers(results: &Results, row: &Row) -> impl Iterator<Item = StudentAnswer> {
     let all = results.questions().iter().zip(&row.written.answers).filter(|(_, answer)| !answer.is_empty());
-    all.map(|(question, answer)| Answer { question: question.clone(), answer: answer.clone() })
+    all.map(|(question, answer)| StudentAnswer { question: question.clone(), answer: answer.clone() })
 }
 
 fn print(results: &Results, out: &mut Output) -> std::io::Result<()> {
@@ -148,7 +148,7 @@ fn print(results: &Results, out: &mut Output) -> std::io::Result<()> {
             same if result.marks.is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
             same => writeln!(out, "; same run as {}", same.join(", "))?,
         }
-        for Answer { question, answer } in answers(results, result) {
+        for StudentAnswer { question, answer } in answers(results, result) {
             writeln!(out, "{:<12}\"{question}\" {answer}", "")?;
         }
         for explanation in &result.written.explanations {

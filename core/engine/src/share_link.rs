@@ -291,7 +291,7 @@ impl View {
 
 /// The forms of links, with their prefixes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Form {
+enum LinkForm {
     Deflated,
     Short,
     Demo,
@@ -312,18 +312,18 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
     };
     let (form, rest) = form_of(&fragment)?;
     match form {
-        Form::Deflated => packed(rest, inflate),
-        Form::Short => packed(rest, short::unpack),
-        Form::Demo => demo(rest),
-        Form::Src => src(rest),
-        Form::Text => text(rest),
+        LinkForm::Deflated => packed(rest, inflate),
+        LinkForm::Short => packed(rest, short::unpack),
+        LinkForm::Demo => demo(rest),
+        LinkForm::Src => src(rest),
+        LinkForm::Text => text(rest),
     }
 }
 
 /// Returns true if a link lacks its end. This does not unpack the scenario, if the form allows it.
 pub(crate) fn is_cut(link: &str) -> bool {
     let result = match form_of(fragment_of(link.trim_matches(is_blank))) {
-        Ok((Form::Short, rest)) => plain_parts(rest).and_then(|(payload, _)| short::letters(&payload)).map(|_| ()),
+        Ok((LinkForm::Short, rest)) => plain_parts(rest).and_then(|(payload, _)| short::letters(&payload)).map(|_| ()),
         _ => decode(link).map(|_| ()),
     };
     matches!(result, Err(LinkError::Cut | LinkError::View { .. }))
@@ -350,13 +350,13 @@ fn fragment_of(link: &str) -> &str {
     }
 }
 
-fn form_of(fragment: &str) -> Result<(Form, &str), LinkError> {
-    const FORMS: [(&str, Form); 5] = [
-        ("s2.", Form::Short),
-        ("s1.", Form::Deflated),
-        ("demo=", Form::Demo),
-        ("src=", Form::Src),
-        ("text=", Form::Text),
+fn form_of(fragment: &str) -> Result<(LinkForm, &str), LinkError> {
+    const FORMS: [(&str, LinkForm); 5] = [
+        ("s2.", LinkForm::Short),
+        ("s1.", LinkForm::Deflated),
+        ("demo=", LinkForm::Demo),
+        ("src=", LinkForm::Src),
+        ("text=", LinkForm::Text),
     ];
     let fragment = fragment.trim_start_matches(is_blank);
     if let Some((rest, form)) = FORMS.iter().find_map(|(head, form)| Some((fragment.strip_prefix(head)?, *form))) {

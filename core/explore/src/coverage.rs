@@ -21,14 +21,14 @@ const BITS: usize = 1 << 15;
 
 /// An approximate set of numbers.
 #[derive(Clone, Debug)]
-struct Seen {
+struct SeenNumbers {
     bits: Box<[u64]>,
     count: u64,
 }
 
-impl Seen {
-    fn new() -> Seen {
-        Seen { bits: alloc::vec![0; BITS / 64].into(), count: 0 }
+impl SeenNumbers {
+    fn new() -> SeenNumbers {
+        SeenNumbers { bits: alloc::vec![0; BITS / 64].into(), count: 0 }
     }
 
     /// Adds a number. Returns true if it is new.
@@ -47,13 +47,13 @@ impl Seen {
 /// Everything that the search has seen.
 #[derive(Clone, Debug)]
 pub(crate) struct Coverage {
-    ways: Seen,
-    states: Seen,
+    ways: SeenNumbers,
+    states: SeenNumbers,
 }
 
 /// The novelty of a moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum News {
+pub(crate) enum Novelty {
     None,
     /// A new abstract state.
     State,
@@ -63,7 +63,7 @@ pub(crate) enum News {
 
 impl Coverage {
     pub(crate) fn new() -> Coverage {
-        Coverage { ways: Seen::new(), states: Seen::new() }
+        Coverage { ways: SeenNumbers::new(), states: SeenNumbers::new() }
     }
 
     /// Returns the numbers of transitions and states.
@@ -72,19 +72,19 @@ impl Coverage {
     }
 
     /// Adds a world and the marks that led to it, and clears the marks.
-    pub(crate) fn look(&mut self, world: &World, marks: &mut Marks) -> News {
-        let mut news = News::None;
+    pub(crate) fn look(&mut self, world: &World, marks: &mut Marks) -> Novelty {
+        let mut news = Novelty::None;
         for place in 0..marks.made.len() {
             let (server, mark) = marks.made[place];
             let before =
                 marks.made[..place].iter().rev().find(|(other, _)| *other == server).map_or(0, |(_, mark)| *mark);
             if self.ways.add(mix(before).wrapping_add(mark)) {
-                news = News::Way;
+                news = Novelty::Way;
             }
         }
         marks.made.clear();
-        if self.states.add(abstract_state(world)) && news == News::None {
-            news = News::State;
+        if self.states.add(abstract_state(world)) && news == Novelty::None {
+            news = Novelty::State;
         }
         news
     }
@@ -108,9 +108,9 @@ fn abstract_state(world: &World) -> u64 {
         }
     }
     let committed = world.checker().committed();
-    let among = Among { newest, best, truth, committed };
+    let among = ClusterMaxima { newest, best, truth, committed };
     // The sum does not depend on the order of the servers.
-    let sum = servers.iter().map(|server| one(server, &among)).fold(0u64, u64::wrapping_add);
+    let sum = servers.iter().map(|server| abstract_server(server, &among)).fold(0u64, u64::wrapping_add);
     let old = world.network().held.iter().any(|flight| match &flight.parcel {
         Parcel::Raft(envelope) => envelope.term < newest,
         _ => false,
@@ -153,7 +153,7 @@ impl Bits {
 }
 
 /// The values with which each server is compared.
-struct Among<'a> {
+struct ClusterMaxima<'a> {
     newest: Term,
     /// The end of the most up-to-date log.
     best: Position,
@@ -161,8 +161,8 @@ struct Among<'a> {
     committed: Index,
 }
 
-fn one(server: &Server, among: &Among<'_>) -> u64 {
-    let Among { newest, best, truth, committed } = *among;
+fn abstract_server(server: &Server, among: &ClusterMaxima<'_>) -> u64 {
+    let ClusterMaxima { newest, best, truth, committed } = *among;
     let mut bits = Bits(1);
     let process = server.process();
     let last = server.log().last();

@@ -36,7 +36,7 @@ pub struct Minimiser {
     found: Option<Schedule>,
     /// The result of the first attempt.
     first: Option<Schedule>,
-    stage: Stage,
+    stage: MinimiserStage,
     changed: bool,
     tests: u64,
     events: u64,
@@ -67,7 +67,7 @@ impl Schedule {
 
 /// The next part to remove.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Stage {
+enum MinimiserStage {
     /// Use fewer servers.
     Servers { nth: usize },
     /// Remove this number of operations from this position on.
@@ -93,7 +93,7 @@ impl Minimiser {
             now: now.clone(),
             found: None,
             first: None,
-            stage: Stage::Servers { nth: 0 },
+            stage: MinimiserStage::Servers { nth: 0 },
             changed: false,
             tests: 0,
             events: 0,
@@ -108,10 +108,10 @@ impl Minimiser {
     /// Continues for about this number of events. Returns true if the schedule is minimal.
     pub fn run(&mut self, events: u64) -> bool {
         let until = self.events + events;
-        while self.stage != Stage::Done && self.events < until {
+        while self.stage != MinimiserStage::Done && self.events < until {
             self.stage = self.next(self.stage);
         }
-        self.stage == Stage::Done
+        self.stage == MinimiserStage::Done
     }
 
     /// Returns the remaining operations.
@@ -152,19 +152,19 @@ impl Minimiser {
         }
     }
 
-    fn next(&mut self, stage: Stage) -> Stage {
+    fn next(&mut self, stage: MinimiserStage) -> MinimiserStage {
         match stage {
-            Stage::Servers { nth } => self.fewer_servers(nth),
-            Stage::Ops { size, at } => self.fewer_ops(size, at),
-            Stage::Words { at, nth } => self.simpler_words(at, nth),
-            Stage::Times { at, nth } => self.shorter_times(at, nth),
-            Stage::Setup { nth } => self.smaller_setup(nth),
-            Stage::Done => Stage::Done,
+            MinimiserStage::Servers { nth } => self.fewer_servers(nth),
+            MinimiserStage::Ops { size, at } => self.fewer_ops(size, at),
+            MinimiserStage::Words { at, nth } => self.simpler_words(at, nth),
+            MinimiserStage::Times { at, nth } => self.shorter_times(at, nth),
+            MinimiserStage::Setup { nth } => self.smaller_setup(nth),
+            MinimiserStage::Done => MinimiserStage::Done,
         }
     }
 
     /// Replaces one server by another. This needs the operations of both, so it comes first.
-    fn fewer_servers(&mut self, nth: usize) -> Stage {
+    fn fewer_servers(&mut self, nth: usize) -> MinimiserStage {
         let Schedule { scenario, ops, tail } = &self.now;
         let (fewer, tail) = (if self.from.is_some() { None } else { fewer_servers(scenario, ops, nth) }, *tail);
         let Some(fewer) = fewer else {
@@ -175,22 +175,22 @@ impl Minimiser {
         };
         let fewer = fewer.map(|(scenario, ops)| Schedule { scenario: Arc::new(scenario), ops, tail });
         match fewer.is_some_and(|fewer| self.accept(fewer)) {
-            true => Stage::Servers { nth: 0 },
-            false => Stage::Servers { nth: nth + 1 },
+            true => MinimiserStage::Servers { nth: 0 },
+            false => MinimiserStage::Servers { nth: nth + 1 },
         }
     }
 
-    fn all_ops(&self) -> Stage {
-        Stage::Ops { size: self.now.ops.len().max(1), at: 0 }
+    fn all_ops(&self) -> MinimiserStage {
+        MinimiserStage::Ops { size: self.now.ops.len().max(1), at: 0 }
     }
 
     /// Removes operations by delta debugging: halves, quarters, and so on, down to single operations.
-    fn fewer_ops(&mut self, size: usize, at: usize) -> Stage {
+    fn fewer_ops(&mut self, size: usize, at: usize) -> MinimiserStage {
         let Schedule { scenario, ops, tail } = self.now.clone();
         if at >= ops.len() {
             return match size {
-                0 | 1 => Stage::Words { at: 0, nth: 0 },
-                _ => Stage::Ops { size: size / 2, at: 0 },
+                0 | 1 => MinimiserStage::Words { at: 0, nth: 0 },
+                _ => MinimiserStage::Ops { size: size / 2, at: 0 },
             };
         }
         let end = (at + size).min(ops.len());
@@ -208,65 +208,65 @@ impl Minimiser {
         }
         match gone {
             // An operation that this one needed may be removable now.
-            true if size == 1 => Stage::Ops { size, at: at.saturating_sub(1) },
-            true => Stage::Ops { size, at },
-            false => Stage::Ops { size, at: end },
+            true if size == 1 => MinimiserStage::Ops { size, at: at.saturating_sub(1) },
+            true => MinimiserStage::Ops { size, at },
+            false => MinimiserStage::Ops { size, at: end },
         }
     }
 
-    fn simpler_words(&mut self, at: usize, nth: usize) -> Stage {
-        let Some(op) = self.now.ops.get(at) else { return Stage::Times { at: 0, nth: 0 } };
+    fn simpler_words(&mut self, at: usize, nth: usize) -> MinimiserStage {
+        let Some(op) = self.now.ops.get(at) else { return MinimiserStage::Times { at: 0, nth: 0 } };
         let scenario = &self.now.scenario;
         let ids: Vec<ServerId> = scenario.servers.iter().chain(&scenario.spares).copied().collect();
         let Some(action) = simpler(&op.action, &ids).into_iter().nth(nth) else {
-            return Stage::Words { at: at + 1, nth: 0 };
+            return MinimiserStage::Words { at: at + 1, nth: 0 };
         };
         let mut simpler = self.now.clone();
         simpler.ops[at].action = action;
         let before = simpler.ops.len();
         if self.accept(simpler) {
             let at = if self.now.ops.len() < before { 0 } else { at };
-            return Stage::Words { at, nth: 0 };
+            return MinimiserStage::Words { at, nth: 0 };
         }
-        Stage::Words { at, nth: nth + 1 }
+        MinimiserStage::Words { at, nth: nth + 1 }
     }
 
-    fn shorter_times(&mut self, at: usize, nth: usize) -> Stage {
-        let Some(wait) = self.now.ops.get(at).map(|op| op.wait) else { return Stage::Setup { nth: 0 } };
+    fn shorter_times(&mut self, at: usize, nth: usize) -> MinimiserStage {
+        let Some(wait) = self.now.ops.get(at).map(|op| op.wait) else { return MinimiserStage::Setup { nth: 0 } };
         let Some(short) = SHORT.get(nth).filter(|short| **short < wait) else {
-            return Stage::Times { at: at + 1, nth: 0 };
+            return MinimiserStage::Times { at: at + 1, nth: 0 };
         };
         let mut shorter = self.now.clone();
         shorter.ops[at].wait = *short;
         match self.accept(shorter) {
-            true => Stage::Times { at: at + 1, nth: 0 },
-            false => Stage::Times { at, nth: nth + 1 },
+            true => MinimiserStage::Times { at: at + 1, nth: 0 },
+            false => MinimiserStage::Times { at, nth: nth + 1 },
         }
     }
 
-    fn smaller_setup(&mut self, nth: usize) -> Stage {
+    fn smaller_setup(&mut self, nth: usize) -> MinimiserStage {
         let Schedule { scenario, ops, tail } = &self.now;
         let (smaller, tail) = (if self.from.is_some() { None } else { without(scenario, ops, nth) }, *tail);
         let Some(smaller) = smaller else { return self.next_round() };
         let smaller = smaller.map(|scenario| Schedule { scenario: Arc::new(scenario), ops: ops.clone(), tail });
         match smaller.is_some_and(|smaller| self.accept(smaller)) {
-            true => Stage::Setup { nth },
-            false => Stage::Setup { nth: nth + 1 },
+            true => MinimiserStage::Setup { nth },
+            false => MinimiserStage::Setup { nth: nth + 1 },
         }
     }
 
     /// Starts another round if a part was removed. Otherwise starts the second attempt if servers were removed, or
     /// keeps the better of both results.
-    fn next_round(&mut self) -> Stage {
+    fn next_round(&mut self) -> MinimiserStage {
         if core::mem::take(&mut self.changed) {
-            return Stage::Servers { nth: 0 };
+            return MinimiserStage::Servers { nth: 0 };
         }
         if let Some(found) = self.found.take() {
             self.first = Some(core::mem::replace(&mut self.now, found));
             return self.all_ops();
         }
         self.now = self.best().clone();
-        Stage::Done
+        MinimiserStage::Done
     }
 
     /// Accepts a schedule if it violates the same safety property. Removes its impossible operations.

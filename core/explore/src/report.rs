@@ -40,7 +40,7 @@ fn numbered(ops: &[Op]) -> Vec<Op> {
 }
 
 fn scenario_of(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &Goal) -> Scenario {
-    let told = tell(start, ops, tail);
+    let told = story_of(start, ops, tail);
     let begin = start.now();
     let mut steps: Vec<Step> = Vec::new();
     for (place, op) in ops.iter().enumerate() {
@@ -62,7 +62,7 @@ fn scenario_of(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &G
     if setup.steps.is_empty() {
         (all.title, all.about) = opening(setup, told.broken);
     }
-    expecting_all(together(all, setup.steps.len()))
+    expecting_all(merge_steps(all, setup.steps.len()))
 }
 
 /// Returns an expectation of each violation.
@@ -98,16 +98,16 @@ fn opening(setup: &Scenario, broken: Option<SafetyProperty>) -> (String, Vec<Str
 }
 
 /// The events that lead to the result.
-struct Told {
+struct ScheduleStory {
     /// The notes, each with the position of its operation.
     notes: Vec<(usize, String)>,
     broken: Option<SafetyProperty>,
     end: Option<String>,
 }
 
-fn tell(start: &World, ops: &[Op], tail: Time) -> Told {
+fn story_of(start: &World, ops: &[Op], tail: Time) -> ScheduleStory {
     let (mut world, mut trace) = (start.clone(), Trace::new());
-    let mut told = Told { notes: Vec::new(), broken: None, end: None };
+    let mut told = ScheduleStory { notes: Vec::new(), broken: None, end: None };
     let pass = |world: &mut World, trace: &mut Trace, time: Time| {
         let until = world.now() + time;
         world.step_until(until, usize::MAX, trace);
@@ -129,7 +129,7 @@ fn tell(start: &World, ops: &[Op], tail: Time) -> Told {
     told
 }
 
-impl Told {
+impl ScheduleStory {
     fn hear(&mut self, place: usize, record: &Record) {
         let matters = match &record.what {
             What::Decided(_, note) => matches!(note, Note::Leads { .. } | Note::Commits { .. }),
@@ -147,7 +147,7 @@ impl Told {
 }
 
 /// Merges steps of the same time where this changes nothing.
-fn together(scenario: Scenario, from: usize) -> Scenario {
+fn merge_steps(scenario: Scenario, from: usize) -> Scenario {
     let mut best = scenario;
     let mut at = from + 1;
     while at < best.steps.len() {

@@ -13,7 +13,7 @@ use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{Action, Protocol, Scenario};
 
 use super::Minimiser;
-use super::coverage::{Coverage, News};
+use super::coverage::{Coverage, Novelty};
 use super::play::{Goal, Op, Play};
 use super::setup::{Start, anywhere};
 use super::walk::Walk;
@@ -48,7 +48,7 @@ pub struct Explorer {
     blind: bool,
     chance: Chance,
     trace: Trace,
-    phase: Option<Phase>,
+    phase: Option<SearchPhase>,
     /// The world of the previous walk. The next walk uses its memory.
     spare: Option<World>,
     progress: Progress,
@@ -88,15 +88,15 @@ pub struct Found {
 }
 
 /// One starting world, with everything seen from it.
-struct Phase {
+struct SearchPhase {
     scenario: Arc<Scenario>,
-    moments: Vec<Moment>,
+    moments: Vec<StoredMoment>,
     coverage: Coverage,
     until: u64,
 }
 
 /// A stored moment.
-struct Moment {
+struct StoredMoment {
     world: World,
     budget: Budget,
     /// The operations since the start.
@@ -206,7 +206,7 @@ impl Explorer {
         }
     }
 
-    fn begin(&mut self) -> Phase {
+    fn begin(&mut self) -> SearchPhase {
         self.progress.worlds += 1;
         let (scenario, world) = match &self.start {
             Start::Anywhere(bugs) => {
@@ -224,8 +224,8 @@ impl Explorer {
             }
         };
         let until = self.progress.events + PHASE;
-        let moments = alloc::vec![Moment { world, budget: self.budget, trail: None, taken: 0 }];
-        Phase { scenario, moments, coverage: Coverage::new(), until }
+        let moments = alloc::vec![StoredMoment { world, budget: self.budget, trail: None, taken: 0 }];
+        SearchPhase { scenario, moments, coverage: Coverage::new(), until }
     }
 
     /// Executes one walk.
@@ -265,9 +265,9 @@ impl Explorer {
                 continue;
             }
             let keep = match phase.coverage.look(&play.world, &mut trace.marks) {
-                News::Way => true,
-                News::State => walk.chance.once_in(ONE_STATE_IN),
-                News::None => false,
+                Novelty::Way => true,
+                Novelty::State => walk.chance.once_in(ONE_STATE_IN),
+                Novelty::None => false,
             };
             if keep && budget.left(Fault::Step) > ROOM {
                 let since = core::mem::replace(&mut ops, Vec::with_capacity(16));
@@ -304,9 +304,9 @@ fn copy_of(world: &World, spare: Option<World>) -> World {
     }
 }
 
-impl Phase {
+impl SearchPhase {
     /// Returns a stored moment: of a few random ones, the one that was used least.
-    fn choose(&mut self, chance: &mut Chance) -> &Moment {
+    fn choose(&mut self, chance: &mut Chance) -> &StoredMoment {
         let place = self.one_of(3, chance, |moments, one, other| moments[one].taken < moments[other].taken);
         let moment = &mut self.moments[place];
         moment.taken += 1;
@@ -316,7 +316,7 @@ impl Phase {
     /// Stores a moment. If there are too many, it replaces one that was used often. The start is never replaced.
     fn keep(&mut self, world: &World, budget: Budget, trail: Option<Arc<Trail>>, chance: &mut Chance) {
         if self.moments.len() < MOST_MOMENTS {
-            return self.moments.push(Moment { world: world.clone(), budget, trail, taken: 0 });
+            return self.moments.push(StoredMoment { world: world.clone(), budget, trail, taken: 0 });
         }
         let place = self.one_of(3, chance, |moments, one, other| moments[one].taken > moments[other].taken);
         if place > 0 {
@@ -327,7 +327,7 @@ impl Phase {
     }
 
     /// Returns the best of a few random moments.
-    fn one_of(&self, tries: usize, chance: &mut Chance, better: fn(&[Moment], usize, usize) -> bool) -> usize {
+    fn one_of(&self, tries: usize, chance: &mut Chance, better: fn(&[StoredMoment], usize, usize) -> bool) -> usize {
         let count = self.moments.len() as u64;
         let first = chance.below(count) as usize;
         (1..tries).fold(first, |best, _| {

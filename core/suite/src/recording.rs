@@ -38,7 +38,7 @@ pub fn read(text: &str) -> Option<Played> {
     let first: Value = serde_json::from_str(first).ok()?;
     let scenario = first.get("scenario").filter(|_| first["event"] == EVENTS[0])?;
     let scenario = parse(scenario.as_str()?).ok()?.scenario;
-    let (mut recorded, mut last) = (Recorded::default(), Time::ZERO);
+    let (mut recorded, mut last) = (RecordedPrograms::default(), Time::ZERO);
     for line in lines {
         let mut line: Value = serde_json::from_str(line).ok()?;
         match line["event"].as_str()? {
@@ -68,14 +68,14 @@ pub fn shown(played: Played) -> Scenario {
 
 /// The programs of a recording.
 #[derive(Default)]
-struct Recorded {
+struct RecordedPrograms {
     /// The server, the input and the answer of each step.
     steps: VecDeque<(String, String, Option<String>)>,
     problem: String,
     is_other: bool,
 }
 
-impl Programs for Recorded {
+impl Programs for RecordedPrograms {
     fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
         let asked = serde_json::from_str::<Value>(&protocol::line(input)).unwrap_or_default().to_string();
         let step = self.steps.pop_front().filter(|(of, known, _)| *of == server.to_string() && *known == asked);

@@ -58,7 +58,7 @@ pub fn play(scenario: &Scenario, programs: &mut dyn Programs) -> Played {
 /// Runs a scenario, and then the steps of a director.
 pub fn play_on(scenario: &Scenario, director: &mut dyn Director, programs: &mut dyn Programs) -> Played {
     let mut directed = Scenario { programs: Answers::none(), ..scenario.clone() };
-    let mut live = Live::start(&mut directed, programs);
+    let mut live = LiveRun::start(&mut directed, programs);
     let ids: Vec<ServerId> = live.run.world().servers().iter().map(|server| server.id).collect();
     let features = Feature::ALL.iter().map(|(feature, _)| *feature);
     let supports = features.filter(|feature| live.run.world().supports(*feature)).collect();
@@ -108,7 +108,7 @@ impl Director for Until {
 }
 
 /// A run whose programs answer while it goes on.
-struct Live<'p> {
+struct LiveRun<'p> {
     run: Run,
     trace: Trace,
     programs: &'p mut dyn Programs,
@@ -121,8 +121,8 @@ struct Live<'p> {
     flights: u64,
 }
 
-impl<'p> Live<'p> {
-    fn start(scenario: &mut Scenario, programs: &'p mut dyn Programs) -> Live<'p> {
+impl<'p> LiveRun<'p> {
+    fn start(scenario: &mut Scenario, programs: &'p mut dyn Programs) -> LiveRun<'p> {
         let mut trace = Trace::new();
         let (mut records, mut running) = (Vec::new(), BTreeSet::new());
         let run = loop {
@@ -133,7 +133,7 @@ impl<'p> Live<'p> {
             drop(run);
             scenario.programs.add(question.inputs, reply);
         };
-        let mut live = Live { run, trace, programs, records, recorded: 0, running, flights: 0 };
+        let mut live = LiveRun { run, trace, programs, records, recorded: 0, running, flights: 0 };
         live.record();
         live
     }

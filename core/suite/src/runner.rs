@@ -17,9 +17,9 @@ use super::schedule::Schedule;
 use super::stages::Stage;
 
 /// A test of a stage: a fixed scenario, or a search with random faults.
-pub struct Test(Kind);
+pub struct Test(TestKind);
 
-enum Kind {
+enum TestKind {
     Fixed(Box<Scenario>),
     Search(&'static Stage, Range<u64>),
 }
@@ -43,32 +43,32 @@ pub enum Verdict<F> {
 impl Test {
     /// Returns the fixed scenarios of a stage.
     pub fn fixed(stage: &Stage) -> impl Iterator<Item = Test> + '_ {
-        stage.scenarios().map(|scenario| Test(Kind::Fixed(Box::new(scenario))))
+        stage.scenarios().map(|scenario| Test(TestKind::Fixed(Box::new(scenario))))
     }
 
     /// Returns the search of a stage with these seeds.
     pub fn search(stage: &'static Stage, seeds: Range<u64>) -> Test {
-        Test(Kind::Search(stage, seeds))
+        Test(TestKind::Search(stage, seeds))
     }
 
     /// Returns true if the faults are random.
     pub fn is_search(&self) -> bool {
-        matches!(self.0, Kind::Search(..))
+        matches!(self.0, TestKind::Search(..))
     }
 
     /// Returns the numbers of its runs. A search has one run for each seed, and a fixed scenario a single run.
     pub fn runs(&self) -> Range<u64> {
         match &self.0 {
-            Kind::Fixed(_) => 0..1,
-            Kind::Search(_, seeds) => seeds.clone(),
+            TestKind::Fixed(_) => 0..1,
+            TestKind::Search(_, seeds) => seeds.clone(),
         }
     }
 
     /// Plays the run with this number. `play` connects it to the programs.
     pub fn play(&self, number: u64, play: impl FnOnce(&Scenario, &mut dyn Director) -> Answered) -> Answered {
         match &self.0 {
-            Kind::Fixed(scenario) => play(scenario, &mut Until(Time::ZERO)),
-            Kind::Search(stage, _) => {
+            TestKind::Fixed(scenario) => play(scenario, &mut Until(Time::ZERO)),
+            TestKind::Search(stage, _) => {
                 let title = format!("{} with random faults, seed {number}", stage.name);
                 let (scenario, mut schedule) = Schedule::new(&title, number, stage.faults);
                 play(&scenario, &mut schedule)
@@ -85,11 +85,11 @@ impl Test {
     ) -> (String, Verdict<F>) {
         let verdict = |run: Answered, name: &str| Verdict::of(&run, |problem| describe(&run, problem, name));
         match &self.0 {
-            Kind::Fixed(scenario) => {
+            TestKind::Fixed(scenario) => {
                 let run = runs.next().expect("the caller plays each run of a test");
                 (scenario.title.clone(), verdict(run, &scenario.title))
             }
-            Kind::Search(_, seeds) => match seeds.clone().zip(runs).find(|(_, run)| run.fails()) {
+            TestKind::Search(_, seeds) => match seeds.clone().zip(runs).find(|(_, run)| run.fails()) {
                 Some((seed, run)) => (format!("random faults, seed {seed}"), verdict(run, &format!("seed {seed}"))),
                 None => (format!("random faults, seeds {} to {}", seeds.start, seeds.end - 1), Verdict::Passed),
             },

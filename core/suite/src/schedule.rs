@@ -49,12 +49,12 @@ pub struct Schedule {
     faults: Faults,
     /// The time of the last fault.
     until: Time,
-    phase: Phase,
+    phase: SchedulePhase,
     written: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Phase {
+enum SchedulePhase {
     Wait,
     Act,
     Progress,
@@ -96,7 +96,7 @@ impl Schedule {
         if faults.reads {
             text.push_str("set reads index\n");
         }
-        let schedule = Schedule { chance, faults, until, phase: Phase::Wait, written: 0 };
+        let schedule = Schedule { chance, faults, until, phase: SchedulePhase::Wait, written: 0 };
         (parse(&text).expect("a schedule writes a valid scenario").scenario, schedule)
     }
 
@@ -192,21 +192,21 @@ impl Director for Schedule {
     fn next(&mut self, world: &World) -> Option<Step> {
         let now = world.now();
         match self.phase {
-            Phase::Wait => {
+            SchedulePhase::Wait => {
                 let gap = *self.chance.pick(&[0, 0, 5, 20, 50, 100, 300]);
-                self.phase = if now >= self.until { Phase::Progress } else { Phase::Act };
+                self.phase = if now >= self.until { SchedulePhase::Progress } else { SchedulePhase::Act };
                 Some(Step {
                     trigger: Trigger::At(now + Time::millis(gap + self.chance.below(20))),
                     actions: Vec::new(),
                 })
             }
-            Phase::Act => {
-                self.phase = Phase::Wait;
+            SchedulePhase::Act => {
+                self.phase = SchedulePhase::Wait;
                 let action = self.action(world);
                 Some(step(world, &alloc::format!("at {now} {action}")))
             }
-            Phase::Progress => {
-                self.phase = Phase::CatchUp;
+            SchedulePhase::Progress => {
+                self.phase = SchedulePhase::CatchUp;
                 let mut text = alloc::format!("at {now} heal\nset loss 0%\nset duplicate 0%\nset latency 10ms..20ms\n");
                 for (id, repair) in world.broken() {
                     text.push_str(&alloc::format!("{repair} {id}\n"));
@@ -217,26 +217,26 @@ impl Director for Schedule {
                 }
                 if !self.faults.requests {
                     // Elections come before the log: such a program answers no client yet.
-                    self.phase = Phase::Repeat(MOST_REPEATS);
+                    self.phase = SchedulePhase::Repeat(MOST_REPEATS);
                     text.push_str("expect one leader within 20s");
                     return Some(step(world, &text));
                 }
                 text.push_str(&alloc::format!("write end=1 by {LAST}\nexpect {LAST} got ok within 20s"));
                 Some(step(world, &text))
             }
-            Phase::CatchUp => {
-                self.phase = Phase::Repeat(0);
+            SchedulePhase::CatchUp => {
+                self.phase = SchedulePhase::Repeat(0);
                 let voters: Vec<String> = staying(world).map(|id| alloc::format!("{id} end = 1")).collect();
                 Some(step(world, &alloc::format!("at {now} expect {} within 25s", voters.join(" and "))))
             }
-            Phase::Repeat(MOST_REPEATS) => None,
-            Phase::Repeat(times) => {
+            SchedulePhase::Repeat(MOST_REPEATS) => None,
+            SchedulePhase::Repeat(times) => {
                 let has =
                     |id| world.server(id).and_then(Server::store).and_then(|store| store.value("end")) == Some("1");
                 if staying(world).all(has) {
                     return None;
                 }
-                self.phase = Phase::Repeat(times + 1);
+                self.phase = SchedulePhase::Repeat(times + 1);
                 Some(step(world, &alloc::format!("at {} write end=1 by {LAST}", now + BETWEEN_REPEATS)))
             }
         }

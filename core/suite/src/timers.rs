@@ -14,7 +14,7 @@ use super::records::{Record, What};
 
 /// A program since its start.
 #[derive(Default)]
-struct Watched<'r> {
+struct ProgramTimers<'r> {
     role: Option<RoleName>,
     /// The timers that run.
     timers: BTreeSet<&'r str>,
@@ -33,19 +33,19 @@ pub(crate) fn first_misfit(records: &[Record]) -> Option<String> {
         Input::Start(start) => start.voters.len() < 2,
         input => matches!(input, Input::Change { .. }),
     };
-    let mut programs: BTreeMap<ServerId, Watched> = BTreeMap::new();
+    let mut programs: BTreeMap<ServerId, ProgramTimers> = BTreeMap::new();
     steps.take_while(|(_, _, input, _)| !is_special(input)).find_map(|(at, server, input, answer)| {
         let misfit = programs.entry(server).or_default().follow(input, answer)?;
         Some(format!("at {at}, {server} {misfit}"))
     })
 }
 
-impl<'r> Watched<'r> {
+impl<'r> ProgramTimers<'r> {
     /// Follows one step, and says what does not fit after it.
     fn follow(&mut self, input: &Input, answer: &'r Answer) -> Option<&'static str> {
         let mut fired = "";
         match input {
-            Input::Start(_) => *self = Watched::default(),
+            Input::Start(_) => *self = ProgramTimers::default(),
             Input::Timer(timer) => {
                 fired = timer;
                 self.timers.remove(fired);

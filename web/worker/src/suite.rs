@@ -86,7 +86,7 @@ pub struct Tested {
 }
 
 /// A test that waits, or the reason to skip its stage.
-type Task = Result<Test, String>;
+type PendingTest = Result<Test, String>;
 
 /// The test suite.
 ///
@@ -95,7 +95,7 @@ type Task = Result<Test, String>;
 #[derive(Default)]
 pub struct Suite {
     /// Each test with the place of its stage. The first run shows which ones the program can take.
-    tasks: Option<VecDeque<(usize, Task)>>,
+    tasks: Option<VecDeque<(usize, PendingTest)>>,
 }
 
 impl Suite {
@@ -125,7 +125,7 @@ impl Suite {
 }
 
 /// Returns the tests of a program with these optional inputs, in their order.
-fn tasks(supports: &[Feature]) -> VecDeque<(usize, Task)> {
+fn tasks(supports: &[Feature]) -> VecDeque<(usize, PendingTest)> {
     let (mut fixed, mut searches) = (VecDeque::new(), Vec::new());
     for (place, stage) in STAGES.iter().enumerate() {
         match reason_to_skip(stage, supports) {

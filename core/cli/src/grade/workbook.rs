@@ -26,7 +26,7 @@ pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::E
             continue;
         }
         let mut rows: Rows = cells.rows().map(|row| row.iter().map(ToString::to_string).collect()).collect();
-        let mut sheet = Sheet { rows: &mut rows, start: cells.start().unwrap_or_default() };
+        let mut sheet = SheetCells { rows: &mut rows, start: cells.start().unwrap_or_default() };
         if let Sheets::Xlsx(book) = &mut book {
             for link in book.hyperlinks_by_sheet_name(&name)? {
                 // A sheet keeps the part after `#` apart.
@@ -51,13 +51,13 @@ pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::E
     Ok(sheets)
 }
 
-struct Sheet<'a> {
+struct SheetCells<'a> {
     rows: &'a mut Rows,
     /// The position of its first cell.
     start: (u32, u32),
 }
 
-impl Sheet<'_> {
+impl SheetCells<'_> {
     /// Adds an address to a cell.
     fn add(&mut self, (row, column): (u32, u32), address: &str) {
         let place = row.checked_sub(self.start.0).zip(column.checked_sub(self.start.1));

@@ -54,7 +54,7 @@ impl Run {
         if self.csv {
             out.write_all(csv(&samples, &summary, |seed| links.of(seed).unwrap_or_default()).as_bytes())?;
         } else if self.json {
-            writeln!(out, "{}", serde_json::to_string(&Results::new(&samples, &summary, &links))?)?;
+            writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &summary, &links))?)?;
         } else {
             out.write_all(text(&samples, &summary, &links).as_bytes())?;
         }
@@ -126,7 +126,7 @@ impl Links {
 
 /// The output for programs.
 #[derive(Serialize)]
-struct Results<'a> {
+struct SeedResults<'a> {
     total: Total<'a>,
     runs: Vec<Linked<&'a Sample>>,
 }
@@ -152,14 +152,14 @@ struct Linked<T> {
     link: Option<String>,
 }
 
-impl<'a> Results<'a> {
-    fn new(samples: &'a [Sample], summary: &'a Summary, links: &Links) -> Results<'a> {
+impl<'a> SeedResults<'a> {
+    fn new(samples: &'a [Sample], summary: &'a Summary, links: &Links) -> SeedResults<'a> {
         let worst = summary.metrics.iter().filter_map(|spread| {
             let seed = spread.worst()?.seed;
             Some(Linked { of: Worst { metric: spread.metric, seed }, link: links.of(seed) })
         });
         let runs = samples.iter().map(|run| Linked { of: run, link: links.of(run.seed) });
-        Results { total: Total { summary, worst: worst.collect() }, runs: runs.collect() }
+        SeedResults { total: Total { summary, worst: worst.collect() }, runs: runs.collect() }
     }
 }
 

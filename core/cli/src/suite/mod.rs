@@ -42,7 +42,7 @@ use crate::input::load;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
 use process::{Cluster, Limits, Pool};
-use report::{Failure, Report, Tested};
+use report::{Failure, Report, TestResult};
 
 /// The longest real time to shorten a failure.
 const SHORTENING: Duration = Duration::from_secs(20);
@@ -130,7 +130,7 @@ fn stages() -> impl TypedValueParser<Value = &'static Stage> {
 }
 
 /// A run of a stage that is over, with its real time.
-type Done = (Answered, Range<Instant>);
+type TimedRun = (Answered, Range<Instant>);
 
 impl TestSuite {
     /// Runs the stages, or one scenario, and prints the results.
@@ -176,12 +176,17 @@ impl TestSuite {
         let result = Verdict::of(&run, |problem| {
             self.failure(&run, problem, difference(&run, &self.play(&parsed.scenario)), None)
         });
-        let test = Tested { title, ms: began.elapsed().as_millis(), result };
+        let test = TestResult { title, ms: began.elapsed().as_millis(), result };
         if !self.json {
             test.print(out)?;
         }
         let ms = test.ms;
-        Ok(Report::new(vec![report::Stage { name: "replay", about: "a scenario of a file", ms, tests: vec![test] }]))
+        Ok(Report::new(vec![report::StageResult {
+            name: "replay",
+            about: "a scenario of a file",
+            ms,
+            tests: vec![test],
+        }]))
     }
 
     /// Runs the stages in their order.
@@ -201,7 +206,7 @@ impl TestSuite {
             }
             let began = Instant::now();
             let mut tests = Vec::new();
-            let mut add = |test: Tested| {
+            let mut add = |test: TestResult| {
                 if !self.json {
                     test.print(out)?;
                     out.flush()?;
@@ -214,7 +219,7 @@ impl TestSuite {
                 None => self.stage(stage, &pools, &mut add)?,
             }
             let ms = began.elapsed().as_millis();
-            stages.push(report::Stage { name: stage.name, about: stage.about, ms, tests });
+            stages.push(report::StageResult { name: stage.name, about: stage.about, ms, tests });
         }
         Ok(Report::new(stages))
     }
@@ -235,14 +240,14 @@ impl TestSuite {
         &self,
         stage: &'static Stage,
         pools: &[Option<Pool>],
-        add: &mut dyn FnMut(Tested) -> io::Result<()>,
+        add: &mut dyn FnMut(TestResult) -> io::Result<()>,
     ) -> io::Result<()> {
         let search = Test::search(stage, self.seeds.clone().unwrap_or(SEEDS));
         let tests: Vec<Test> = Test::fixed(stage).filter(|_| !self.random).chain([search]).collect();
         let runs = Mutex::new(tests.iter().flat_map(|test| test.runs().map(move |number| (test, number))).enumerate());
         let (last_needed, finished) = (AtomicUsize::new(usize::MAX), AtomicUsize::new(0));
         let shows_progress = stderr().is_terminal();
-        let work = |job: usize, results: Sender<(usize, Done)>| {
+        let work = |job: usize, results: Sender<(usize, TimedRun)>| {
             process::stay_on_a_core(job, pools.len());
             process::relax_timers();
             loop {
@@ -278,7 +283,7 @@ impl TestSuite {
     }
 
     /// Judges a test by the next runs, and shortens its failure.
-    fn judge(&self, stage: &Stage, test: &Test, done: impl Iterator<Item = Done>) -> Tested {
+    fn judge(&self, stage: &Stage, test: &Test, done: impl Iterator<Item = TimedRun>) -> TestResult {
         let (mut span, mut shortening) = (None::<Range<Instant>>, Duration::ZERO);
         let runs = done.map(|(run, time)| {
             // Several clusters run at the same time.
@@ -294,7 +299,7 @@ impl TestSuite {
             self.failure(&found.run, &found.problem, found.difference, Some(&format!("{} {name}", stage.name)))
         });
         let time = span.map_or(Duration::ZERO, |span| span.end - span.start) + shortening;
-        Tested { title, ms: time.as_millis(), result }
+        TestResult { title, ms: time.as_millis(), result }
     }
 
     fn failure(&self, run: &Answered, problem: &Problem, difference: Option<String>, name: Option<&str>) -> Failure {
@@ -336,12 +341,12 @@ fn check_start(run: &Answered) -> Result<(), String> {
     }
 }
 
-fn skipped(title: String, reason: &str) -> Tested {
-    Tested { title, ms: 0, result: Verdict::Skipped { reason: reason.to_owned() } }
+fn skipped(title: String, reason: &str) -> TestResult {
+    TestResult { title, ms: 0, result: Verdict::Skipped { reason: reason.to_owned() } }
 }
 
 /// Returns the runs in the order of their places, each as soon as it is there.
-fn in_order(mut arriving: impl Iterator<Item = (usize, Done)>) -> impl Iterator<Item = Done> {
+fn in_order(mut arriving: impl Iterator<Item = (usize, TimedRun)>) -> impl Iterator<Item = TimedRun> {
     let mut early = BTreeMap::new();
     (0..).map_while(move |place| {
         while !early.contains_key(&place) {

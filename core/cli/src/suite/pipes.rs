@@ -20,7 +20,7 @@ const SHORT: usize = if cfg!(target_os = "linux") { 4_096 } else { 512 };
 const QUICK: Duration = Duration::from_millis(20);
 
 /// The result of one attempt to read a line.
-pub enum Line {
+pub enum OutputLine {
     Text(String),
     /// The program wrote this line without an input.
     Surplus(String),
@@ -31,15 +31,15 @@ pub enum Line {
 
 /// The connection to one program.
 pub struct Pipes {
-    ends: Arc<Mutex<Ends>>,
+    ends: Arc<Mutex<PipeEnds>>,
     /// The inputs for the thread; `None` for one that is written already.
     inputs: Sender<Option<String>>,
-    answers: Receiver<Line>,
+    answers: Receiver<OutputLine>,
     /// True while the thread works on an input.
     is_busy: bool,
 }
 
-struct Ends {
+struct PipeEnds {
     stdin: ChildStdin,
     stdout: BufReader<ChildStdout>,
 }
@@ -47,7 +47,7 @@ struct Ends {
 impl Pipes {
     /// Connects to a program.
     pub fn new(stdin: ChildStdin, stdout: ChildStdout) -> Pipes {
-        let ends = Arc::new(Mutex::new(Ends { stdin, stdout: BufReader::new(stdout) }));
+        let ends = Arc::new(Mutex::new(PipeEnds { stdin, stdout: BufReader::new(stdout) }));
         let ((inputs, lines), (to_us, answers), shared) = (channel(), channel(), ends.clone());
         spawn(move || {
             lines.iter().try_for_each(|input| {
@@ -59,7 +59,7 @@ impl Pipes {
     }
 
     /// Sends an input, and returns a quick answer. [`Pipes::wait`] returns any other.
-    pub fn send(&mut self, input: String) -> Option<Line> {
+    pub fn send(&mut self, input: String) -> Option<OutputLine> {
         let mut left = Some(input);
         if !self.is_busy
             && let Some(line) = self.ends.lock().unwrap_or_else(PoisonError::into_inner).exchange_quickly(&mut left)
@@ -67,37 +67,37 @@ impl Pipes {
             return Some(line);
         }
         self.is_busy = true;
-        self.inputs.send(left).err().map(|_| Line::End)
+        self.inputs.send(left).err().map(|_| OutputLine::End)
     }
 
     /// Returns the answer if it arrives in this time.
-    pub fn wait(&mut self, time: Duration) -> Option<Line> {
+    pub fn wait(&mut self, time: Duration) -> Option<OutputLine> {
         let line = self.answers.recv_timeout(time);
         self.is_busy = matches!(line, Err(RecvTimeoutError::Timeout));
-        (!self.is_busy).then(|| line.unwrap_or(Line::End))
+        (!self.is_busy).then(|| line.unwrap_or(OutputLine::End))
     }
 }
 
-impl Ends {
+impl PipeEnds {
     /// Writes an input and reads the answer, as far as this cannot block. Takes the input if it is written.
-    fn exchange_quickly(&mut self, input: &mut Option<String>) -> Option<Line> {
+    fn exchange_quickly(&mut self, input: &mut Option<String>) -> Option<OutputLine> {
         let is_idle = || self.stdout.buffer().is_empty() && self.ready(true, Duration::ZERO) == (true, false);
         let input = input.take_if(|input| input.len() <= SHORT && is_idle())?;
         if self.stdin.write_all(input.as_bytes()).is_err() {
-            return Some(Line::End);
+            return Some(OutputLine::End);
         }
         let is_whole = |bytes: &[u8]| bytes.starts_with(b"{") && bytes.ends_with(b"\n");
         (self.is_readable(QUICK) && self.stdout.fill_buf().is_ok_and(is_whole)).then(|| read_line(&mut self.stdout))
     }
 
     /// Writes an input, and reads one line after it.
-    fn exchange(&mut self, input: Option<String>) -> Line {
+    fn exchange(&mut self, input: Option<String>) -> OutputLine {
         match input {
             Some(_) if self.has_surplus() => match read_line(&mut self.stdout) {
-                Line::Text(text) => Line::Surplus(text),
+                OutputLine::Text(text) => OutputLine::Surplus(text),
                 other => other,
             },
-            Some(input) if self.stdin.write_all(input.as_bytes()).is_err() => Line::End,
+            Some(input) if self.stdin.write_all(input.as_bytes()).is_err() => OutputLine::End,
             _ => read_line(&mut self.stdout),
         }
     }
@@ -140,7 +140,7 @@ impl Ends {
 }
 
 /// Reads the next line that is not empty.
-fn read_line(stdout: &mut impl BufRead) -> Line {
+fn read_line(stdout: &mut impl BufRead) -> OutputLine {
     loop {
         let mut bytes = Vec::new();
         match stdout.take(LONGEST_ANSWER).read_until(b'\n', &mut bytes) {
@@ -150,11 +150,11 @@ fn read_line(stdout: &mut impl BufRead) -> Line {
                     String::from_utf8(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into());
                 match text.trim_start_matches('\u{feff}').trim() {
                     "" => {}
-                    text => return Line::Text(text.to_owned()),
+                    text => return OutputLine::Text(text.to_owned()),
                 }
             }
-            Ok(read) if read as u64 == LONGEST_ANSWER => return Line::TooLong,
-            _ => return Line::End,
+            Ok(read) if read as u64 == LONGEST_ANSWER => return OutputLine::TooLong,
+            _ => return OutputLine::End,
         }
     }
 }

@@ -12,7 +12,7 @@ use raft_core::ServerId;
 use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol};
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
 
-use super::pipes::{LONGEST_ANSWER, Line, Pipes};
+use super::pipes::{LONGEST_ANSWER, OutputLine, Pipes};
 
 /// The bytes of standard error that an error shows, at most.
 const MOST_ERRORS: usize = 2_000;
@@ -40,7 +40,7 @@ pub struct Limits {
 
 /// Processes that wait for another start. To start a process can take longer than a whole run.
 #[derive(Default)]
-pub struct Pool(Mutex<VecDeque<Program>>);
+pub struct Pool(Mutex<VecDeque<ProgramProcess>>);
 
 /// The programs of one cluster.
 pub struct Cluster<'a> {
@@ -48,17 +48,17 @@ pub struct Cluster<'a> {
     limits: Limits,
     /// The processes that it may use. Without a pool, each start has a new process.
     pool: Option<&'a Pool>,
-    programs: BTreeMap<ServerId, Program>,
+    programs: BTreeMap<ServerId, ProgramProcess>,
     /// The lines of all answers, in their order.
     pub answers: Vec<String>,
-    known: Known,
+    known: AnswerCache,
 }
 
 /// The short answers by their line. More than half of all answers repeat an earlier one.
 #[derive(Default)]
-struct Known(HashMap<String, Answer>);
+struct AnswerCache(HashMap<String, Answer>);
 
-impl Known {
+impl AnswerCache {
     /// Reads the answer to an input, unless it was read before.
     fn read(&mut self, input: &Input, text: &str) -> Result<Answer, Fault> {
         if matches!(input, Input::Start(_)) || text.len() > LONGEST_KEPT {
@@ -74,10 +74,10 @@ impl Known {
 impl<'a> Cluster<'a> {
     /// Creates a cluster. No program runs yet.
     pub fn new(command: &'a [OsString], limits: Limits, pool: Option<&'a Pool>) -> Cluster<'a> {
-        Cluster { command, limits, pool, programs: BTreeMap::new(), answers: Vec::new(), known: Known::default() }
+        Cluster { command, limits, pool, programs: BTreeMap::new(), answers: Vec::new(), known: AnswerCache::default() }
     }
 
-    fn idle(&self) -> Option<Program> {
+    fn idle(&self) -> Option<ProgramProcess> {
         // The process of another server shows a program that keeps its state.
         self.pool?.0.lock().unwrap_or_else(PoisonError::into_inner).pop_front()
     }
@@ -87,7 +87,7 @@ impl Programs for Cluster<'_> {
     fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
         let to_start = matches!(input, Input::Start(_));
         if to_start {
-            let new = || Program::start(self.command).map_err(|text| Fault { kind: "does not start", text });
+            let new = || ProgramProcess::start(self.command).map_err(|text| Fault { kind: "does not start", text });
             let program = self.idle().map_or_else(new, Ok)?;
             self.programs.insert(server, program);
         }
@@ -115,7 +115,7 @@ impl Programs for Cluster<'_> {
 }
 
 /// One running program.
-struct Program {
+struct ProgramProcess {
     child: Child,
     pipes: Pipes,
     errors: Arc<Mutex<Vec<u8>>>,
@@ -186,8 +186,8 @@ pub fn name(command: &[OsString]) -> String {
     words.join(" ")
 }
 
-impl Program {
-    fn start(command: &[OsString]) -> Result<Program, String> {
+impl ProgramProcess {
+    fn start(command: &[OsString]) -> Result<ProgramProcess, String> {
         let (program, arguments) = command.split_first().ok_or("there is no program to start")?;
         let mut line = Command::new(program);
         line.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -203,7 +203,7 @@ impl Program {
         let errors = Arc::new(Mutex::new(Vec::new()));
         let tail = errors.clone();
         let reader = Some(spawn(move || keep_tail(stderr, &tail)));
-        Ok(Program { child, pipes, errors, reader, system: System::new().ok(), asked: 0, can_restart: false })
+        Ok(ProgramProcess { child, pipes, errors, reader, system: System::new().ok(), asked: 0, can_restart: false })
     }
 
     /// Gives an input to the program and waits for the answer.
@@ -216,8 +216,8 @@ impl Program {
         let mut quick = self.pipes.send(format!("{line}\n"));
         loop {
             match quick.take().or_else(|| self.pipes.wait(SLICE)) {
-                Some(Line::Text(text)) => return Ok(text),
-                Some(Line::Surplus(text)) => {
+                Some(OutputLine::Text(text)) => return Ok(text),
+                Some(OutputLine::Surplus(text)) => {
                     let text = format!(
                         "The program wrote a second line for one input. It must write exactly one line for each input, and \
                          messages for yourself to standard error.\n    second line: {}",
@@ -225,12 +225,12 @@ impl Program {
                     );
                     return Err(Fault { kind: "second answer", text });
                 }
-                Some(Line::TooLong) => {
+                Some(OutputLine::TooLong) => {
                     let text =
                         format!("The program wrote more than {LONGEST_ANSWER} bytes without an end of the line.");
                     return Err(Fault { kind: "too much output", text });
                 }
-                Some(Line::End) => return Err(self.ended(line)),
+                Some(OutputLine::End) => return Err(self.ended(line)),
                 None => self.check_memory(limits)?,
             }
             if began.elapsed() > time {
@@ -289,7 +289,7 @@ impl Program {
     }
 }
 
-impl Drop for Program {
+impl Drop for ProgramProcess {
     fn drop(&mut self) {
         end_group(self.child.id());
         RUNNING.lock().unwrap_or_else(PoisonError::into_inner).remove(&self.child.id());

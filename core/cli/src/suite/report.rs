@@ -20,12 +20,12 @@ pub struct Report {
     /// The number of tests that need an optional input which the program does not handle.
     pub skipped: usize,
     /// The stages, in their order.
-    pub stages: Vec<Stage>,
+    pub stages: Vec<StageResult>,
 }
 
 /// The results of one stage.
 #[derive(Serialize)]
-pub struct Stage {
+pub struct StageResult {
     /// Its name.
     pub name: &'static str,
     /// The part of Raft that it tests.
@@ -33,12 +33,12 @@ pub struct Stage {
     /// The real time in milliseconds. Its tests can run at the same time.
     pub ms: u128,
     /// Its tests, in their order.
-    pub tests: Vec<Tested>,
+    pub tests: Vec<TestResult>,
 }
 
 /// The result of one test.
 #[derive(Serialize)]
-pub struct Tested {
+pub struct TestResult {
     /// The title.
     pub title: String,
     /// The real time in milliseconds, from the start of its first run to the end of the last one.
@@ -73,7 +73,7 @@ pub struct Failure {
 
 impl Report {
     /// Counts the results.
-    pub fn new(stages: Vec<Stage>) -> Report {
+    pub fn new(stages: Vec<StageResult>) -> Report {
         let count = |fits: fn(&Verdict<Failure>) -> bool| {
             stages.iter().flat_map(|stage| &stage.tests).filter(|test| fits(&test.result)).count()
         };
@@ -101,7 +101,7 @@ impl Report {
                 count(|result| matches!(result, Verdict::Skipped { .. })),
                 seconds(stage.ms)
             );
-            for Tested { title, ms, result } in &stage.tests {
+            for TestResult { title, ms, result } in &stage.tests {
                 let (title, time) = (escaped(title), seconds(*ms));
                 let _ = write!(xml, "    <testcase classname=\"{}\" name=\"{title}\" time=\"{time}\"", stage.name);
                 let _ = match result {
@@ -130,7 +130,7 @@ fn escaped(text: &str) -> String {
     html_escape::encode_double_quoted_attribute(text).replace(is_forbidden, "\u{fffd}")
 }
 
-impl Tested {
+impl TestResult {
     /// Prints the line of the test.
     pub fn print(&self, out: &mut Output) -> io::Result<()> {
         match &self.result {
@@ -187,9 +187,9 @@ mod tests {
             replay: None,
             recording: None,
         };
-        let test = |title: &str, result| Tested { title: title.into(), ms: 1_500, result };
+        let test = |title: &str, result| TestResult { title: title.into(), ms: 1_500, result };
         let tests = vec![test("one", Verdict::Passed), test("two", Verdict::Failed(failure))];
-        let xml = Report::new(vec![Stage { name: "election", about: "", ms: 2_000, tests }]).junit();
+        let xml = Report::new(vec![StageResult { name: "election", about: "", ms: 2_000, tests }]).junit();
         assert!(xml.contains("tests=\"2\" failures=\"1\" skipped=\"0\" time=\"2.000\""), "{xml}");
         assert!(xml.contains("name=\"one\" time=\"1.500\"/>"), "{xml}");
         assert!(xml.contains("message=\"S1: &quot;a&quot; &lt; &quot;b&quot; &amp; \u{fffd}\""), "{xml}");

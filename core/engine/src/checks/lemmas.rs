@@ -92,7 +92,7 @@ const KEPT: usize = 8;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Lemmas {
     /// The statements of each server, in the order of servers.
-    told: Vec<Told>,
+    told: Vec<ServerClaims>,
     /// The latest committed configuration, if there is one.
     members: Option<Membership>,
     broken: Vec<BrokenLemma>,
@@ -100,7 +100,7 @@ pub(crate) struct Lemmas {
 
 /// The statements that a server sent to others.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Told {
+struct ServerClaims {
     server: ServerId,
     /// The highest term in which it voted or acknowledged entries.
     term: Term,
@@ -155,7 +155,7 @@ impl Lemmas {
     /// Records a committed configuration. The first one follows the configuration at the start.
     pub(crate) fn reconfigured(&mut self, now: Time, index: Index, start: &Membership, members: &Membership) {
         let before = self.members.as_ref().unwrap_or(start);
-        if !share(before, members) {
+        if !quorums_overlap(before, members) {
             let (before, after) = (before.all_voters(), members.all_voters());
             self.report(now, LemmaViolation::Apart { index, before, after });
         }
@@ -166,9 +166,9 @@ impl Lemmas {
         self.told.binary_search_by_key(&server, |told| told.server)
     }
 
-    fn told_by(&mut self, server: ServerId) -> &mut Told {
+    fn told_by(&mut self, server: ServerId) -> &mut ServerClaims {
         let place = self.place(server).unwrap_or_else(|place| {
-            self.told.insert(place, Told { server, term: Term(0), voted: None });
+            self.told.insert(place, ServerClaims { server, term: Term(0), voted: None });
             place
         });
         &mut self.told[place]
@@ -195,7 +195,7 @@ fn grants(envelope: &Envelope) -> bool {
 
 /// Returns true if every majority of one configuration shares a server with every majority of the other. In joint
 /// consensus this is enough for one of the two sets of voters (§6).
-fn share(one: &Membership, other: &Membership) -> bool {
+fn quorums_overlap(one: &Membership, other: &Membership) -> bool {
     let sets = |members: &Membership| [members.voters.clone(), members.outgoing.clone()];
     let others = sets(other);
     sets(one).iter().any(|a| others.iter().any(|b| !a.is_empty() && !b.is_empty() && majorities_meet(a, b)))
@@ -243,8 +243,8 @@ mod tests {
     #[test]
     fn joint_consensus_connects_disjoint_majorities() {
         let (old, both, new) = (joint("123", ""), joint("456", "123"), joint("456", ""));
-        assert!(share(&old, &both) && share(&both, &new) && share(&both, &old));
-        assert!(!share(&old, &new));
+        assert!(quorums_overlap(&old, &both) && quorums_overlap(&both, &new) && quorums_overlap(&both, &old));
+        assert!(!quorums_overlap(&old, &new));
     }
 
     #[track_caller]

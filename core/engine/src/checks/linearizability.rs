@@ -59,7 +59,7 @@ pub struct Check {
     history: Vec<Asked>,
     /// The requests for each key that is not finished, as positions in the history.
     keys: Vec<Vec<usize>>,
-    search: Option<Search>,
+    search: Option<OrderSearch>,
     order: Vec<usize>,
     most: usize,
     left: usize,
@@ -86,11 +86,11 @@ impl Check {
         let mut now = slice;
         while let Some(places) = self.keys.last() {
             let of_key = || places.iter().map(|place| &self.history[*place]);
-            let search = self.search.get_or_insert_with(|| Search::new(of_key()));
+            let search = self.search.get_or_insert_with(|| OrderSearch::new(of_key()));
             match search.run(&mut self.left, &mut now)? {
                 Ok(found) => self.order.extend(found.into_iter().map(|n| places[n])),
-                Err(End::GaveUp) => return Some(Verdict::GaveUp),
-                Err(End::NoOrder) => {
+                Err(SearchFailure::GaveUp) => return Some(Verdict::GaveUp),
+                Err(SearchFailure::NoOrder) => {
                     let all: Vec<&Asked> = of_key().collect();
                     // A short list is easier to read. A caller with small slices gets a list that is nearly minimal.
                     return Some(Verdict::Broken(shortest(&all, self.most.min(slice.saturating_mul(8)))));
@@ -107,7 +107,10 @@ impl Check {
 /// the result is only nearly minimal.
 fn shortest(history: &[&Asked], mut budget: usize) -> Vec<Asked> {
     let mut broken = |asked: &[Asked]| {
-        matches!(Search::new(asked.iter()).run(&mut budget, &mut { usize::MAX }), Some(Err(End::NoOrder)))
+        matches!(
+            OrderSearch::new(asked.iter()).run(&mut budget, &mut { usize::MAX }),
+            Some(Err(SearchFailure::NoOrder))
+        )
     };
     let mut answers: Vec<Time> = history.iter().filter_map(|asked| asked.told.as_ref().map(|(at, _)| *at)).collect();
     answers.sort_unstable();
@@ -138,26 +141,26 @@ fn beginning(history: &[&Asked], until: Time) -> Vec<Asked> {
     known.collect()
 }
 
-enum End {
+enum SearchFailure {
     NoOrder,
     GaveUp,
 }
 
 /// The progress of the search for one key.
-struct Search {
+struct OrderSearch {
     /// The operations with an answer, in the order of their requests, with their positions in the history.
     told: Vec<(usize, Asked, Time, Outcome)>,
     /// The operations without an answer.
     open: Vec<(usize, Asked)>,
     /// The branches that the search has not tried yet.
-    stack: Vec<Next>,
-    seen: BTreeSet<State>,
+    stack: Vec<UntriedBranch>,
+    seen: BTreeSet<PrefixState>,
     order: Vec<usize>,
 }
 
 /// The state after a prefix of an order.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct State {
+struct PrefixState {
     /// All answered operations before this position are in the prefix.
     low: usize,
     /// Later answered operations that are in the prefix, too.
@@ -168,14 +171,14 @@ struct State {
 }
 
 /// A branch that the search has not tried yet: a prefix, and the operation that comes next.
-struct Next {
+struct UntriedBranch {
     length: usize,
     place: Option<usize>,
-    state: State,
+    state: PrefixState,
 }
 
-impl Search {
-    fn new<'a>(history: impl Iterator<Item = &'a Asked>) -> Search {
+impl OrderSearch {
+    fn new<'a>(history: impl Iterator<Item = &'a Asked>) -> OrderSearch {
         let (mut told, mut open) = (Vec::new(), Vec::new());
         for (place, asked) in history.enumerate() {
             match asked.told.clone() {
@@ -184,15 +187,17 @@ impl Search {
             }
         }
         told.sort_by_key(|(_, asked, ..)| asked.invoked);
-        let start = State { low: 0, ahead: BTreeSet::new(), open: BTreeSet::new(), value: None };
-        let stack = vec![Next { length: 0, place: None, state: start }];
-        Search { told, open, stack, seen: BTreeSet::new(), order: Vec::new() }
+        let start = PrefixState { low: 0, ahead: BTreeSet::new(), open: BTreeSet::new(), value: None };
+        let stack = vec![UntriedBranch { length: 0, place: None, state: start }];
+        OrderSearch { told, open, stack, seen: BTreeSet::new(), order: Vec::new() }
     }
 
     /// Continues until the slice is used up.
-    fn run(&mut self, left: &mut usize, slice: &mut usize) -> Option<Result<Vec<usize>, End>> {
+    fn run(&mut self, left: &mut usize, slice: &mut usize) -> Option<Result<Vec<usize>, SearchFailure>> {
         while *slice > 0 {
-            let Some(Next { length, place, mut state }) = self.stack.pop() else { return Some(Err(End::NoOrder)) };
+            let Some(UntriedBranch { length, place, mut state }) = self.stack.pop() else {
+                return Some(Err(SearchFailure::NoOrder));
+            };
             let mut order = core::mem::take(&mut self.order);
             order.truncate(length);
             order.extend(place);
@@ -205,7 +210,7 @@ impl Search {
                 continue;
             }
             let work = 1 + self.open.len();
-            let Some(rest) = left.checked_sub(work) else { return Some(Err(End::GaveUp)) };
+            let Some(rest) = left.checked_sub(work) else { return Some(Err(SearchFailure::GaveUp)) };
             *left = rest;
             *slice = slice.saturating_sub(work);
             let mut stack = core::mem::take(&mut self.stack);
@@ -218,7 +223,7 @@ impl Search {
 
     /// Adds all operations that can come next and changed nothing according to their answers. Returns the other
     /// operations that can come next. A write of the current value is not added yet, because it may be needed later.
-    fn settle(&self, state: &mut State, order: &mut Vec<usize>) -> Vec<usize> {
+    fn settle(&self, state: &mut PrefixState, order: &mut Vec<usize>) -> Vec<usize> {
         loop {
             let candidates = self.candidates(state);
             let idle = candidates.iter().find(|n| {
@@ -232,7 +237,7 @@ impl Search {
     }
 
     /// Returns the answered operations that can come next, because no other operation must precede them.
-    fn candidates(&self, state: &State) -> Vec<usize> {
+    fn candidates(&self, state: &PrefixState) -> Vec<usize> {
         let mut candidates = Vec::new();
         let mut waiting: Vec<(&Asked, Time)> = Vec::new();
         let rest = self.told.iter().enumerate().skip(state.low).filter(|(n, _)| !state.ahead.contains(n));
@@ -249,7 +254,7 @@ impl Search {
     }
 
     /// Pushes the possible next operations onto the stack. The last one is tried first.
-    fn branch(&self, state: &State, candidates: &[usize], length: usize, stack: &mut Vec<Next>) {
+    fn branch(&self, state: &PrefixState, candidates: &[usize], length: usize, stack: &mut Vec<UntriedBranch>) {
         let mut tried: Vec<&Operation> = Vec::new();
         for (n, (place, asked)) in self.open.iter().enumerate().rev() {
             let rest = self.told.iter().enumerate().skip(state.low).filter(|(n, _)| !state.ahead.contains(n));
@@ -260,17 +265,17 @@ impl Search {
                 continue;
             }
             tried.push(&asked.operation);
-            let mut state = State { value, ..state.clone() };
+            let mut state = PrefixState { value, ..state.clone() };
             state.open.insert(n);
-            stack.push(Next { length, place: Some(*place), state });
+            stack.push(UntriedBranch { length, place: Some(*place), state });
         }
         for n in candidates.iter().rev() {
             let (place, asked, _, outcome) = &self.told[*n];
             let (value, gives) = asked.operation.on(state.value.as_ref());
             if gives == *outcome {
-                let mut state = State { value, ..state.clone() };
+                let mut state = PrefixState { value, ..state.clone() };
                 state.take(*n);
-                stack.push(Next { length, place: Some(*place), state });
+                stack.push(UntriedBranch { length, place: Some(*place), state });
             }
         }
     }
@@ -283,7 +288,7 @@ fn precedes(first: &Asked, answered: Time, second: &Asked) -> bool {
     answered < second.invoked || (one_client && answered <= second.invoked)
 }
 
-impl State {
+impl PrefixState {
     /// Adds the answered operation at this position to the prefix.
     fn take(&mut self, n: usize) {
         self.ahead.insert(n);

@@ -112,14 +112,15 @@ impl World {
     fn no_leader(&self) -> Option<Warning> {
         let since = self.long_ago(self.progress.leaderless?, 1)?;
         let voters = self.known_voters();
-        let connected = voters.iter().map(|id| self.circle(*id, &voters)).find(|circle| self.are_enough(circle))?;
+        let connected =
+            voters.iter().map(|id| self.connected_group(*id, &voters)).find(|circle| self.are_enough(circle))?;
         Some(Warning { what: Stall::NoLeader, since, connected })
     }
 
     fn no_progress(&self) -> Option<Warning> {
         let leader = self.leading()?;
         let view = leader.view()?;
-        let connected = self.circle(leader.id, &self.known_voters());
+        let connected = self.connected_group(leader.id, &self.known_voters());
         if !self.are_enough(&connected) {
             return None;
         }
@@ -153,7 +154,7 @@ impl World {
 
     /// Returns a server together with other servers that are up and connected to each other. In a partitioned network
     /// these are the servers of its group.
-    fn circle(&self, of: ServerId, voters: &[ServerId]) -> Vec<ServerId> {
+    fn connected_group(&self, of: ServerId, voters: &[ServerId]) -> Vec<ServerId> {
         let mut circle = Vec::new();
         for id in [&of].into_iter().chain(voters) {
             let known = circle.contains(id) || !self.can_talk(*id, *id);

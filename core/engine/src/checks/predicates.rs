@@ -23,7 +23,7 @@ impl World {
             Predicate::And(parts) => parts.iter().all(|part| self.holds(part)),
             Predicate::Or(parts) => parts.iter().any(|part| self.holds(part)),
             Predicate::Not(inner) => !self.holds(inner),
-            Predicate::Is(who, state) => self.whom(*who).is_some_and(|server| is(server, *state)),
+            Predicate::Is(who, state) => self.whom(*who).is_some_and(|server| is_in_state(server, *state)),
             Predicate::SomeLeader => self.leaders() > 0,
             Predicate::NoLeader => self.leaders() == 0,
             Predicate::OneLeader => self.leaders() == 1,
@@ -193,7 +193,7 @@ pub(crate) fn votes_of(servers: impl Iterator<Item = (Term, Option<ServerId>)> +
     votes
 }
 
-fn is(server: &Server, state: State) -> bool {
+fn is_in_state(server: &Server, state: State) -> bool {
     let role = server.view().map(|view| view.role);
     match state {
         State::Leader => role == Some(RoleName::Leader),

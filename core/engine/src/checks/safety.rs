@@ -142,11 +142,11 @@ pub struct Checker {
     /// The leaders in the order of their terms. Lists and not trees: they are short, and every copy of the world copies
     /// them.
     leaders: Vec<(Term, ServerId)>,
-    elections: Vec<Arc<Election>>,
+    elections: Vec<Arc<ElectedLeader>>,
     /// For each index, the entries that leaders created, with the terms of their predecessors.
-    created: Chunked<Place>,
+    created: Chunked<EntriesAtIndex>,
     /// For each index, the entry that was applied first.
-    committed: Chunked<Committed>,
+    committed: Chunked<CommittedEntry>,
     /// For each last index of a snapshot, the digest of its first image.
     images: BTreeMap<Index, u64>,
     /// For each client in order, the index at which each serial number took effect first; 0 if nowhere.
@@ -161,7 +161,7 @@ pub struct Checker {
 clone_by_field!(Checker { protocol, leaders, elections, created, committed, images, done, fresh, lemmas, violations });
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Election {
+struct ElectedLeader {
     term: Term,
     leader: ServerId,
     log: Log,
@@ -169,17 +169,17 @@ struct Election {
 
 /// The entries that were created at one index. There is nearly always one, which needs no memory of its own.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-struct Place {
-    first: Option<Created>,
-    more: Vec<Created>,
+struct EntriesAtIndex {
+    first: Option<CreatedEntry>,
+    more: Vec<CreatedEntry>,
 }
 
-impl Place {
-    fn iter(&self) -> impl Iterator<Item = &Created> {
+impl EntriesAtIndex {
+    fn iter(&self) -> impl Iterator<Item = &CreatedEntry> {
         self.first.iter().chain(&self.more)
     }
 
-    fn add(&mut self, created: Created) {
+    fn add(&mut self, created: CreatedEntry) {
         match &self.first {
             None => self.first = Some(created),
             Some(_) => self.more.push(created),
@@ -188,14 +188,14 @@ impl Place {
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Created {
+struct CreatedEntry {
     term: Term,
     previous: Term,
     payload: Payload,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Committed {
+struct CommittedEntry {
     entry: Entry,
     committed_in: Term,
 }
@@ -257,7 +257,7 @@ impl Checker {
         if self.elections.len() == KEPT_ELECTIONS {
             self.elections.remove(0);
         }
-        self.elections.push(Arc::new(Election { term, leader, log: log.clone() }));
+        self.elections.push(Arc::new(ElectedLeader { term, leader, log: log.clone() }));
     }
 
     /// Checks only the newest committed entry. Log Matching extends the result to all earlier entries.
@@ -281,7 +281,7 @@ impl Checker {
     #[inline(never)]
     fn check_all_commits(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
         let lacking = Index::all(log.base().index.next()..=self.committed()).find_map(|index| {
-            let Committed { entry, committed_in } = self.committed_at(index)?;
+            let CommittedEntry { entry, committed_in } = self.committed_at(index)?;
             (*committed_in < term && lacks_command(log, index, &entry.payload))
                 .then_some((Position { term: entry.term, index }, *committed_in))
         });
@@ -290,7 +290,7 @@ impl Checker {
         }
     }
 
-    fn committed_at(&self, index: Index) -> Option<&Committed> {
+    fn committed_at(&self, index: Index) -> Option<&CommittedEntry> {
         self.committed.at(usize::try_from(index.0).ok()?.checked_sub(1)?)
     }
 
@@ -304,9 +304,9 @@ impl Checker {
     pub fn stored(&mut self, now: Time, server: ServerId, at: Position, previous: Term, payload: &Payload) {
         let Some(place) = usize::try_from(at.index.0).ok().and_then(|n| n.checked_sub(1)) else { return };
         while self.created.end() <= place {
-            self.created.push(Place::default());
+            self.created.push(EntriesAtIndex::default());
         }
-        let is_same = |created: &&Created| {
+        let is_same = |created: &&CreatedEntry| {
             if self.terms_change() { created.payload == *payload } else { created.term == at.term }
         };
         match self.created.at(place).and_then(|all| all.iter().find(is_same)) {
@@ -315,7 +315,7 @@ impl Checker {
             Some(_) => self.violate(now, Conflict::LogsDisagree { at, server }),
             None => {
                 if let Some(all) = self.created.at_mut(place) {
-                    all.add(Created { term: at.term, previous, payload: payload.clone() });
+                    all.add(CreatedEntry { term: at.term, previous, payload: payload.clone() });
                 }
             }
         }
@@ -334,7 +334,7 @@ impl Checker {
             // Every server has a snapshot that contains this entry, and the snapshots were equal.
             None if index <= self.committed() => {}
             None => {
-                self.committed.push(Committed { entry: entry.clone(), committed_in: term });
+                self.committed.push(CommittedEntry { entry: entry.clone(), committed_in: term });
                 self.check_later_leaders(now, term, Position { term: entry.term, index }, &entry.payload);
             }
         }
@@ -343,7 +343,7 @@ impl Checker {
     /// An old leader can commit an entry after the election of a newer leader. The newer leader must have the entry,
     /// too.
     fn check_later_leaders(&mut self, now: Time, committed_in: Term, entry: Position, payload: &Payload) {
-        let lacks = |election: &&Arc<Election>| {
+        let lacks = |election: &&Arc<ElectedLeader>| {
             let log = &election.log;
             election.term > committed_in
                 && match self.terms_change() {
@@ -389,7 +389,7 @@ impl Checker {
 
     /// Returns the requests on the disks at the start of the scenario, in the order of the log.
     pub(crate) fn given(&self) -> impl Iterator<Item = Request> {
-        let all = self.created.iter().flat_map(Place::iter).filter_map(|created| match &created.payload {
+        let all = self.created.iter().flat_map(EntriesAtIndex::iter).filter_map(|created| match &created.payload {
             Payload::Command(command) => Request::decode(command),
             _ => None,
         });

@@ -49,7 +49,7 @@ impl World {
             (Unstable::EqualTimeouts(timeout.start), self.progress.leaderless)
         } else {
             // One server that could lead makes the cluster stable.
-            let mut causes = voters.iter().map(|id| self.unseats(*id, &voters));
+            let mut causes = voters.iter().map(|id| self.why_unstable(*id, &voters));
             let cause = causes.next()??;
             if causes.any(|cause| cause.is_none()) {
                 return None;
@@ -68,7 +68,7 @@ impl World {
     }
 
     /// Returns the reason why this server does not stay leader.
-    fn unseats(&self, leader: ServerId, voters: &[ServerId]) -> Option<Unstable> {
+    fn why_unstable(&self, leader: ServerId, voters: &[ServerId]) -> Option<Unstable> {
         let timeout = self.patience_of(leader);
         let others = || voters.iter().copied().filter(|id| *id != leader);
         let both_ways = |id| self.settings.latency(leader, id).start + self.settings.latency(id, leader).start;

@@ -37,10 +37,10 @@ const MOST_SPANS: usize = 256;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Metrics {
     since: Time,
-    tally: Tally,
+    tally: MetricCounts,
     series: Series,
     /// The current state of the servers.
-    servers: Vec<Watched>,
+    servers: Vec<ServerObservations>,
     leaderless: Option<Time>,
     campaign: Option<Time>,
     /// The commit index at the start of the open column.
@@ -53,7 +53,7 @@ pub struct Metrics {
 
 /// The counts so far.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-struct Tally {
+struct MetricCounts {
     campaigns: u64,
     elections: Histogram,
     leaderless: Histogram,
@@ -85,7 +85,7 @@ pub struct Counted {
 
 /// The observations of one server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Watched {
+struct ServerObservations {
     id: ServerId,
     /// The entries that it appended as a leader and does not know to be committed, with their times.
     appended: VecDeque<(Index, Term, Time)>,
@@ -94,7 +94,7 @@ struct Watched {
     /// The end of its log when it had committed all entries of its election.
     steady_after: Option<Index>,
     /// The last sign of its leader: the leader, the time, and the leader's heartbeat interval.
-    heard: Option<Heard>,
+    heard: Option<LeaderContact>,
     entries: u64,
     bytes: u64,
     missed: u64,
@@ -102,13 +102,13 @@ struct Watched {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Heard {
+struct LeaderContact {
     leader: ServerId,
     at: Time,
     heartbeat: Time,
 }
 
-impl Heard {
+impl LeaderContact {
     /// Returns the number of missed heartbeats in a silence: none below two intervals, then one for each interval.
     fn missed(&self, now: Time) -> u64 {
         (now.since(self.at).0.checked_div(self.heartbeat.0).unwrap_or(0)).saturating_sub(1)
@@ -117,7 +117,7 @@ impl Heard {
 
 impl Metrics {
     pub(crate) fn new(servers: impl Iterator<Item = ServerId>) -> Metrics {
-        let watched = |id| Watched {
+        let watched = |id| ServerObservations {
             id,
             appended: VecDeque::new(),
             inherited: Index(0),
@@ -128,10 +128,10 @@ impl Metrics {
             missed: 0,
             most_lag: 0,
         };
-        let servers: Vec<Watched> = servers.map(watched).collect();
+        let servers: Vec<ServerObservations> = servers.map(watched).collect();
         Metrics {
             since: Time::ZERO,
-            tally: Tally::default(),
+            tally: MetricCounts::default(),
             series: Series::new(Time::ZERO, servers.len()),
             servers,
             leaderless: Some(Time::ZERO),
@@ -164,7 +164,7 @@ impl Metrics {
 
     /// Returns the number of missed heartbeats.
     pub fn missed_heartbeats(&self, now: Time) -> u64 {
-        let of_one = |server: &Watched| server.missed + server.heard.map_or(0, |heard| heard.missed(now));
+        let of_one = |server: &ServerObservations| server.missed + server.heard.map_or(0, |heard| heard.missed(now));
         self.servers.iter().map(of_one).sum()
     }
 
@@ -214,7 +214,7 @@ impl Metrics {
     /// Restarts the count. Elections, entries and silences in progress stay.
     fn restart(&mut self, now: Time, committed: Index) {
         self.since = now;
-        self.tally = Tally::default();
+        self.tally = MetricCounts::default();
         self.series = Series::new(now, self.servers.len());
         self.committed = committed;
         self.leaderless = self.leaderless.map(|_| now);
@@ -284,7 +284,7 @@ impl Metrics {
         column.bytes += bytes as u64;
     }
 
-    fn server_mut(&mut self, id: ServerId) -> Option<&mut Watched> {
+    fn server_mut(&mut self, id: ServerId) -> Option<&mut ServerObservations> {
         self.servers.iter_mut().find(|server| server.id == id)
     }
 
@@ -297,7 +297,7 @@ impl Metrics {
     /// Records the commit index of a server.
     fn committed(&mut self, now: Time, id: ServerId, commit: Index, term_at: impl Fn(Index) -> Option<Term>) {
         let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
-        let Watched { appended: waiting, steady_after, .. } = &mut self.servers[place];
+        let ServerObservations { appended: waiting, steady_after, .. } = &mut self.servers[place];
         while let Some((index, term, since)) = waiting.pop_front_if(|(index, ..)| *index <= commit) {
             // An overwritten entry does not count, and neither does one that a snapshot has replaced.
             if term_at(index) == Some(term) {
@@ -319,7 +319,7 @@ impl Metrics {
                 self.tally.silences.add(now.since(heard.at));
             }
         }
-        server.heard = of.map(|(leader, heartbeat)| Heard { leader, at: now, heartbeat });
+        server.heard = of.map(|(leader, heartbeat)| LeaderContact { leader, at: now, heartbeat });
     }
 
     /// Records the change of a server's role.

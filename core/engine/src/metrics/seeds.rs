@@ -210,12 +210,12 @@ impl Samples {
 struct SeedRun {
     run: Run,
     trace: Trace,
-    stage: Stage,
+    stage: SeedRunStage,
     /// True if there was a leader before the measured part.
     was_led: bool,
 }
 
-enum Stage {
+enum SeedRunStage {
     /// The part before the metrics count.
     Before,
     Measures,
@@ -233,7 +233,7 @@ impl SeedRun {
     fn new(plan: &Plan, seed: u64) -> SeedRun {
         let mut trace = Trace::silent();
         let run = Run::new(Arc::new(plan.of_seed(seed)), &mut trace);
-        let stage = if plan.from > Time::ZERO { Stage::Before } else { Stage::Measures };
+        let stage = if plan.from > Time::ZERO { SeedRunStage::Before } else { SeedRunStage::Measures };
         SeedRun { run, trace, stage, was_led: false }
     }
 
@@ -243,25 +243,25 @@ impl SeedRun {
         let budget = events.min(usize::try_from(left).unwrap_or(usize::MAX));
         let is_late = budget == 0;
         match &mut self.stage {
-            Stage::Before => {
+            SeedRunStage::Before => {
                 if self.run.advance(plan.from, budget, &mut self.trace) || is_late {
                     self.was_led = self.run.world().metrics().elections().count() > 0;
                     self.run.measure_anew();
-                    self.stage = Stage::Measures;
+                    self.stage = SeedRunStage::Measures;
                 }
                 None
             }
-            Stage::Measures => {
+            SeedRunStage::Measures => {
                 let is_over = match plan.until {
                     Some(until) => self.run.advance(until, budget, &mut self.trace),
                     None => self.run.finish(budget, &mut self.trace),
                 };
                 if is_over || is_late {
-                    self.stage = Stage::Checks(Box::new(Check::new(self.run.world().history(), MOST_WORK)));
+                    self.stage = SeedRunStage::Checks(Box::new(Check::new(self.run.world().history(), MOST_WORK)));
                 }
                 None
             }
-            Stage::Checks(check) => {
+            SeedRunStage::Checks(check) => {
                 let verdict = check.go(events)?;
                 Some(self.sample(plan, matches!(verdict, Verdict::Broken(_))))
             }

@@ -441,7 +441,7 @@ pub(crate) struct Checks {
 
 /// The progress of one server in the common order of commands.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Progress {
+pub(crate) struct ApplyProgress {
     /// The number of applied commands.
     pub(crate) count: usize,
     /// The last applied index.
@@ -460,7 +460,7 @@ impl Checks {
     pub(crate) fn apply(
         &mut self,
         server: ServerId,
-        progress: &mut Progress,
+        progress: &mut ApplyProgress,
         index: Index,
         command: &Arc<str>,
     ) -> Result<(), Problem> {
@@ -478,7 +478,7 @@ impl Checks {
                 return Err(Problem::AppliedDifferently { server, expected: expected.clone(), found });
             }
         }
-        *progress = Progress { count: progress.count + 1, index };
+        *progress = ApplyProgress { count: progress.count + 1, index };
         Ok(())
     }
 

@@ -52,7 +52,7 @@ pub fn find_link(text: &str) -> Option<Found> {
             Cow::Owned(address) => start_in(&address).and_then(|_| word.find("http")),
         };
         match place {
-            Some(at) => return Some(whole(text, start + at, end)),
+            Some(at) => return Some(joined_link(text, start + at, end)),
             None => from = end,
         }
     }
@@ -102,7 +102,7 @@ fn start_in(word: &str) -> Option<usize> {
 }
 
 /// Adds the next lines to a link until it is complete. If it stays incomplete, returns only its first line.
-fn whole(text: &str, start: usize, end: usize) -> Found {
+fn joined_link(text: &str, start: usize, end: usize) -> Found {
     let (mut joined, mut last) = (text[start..end].to_string(), end);
     for _ in 0..MOST_PIECES {
         let link = unwrapped(&joined);

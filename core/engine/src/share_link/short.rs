@@ -37,7 +37,7 @@ const MAX_READ: usize = 32 * 1024;
 /// Returns the letters after `s2.`; `None` if the text is too long for the model.
 pub fn pack(text: &str) -> Option<String> {
     let mut writer = Writer::new();
-    if !Script::new().write(&mut writer, text) {
+    if !ScenarioCoder::new().write(&mut writer, text) {
         return None;
     }
     let letters = writer.finish();
@@ -57,7 +57,7 @@ pub fn pack(text: &str) -> Option<String> {
 
 /// Returns the text for the letters after `s2.`. The times of its steps are in microseconds.
 pub fn unpack(payload: &str) -> Result<String, LinkError> {
-    let text = Script::new().read(&mut Reader::new(&letters(payload)?))?;
+    let text = ScenarioCoder::new().read(&mut Reader::new(&letters(payload)?))?;
     String::from_utf8(text).map_err(|_| LinkError::Corrupt)
 }
 
@@ -119,19 +119,19 @@ fn number_of(letter: u8) -> Option<u8> {
 }
 
 /// The state of the coder, which works line by line.
-struct Script {
+struct ScenarioCoder {
     model: Model,
-    numbers: Numbers,
+    numbers: NumberModel,
     /// The time of the last `at`.
     now: u64,
     /// The remaining number of letters.
     left: usize,
 }
 
-impl Script {
+impl ScenarioCoder {
     /// Creates the state after the initial text.
-    fn new() -> Script {
-        let mut script = Script { model: Model::new(), numbers: Numbers::new(), now: 0, left: usize::MAX };
+    fn new() -> ScenarioCoder {
+        let mut script = ScenarioCoder { model: Model::new(), numbers: NumberModel::new(), now: 0, left: usize::MAX };
         script.write(&mut Known, KNOWN);
         (script.now, script.left) = (0, MAX_READ);
         script
@@ -204,7 +204,7 @@ fn timed(line: &str) -> Option<(Time, &str)> {
 }
 
 /// The model for numbers and single bits.
-struct Numbers {
+struct NumberModel {
     more: u16,
     /// The probabilities for one more decimal zero at the end.
     zeros: [u16; 8],
@@ -212,11 +212,11 @@ struct Numbers {
     length: Vec<u16>,
 }
 
-impl Numbers {
+impl NumberModel {
     const MAX_ZEROS: usize = 6;
 
-    fn new() -> Numbers {
-        Numbers { more: 1 << 15, zeros: [1 << 15; 8], length: vec![1 << 15; 64 * (Self::MAX_ZEROS + 1)] }
+    fn new() -> NumberModel {
+        NumberModel { more: 1 << 15, zeros: [1 << 15; 8], length: vec![1 << 15; 64 * (Self::MAX_ZEROS + 1)] }
     }
 
     fn flag(&mut self, coder: &mut dyn Coder, more: bool) -> bool {

@@ -463,12 +463,12 @@ impl World {
                 let hold = self.hold_of(select)?;
                 Ok(self.in_order(|flight| hold.matches(flight)))
             }
-            _ => Ok(alloc::vec![self.one(select)?]),
+            _ => Ok(alloc::vec![self.one_selected(select)?]),
         }
     }
 
     /// Returns the one message that a selection means.
-    fn one(&self, select: &Select) -> Result<u64, ActError> {
+    fn one_selected(&self, select: &Select) -> Result<u64, ActError> {
         let hold = self.hold_of(select)?;
         let fits = |flight: &Flight| hold.matches(flight);
         let one = match select.which {
@@ -533,7 +533,7 @@ impl World {
             self.write(&mut trace.pages, || What::HoldRule(format_action(action)));
             return Ok(());
         };
-        let id = self.one(select)?;
+        let id = self.one_selected(select)?;
         if self.network.held.iter().any(|flight| flight.id == id) {
             return Err(ActError::IsHeld);
         }
@@ -548,7 +548,7 @@ impl World {
 
     fn release(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
         if let Which::Nth(_) = select.which {
-            let id = self.one(select)?;
+            let id = self.one_selected(select)?;
             if !self.network.held.iter().any(|flight| flight.id == id) {
                 return Err(ActError::NotHeld);
             }
@@ -585,7 +585,7 @@ impl World {
 
     fn deliver(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         if select.which != Which::All {
-            let one = self.one(select)?;
+            let one = self.one_selected(select)?;
             self.deliver_now(one, trace);
             return Ok(());
         }

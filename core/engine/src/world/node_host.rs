@@ -12,7 +12,7 @@ use raft_sim_scenario::clock::Pace;
 
 use super::event_queue::Event;
 use super::kv_store::{ClientId, Store};
-use super::participant::{Participant, Stored};
+use super::participant::{Participant, ProgramDisk};
 
 /// A server of the world.
 #[derive(PartialEq, Eq, Hash, Debug)]
@@ -24,7 +24,7 @@ pub struct Server {
     /// The commit index on its disk. Only a server that no longer votes writes it; otherwise it is 0.
     pub(crate) kept_commit: Index,
     /// The disk of its program, if it is one.
-    pub(crate) stored: Option<Box<Stored>>,
+    pub(crate) stored: Option<Box<ProgramDisk>>,
 }
 
 clone_by_field!(Server { id, host, pace, kept_commit, stored });

@@ -23,7 +23,7 @@ use super::event_queue::Event;
 use super::node_host::{Condition, Server};
 use super::participant::Program;
 use super::voter_changes::Changes;
-use crate::programs::checks::{Checks, Problem, Progress};
+use crate::programs::checks::{ApplyProgress, Checks, Problem};
 use crate::programs::elections::Elections;
 use crate::programs::majority::Majority;
 use crate::programs::storm::Storms;
@@ -33,7 +33,7 @@ use crate::world::World;
 pub const MOST_INPUTS: usize = 200_000;
 
 /// The state machines by their snapshots: the last index, and the data for the program.
-type Snapshots = BTreeMap<(Index, Arc<str>), (Image, Progress)>;
+type Snapshots = BTreeMap<(Index, Arc<str>), (Image, ApplyProgress)>;
 
 /// The part of a world that only programs need.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -16,7 +16,7 @@ use raft_core::{
 use raft_sim_scenario::programs::answers::History;
 use raft_sim_scenario::programs::contract::{Effect, Feature, Input, Report, Terms};
 
-use crate::programs::checks::{Progress, Promise};
+use crate::programs::checks::{ApplyProgress, Promise};
 
 /// The part of a server that decides.
 #[derive(PartialEq, Eq, Hash, Debug)]
@@ -163,14 +163,14 @@ pub struct Program {
     /// The number of its writes.
     pub(crate) written: u64,
     /// The requests without an answer.
-    pub(crate) requests: BTreeMap<u64, Asked>,
+    pub(crate) requests: BTreeMap<u64, OpenRequest>,
     pub(crate) supports: Vec<Feature>,
     /// The names of its timers beside those of Raft.
     pub(crate) timers: Vec<Arc<str>>,
     pub(crate) report: Report,
     /// The term and vote that it reported last.
     pub(crate) promise: Promise,
-    pub(crate) progress: Progress,
+    pub(crate) progress: ApplyProgress,
     /// The index of the latest snapshot in its state machine.
     pub(crate) saved: Index,
     /// The entries of its log, as far as they are known.
@@ -193,7 +193,7 @@ pub(crate) struct Writing {
 
 /// A request that a program has not answered.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum Asked {
+pub(crate) enum OpenRequest {
     /// A command for the log.
     Command(ProposalId, Arc<str>),
     /// A read without an entry in the log.
@@ -204,7 +204,7 @@ pub(crate) enum Asked {
 
 /// The disk of a program. A crash leaves it as it is.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Stored {
+pub(crate) struct ProgramDisk {
     /// JSON by key.
     pub(crate) data: BTreeMap<Arc<str>, Arc<str>>,
     /// The term and vote that a crash must not change.
@@ -229,7 +229,7 @@ impl Program {
             timers: Vec::new(),
             report: Report::default(),
             promise,
-            progress: Progress::default(),
+            progress: ApplyProgress::default(),
             saved: Index(0),
             log: Log::default(),
             leader: None,

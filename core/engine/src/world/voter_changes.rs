@@ -25,20 +25,20 @@ const LONGEST: Time = Time::seconds(60);
 pub(crate) struct Changes {
     /// The voters after the last finished change.
     done: Option<Arc<Membership>>,
-    wishes: VecDeque<Wish>,
-    open: Option<Open>,
+    wishes: VecDeque<WantedVoters>,
+    open: Option<OpenChange>,
 }
 
 /// The wanted voters, and the only server that gets the request; `None` for the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Wish {
+struct WantedVoters {
     voters: Vec<ServerId>,
     via: Option<ServerId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-struct Open {
-    wish: Wish,
+struct OpenChange {
+    wish: WantedVoters,
     asked: ServerId,
     since: Time,
     timeout: Key,
@@ -93,7 +93,7 @@ impl World {
         }
         if let Some(outside) = &mut self.outside {
             let voters = Membership::of(voters).voters;
-            outside.changes.wishes.push_back(Wish { voters, via });
+            outside.changes.wishes.push_back(WantedVoters { voters, via });
         }
         self.next_change(trace);
         Ok(())
@@ -106,12 +106,12 @@ impl World {
         self.ask_operator_of(asked, wish, self.now, trace);
     }
 
-    fn ask_operator_of(&mut self, asked: ServerId, wish: Wish, since: Time, trace: &mut Trace) {
+    fn ask_operator_of(&mut self, asked: ServerId, wish: WantedVoters, since: Time, trace: &mut Trace) {
         let due = self.now + self.settings.client_timeout();
         let timeout = (due, self.schedule(due, Event::Operator));
         let voters = wish.voters.clone();
         if let Some(outside) = &mut self.outside {
-            outside.changes.open = Some(Open { wish, asked, since, timeout });
+            outside.changes.open = Some(OpenChange { wish, asked, since, timeout });
         }
         self.ask_for_voters(asked, voters, trace);
     }

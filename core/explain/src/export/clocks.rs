@@ -17,11 +17,11 @@ use crate::why::causes::place as place_of;
 /// The regular expression with which ShiViz parses the events of [`shiviz`].
 pub const PATTERN: &str = r"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)";
 
-type Clock = BTreeMap<Place, u64>;
+type VectorClock = BTreeMap<Place, u64>;
 
 /// Returns two lines for each event: the server or client with its clock, and the text.
 pub fn shiviz(excerpt: &Excerpt) -> String {
-    let mut log = Log::of(&excerpt.records);
+    let mut log = ShivizLog::of(&excerpt.records);
     for record in &excerpt.records {
         log.read(record);
     }
@@ -30,23 +30,23 @@ pub fn shiviz(excerpt: &Excerpt) -> String {
 }
 
 /// The output, and the clocks so far.
-struct Log {
+struct ShivizLog {
     out: String,
-    clocks: BTreeMap<Place, Clock>,
+    clocks: BTreeMap<Place, VectorClock>,
     /// The messages that are not sent yet, in order.
     sends: VecDeque<Trip>,
     /// The clock of the sender of each message, at the time of sending.
-    carried: BTreeMap<u64, Clock>,
+    carried: BTreeMap<u64, VectorClock>,
 }
 
-impl Log {
-    fn of(records: &[Record]) -> Log {
+impl ShivizLog {
+    fn of(records: &[Record]) -> ShivizLog {
         let mut sends: Vec<Trip> = records.iter().filter_map(|record| Some(*record.what.ended_trip()?.0)).collect();
         let first = records.first().map_or(Time::ZERO, |record| record.at);
         sends.retain(|trip| trip.sent >= first);
         sends.sort_by_key(|trip| (trip.sent, trip.id));
         sends.dedup_by_key(|trip| trip.id);
-        Log { out: String::new(), clocks: BTreeMap::new(), sends: sends.into(), carried: BTreeMap::new() }
+        ShivizLog { out: String::new(), clocks: BTreeMap::new(), sends: sends.into(), carried: BTreeMap::new() }
     }
 
     /// Adds the sending of all messages before a time, after the earlier events of their senders.
@@ -80,7 +80,7 @@ impl Log {
     }
 
     /// An event at a place, which hears of what a message carried.
-    fn tick(&mut self, place: Place, carried: Option<&Clock>, text: &str) {
+    fn tick(&mut self, place: Place, carried: Option<&VectorClock>, text: &str) {
         let clock = self.clocks.entry(place).or_default();
         for (of, count) in carried.into_iter().flatten() {
             let known = clock.entry(*of).or_default();

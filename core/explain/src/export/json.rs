@@ -13,7 +13,7 @@ use crate::state::{ServerState, State};
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Head<'a> {
+struct JsonHead<'a> {
     format: &'static str,
     version: u32,
     title: &'a str,
@@ -38,7 +38,7 @@ struct FinalState {
 }
 
 #[derive(Serialize)]
-struct Event {
+struct JsonEvent {
     t: u64,
     event: u64,
     text: String,
@@ -50,12 +50,12 @@ struct Event {
     #[serde(skip_serializing_if = "Option::is_none")]
     server: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    message: Option<Message>,
+    message: Option<JsonMessage>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Message {
+struct JsonMessage {
     id: u64,
     from: String,
     to: String,
@@ -72,7 +72,7 @@ pub fn json(excerpt: &Excerpt) -> String {
         places.map(|place| place.to_string()).collect()
     };
     let State { t, playing, digest, servers, in_flight, violations, warning: _ } = State::of(excerpt.world(), false);
-    let mut out = to_json(&Head {
+    let mut out = to_json(&JsonHead {
         format: "raft-playground-run",
         version: 1,
         title: excerpt.title(),
@@ -86,16 +86,16 @@ pub fn json(excerpt: &Excerpt) -> String {
     // The last field of the object contains the events.
     out.pop();
     out.push_str(",\n\"events\":[\n");
-    let events: Vec<String> = excerpt.records.iter().map(|record| to_json(&Event::of(record))).collect();
+    let events: Vec<String> = excerpt.records.iter().map(|record| to_json(&JsonEvent::of(record))).collect();
     out.push_str(&events.join(",\n"));
     out.push_str("\n]}\n");
     out
 }
 
-impl Event {
-    fn of(record: &Record) -> Event {
+impl JsonEvent {
+    fn of(record: &Record) -> JsonEvent {
         let told = line(record);
-        Event {
+        JsonEvent {
             t: record.at.0,
             event: record.event,
             text: told.text.into(),
@@ -107,14 +107,14 @@ impl Event {
             why: told.why.map(String::from),
             section: told.section,
             server: told.server.map(|id| id.to_string()),
-            message: record.what.ended_trip().map(|(trip, is_lost)| Message::of(trip, is_lost)),
+            message: record.what.ended_trip().map(|(trip, is_lost)| JsonMessage::of(trip, is_lost)),
         }
     }
 }
 
-impl Message {
-    fn of(trip: &Trip, is_lost: bool) -> Message {
-        Message {
+impl JsonMessage {
+    fn of(trip: &Trip, is_lost: bool) -> JsonMessage {
+        JsonMessage {
             id: trip.id,
             from: trip.from.to_string(),
             to: trip.to.to_string(),

@@ -24,7 +24,7 @@ const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;mar
 /// Returns the report of a run up to a time; without a time, up to its last step. `budget` limits the events.
 pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
     let mut trace = Trace::new();
-    let mut report = Report::new(Run::new(scenario, &mut trace));
+    let mut report = HtmlReport::new(Run::new(scenario, &mut trace));
     for _ in 0..budget {
         report.part.take(&mut trace);
         let run = &report.part.run;
@@ -42,7 +42,7 @@ pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> St
 }
 
 /// A report that is being written.
-struct Report {
+struct HtmlReport {
     html: String,
     /// The events since the last mark.
     part: Excerpt,
@@ -51,8 +51,8 @@ struct Report {
     pictures: usize,
 }
 
-impl Report {
-    fn new(run: Run) -> Report {
+impl HtmlReport {
+    fn new(run: Run) -> HtmlReport {
         let scenario = run.scenario();
         let language = scenario.lang.as_deref().unwrap_or("en");
         let part = Excerpt::empty(run.clone(), Time::ZERO, None);
@@ -65,7 +65,7 @@ impl Report {
         for text in scenario.author.iter().chain(&scenario.about) {
             html.push_str(&format!("<p>{}</p>\n", escaped(text)));
         }
-        Report { html, part, told: 0, pictures: 0 }
+        HtmlReport { html, part, told: 0, pictures: 0 }
     }
 
     /// Adds the texts and marks of a moment.

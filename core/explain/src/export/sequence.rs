@@ -31,7 +31,7 @@ enum Item {
 pub fn mermaid(excerpt: &Excerpt, all: bool) -> String {
     let out = format!("sequenceDiagram\n    title {}\n{}", in_mermaid(excerpt.title()), participants(excerpt, "    "));
     let over_all = ends(excerpt);
-    written(out, MOST_MERMAID, items(excerpt, all), |item| match item {
+    with_items(out, MOST_MERMAID, items(excerpt, all), |item| match item {
         Item::Message { from, to, text, lost } => {
             let arrow = if *lost { "-x" } else { "->>" };
             format!("    {from}{arrow}{to}: {}\n", in_mermaid(text))
@@ -45,7 +45,7 @@ pub fn mermaid(excerpt: &Excerpt, all: bool) -> String {
 pub fn plantuml(excerpt: &Excerpt, all: bool) -> String {
     let out = format!("@startuml\ntitle {}\n{}", in_plantuml(excerpt.title()), participants(excerpt, ""));
     let over_all = ends(excerpt);
-    let mut out = written(out, MOST_PLANTUML, items(excerpt, all), |item| match item {
+    let mut out = with_items(out, MOST_PLANTUML, items(excerpt, all), |item| match item {
         Item::Message { from, to, text, lost } => {
             let arrow = if *lost { "->x" } else { "->" };
             format!("{from} {arrow} {to} : {}\n", in_plantuml(text))
@@ -73,7 +73,7 @@ fn ends(excerpt: &Excerpt) -> String {
     }
 }
 
-fn written(mut out: String, most: usize, items: Vec<Item>, line: impl Fn(&Item) -> String) -> String {
+fn with_items(mut out: String, most: usize, items: Vec<Item>, line: impl Fn(&Item) -> String) -> String {
     let count = items.len();
     for (place, item) in items.iter().enumerate() {
         let text = line(item);
@@ -139,7 +139,7 @@ fn note(records: &[Record], place: usize) -> Option<Item> {
 
 /// Escapes characters that end a statement, begin a comment or could be markup.
 fn in_mermaid(text: &str) -> String {
-    coded(
+    escaped_with(
         text,
         |c| matches!(c, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '`' | '\\' | '{' | '}'),
         |c| format!("#{};", u32::from(c)),
@@ -149,10 +149,10 @@ fn in_mermaid(text: &str) -> String {
 /// Escapes characters that begin markup.
 fn in_plantuml(text: &str) -> String {
     let plain = |c: char| !c.is_ascii() || c.is_ascii_alphanumeric() || " .,:;()'=@§+-?".contains(c);
-    coded(&text.replace("--", "- -"), |c| !plain(c), |c| format!("<U+{:04X}>", u32::from(c)))
+    escaped_with(&text.replace("--", "- -"), |c| !plain(c), |c| format!("<U+{:04X}>", u32::from(c)))
 }
 
-fn coded(text: &str, special: impl Fn(char) -> bool, code: impl Fn(char) -> String) -> String {
+fn escaped_with(text: &str, special: impl Fn(char) -> bool, code: impl Fn(char) -> String) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {

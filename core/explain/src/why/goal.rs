@@ -164,7 +164,7 @@ fn to_be_led(world: &World, except: Option<ServerId>) -> u32 {
 fn is_behind(world: &World, id: ServerId) -> bool {
     let Some(view) = world.server(id).and_then(Server::view) else { return false };
     let rules = &world.in_force().rules;
-    let comes = |voter| back(world, id, voter, &[MessageKind::VoteReply, MessageKind::PreVoteReply]) == 1;
+    let comes = |voter| steps_to_reply(world, id, voter, &[MessageKind::VoteReply, MessageKind::PreVoteReply]) == 1;
     let newer = |voter: &ServerId| {
         let log = world.server(*voter).map_or(view.last, |other| other.log().last());
         *voter != id && !rules.up_to_date(view.last, log) && !view.votes.contains(voter) && !comes(*voter)
@@ -190,7 +190,8 @@ fn to_lead(world: &World, id: ServerId) -> u32 {
         let first = if came || world.leader().is_some() { 1 } else { to_be_led(world, Some(id)) };
         return first + 1 + 2 * most_missing(view.members, &[id], |_| 1);
     }
-    let ask = |votes: &[ServerId], kind| most_missing(view.members, votes, |voter| back(world, id, voter, &[kind]));
+    let ask =
+        |votes: &[ServerId], kind| most_missing(view.members, votes, |voter| steps_to_reply(world, id, voter, &[kind]));
     let afresh = 2 * most_missing(view.members, &[id], |_| 1);
     match view.role {
         RoleName::Leader => 0,
@@ -218,7 +219,7 @@ fn most_missing(members: &Membership, have: &[ServerId], cost: impl Fn(ServerId)
 }
 
 /// Returns the number of steps until a voter's reply arrives: one if it is in flight, otherwise two.
-fn back(world: &World, id: ServerId, voter: ServerId, kinds: &[MessageKind]) -> u32 {
+fn steps_to_reply(world: &World, id: ServerId, voter: ServerId, kinds: &[MessageKind]) -> u32 {
     let (from, to) = (Place::Server(voter), Place::Server(id));
     let comes = |f: &&Flight| (f.from, f.to) == (from, to) && f.lost.is_none() && kinds.contains(&f.kind());
     if voter == id || world.flights().iter().any(comes) { 1 } else { 2 }
@@ -234,7 +235,7 @@ fn to_commit(world: &World, index: Index) -> u32 {
     let replies = [MessageKind::AppendReply, MessageKind::StreamAck, MessageKind::HeartbeatReply];
     let has: alloc::vec::Vec<ServerId> =
         view.members.all_voters().into_iter().filter(|id| stored(&view, *id) >= index).collect();
-    most_missing(view.members, &has, |voter| back(world, leader.id, voter, &replies))
+    most_missing(view.members, &has, |voter| steps_to_reply(world, leader.id, voter, &replies))
 }
 
 pub(super) fn stored(view: &View<'_>, id: ServerId) -> Index {

@@ -55,7 +55,7 @@ pub enum Found {
 pub struct Search {
     goal: Goal,
     root: World,
-    nodes: Vec<Node>,
+    nodes: Vec<SearchNode>,
     /// The worlds to visit, ordered by the lower bound of all steps, then by the number of steps so far, then by age.
     open: BinaryHeap<(Reverse<u32>, u32, Reverse<u32>)>,
     seen: BTreeSet<u64>,
@@ -64,7 +64,7 @@ pub struct Search {
 }
 
 #[derive(Clone, Debug)]
-struct Node {
+struct SearchNode {
     before: u32,
     step: Option<Step>,
 }
@@ -78,7 +78,7 @@ impl Search {
         let found = if goal.is_reached(&root) { Found::Way(Vec::new()) } else { Found::NotYet };
         let seen = BTreeSet::from([fingerprint(&root)]);
         let open = BinaryHeap::from([(Reverse(goal.distance(&root)), 0, Reverse(0))]);
-        Search { goal, root, nodes: [Node { before: 0, step: None }].into(), open, seen, found, trace }
+        Search { goal, root, nodes: [SearchNode { before: 0, step: None }].into(), open, seen, found, trace }
     }
 
     /// Finishes the search and returns the solution.
@@ -116,7 +116,7 @@ impl Search {
                 continue;
             }
             let number = self.nodes.len() as u32;
-            self.nodes.push(Node { before: place, step: Some(step) });
+            self.nodes.push(SearchNode { before: place, step: Some(step) });
             if self.goal.is_reached(&next) {
                 self.found = Found::Way(self.way(number));
                 return;
@@ -128,7 +128,7 @@ impl Search {
 
     fn way(&self, mut place: u32) -> Vec<Step> {
         let mut way = Vec::new();
-        while let Some(Node { before, step: Some(step) }) = self.nodes.get(place as usize) {
+        while let Some(SearchNode { before, step: Some(step) }) = self.nodes.get(place as usize) {
             way.push(step.clone());
             place = *before;
         }

@@ -127,7 +127,7 @@ fn the_reader_ends_for_any_letters() {
 fn a_bomb_is_refused() {
     let bomb = |line: &str, count: usize| {
         let mut writer = Writer::new();
-        let mut script = Script::new();
+        let mut script = ScenarioCoder::new();
         script.left = usize::MAX;
         script.write(&mut writer, &line.repeat(count));
         framed(&writer.finish())

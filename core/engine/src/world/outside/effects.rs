@@ -17,7 +17,7 @@ use crate::world::event_log::{Trace, What};
 use crate::world::kv_store::{Operation, Request};
 use crate::world::network::{Parcel, Place, Reply};
 use crate::world::node_host::{Alarm, Host, Server, Waiting};
-use crate::world::participant::{Asked, Program, Stored, Writing};
+use crate::world::participant::{OpenRequest, Program, ProgramDisk, Writing};
 use crate::world::{World, asker};
 
 impl World {
@@ -122,11 +122,11 @@ impl World {
         if term > Term(0) {
             Arc::make_mut(&mut outside.entries).insert(Position { term, index }, payload);
         }
-        let is_it = |asked: &Asked| matches!(asked, Asked::Command(_, text) if text == command);
+        let is_it = |asked: &OpenRequest| matches!(asked, OpenRequest::Command(_, text) if text == command);
         let asked: Vec<ProposalId> = program
             .requests
             .extract_if(.., |_, asked| is_it(asked))
-            .filter_map(|(_, asked)| if let Asked::Command(proposal, _) = asked { Some(proposal) } else { None })
+            .filter_map(|(_, asked)| if let OpenRequest::Command(proposal, _) = asked { Some(proposal) } else { None })
             .collect();
         let applied = process.store.apply(index, &request);
         let first = process.applied.next();
@@ -220,14 +220,14 @@ impl World {
             return Ok(());
         };
         match asked {
-            Asked::Read(read) => {
+            OpenRequest::Read(read) => {
                 if let Some(snapshot) = unrestored {
                     return Err(Problem::NotRestored { server: id, snapshot });
                 }
                 self.read_found(id, read, ReadAnswer::At(Index(0)));
             }
-            Asked::Change => self.change_done(trace),
-            Asked::Command(..) => {
+            OpenRequest::Change => self.change_done(trace),
+            OpenRequest::Command(..) => {
                 let text = alloc::format!(
                     "The program answers request {request}, which is a command. A client gets the answer to a command \
                      when the server applies it: use \"answer\" only for \"read\" and \"change\"."
@@ -243,14 +243,14 @@ impl World {
         // A command that the program declines later can be in its log, and take effect.
         let is_late = !matches!(program.last, Some(Input::Command { id: last, .. }) if last == request);
         match program.requests.remove(&request) {
-            Some(Asked::Command(proposal, _)) => {
+            Some(OpenRequest::Command(proposal, _)) => {
                 if let Some((client, _, serial)) = asker(proposal).filter(|_| is_late) {
                     self.may_arrive_later(client, serial);
                 }
                 self.answer(id, proposal, Told::NotLeader(leader));
             }
-            Some(Asked::Read(read)) => self.read_found(id, read, ReadAnswer::NotLeader(leader)),
-            Some(Asked::Change) => self.change_declined(leader),
+            Some(OpenRequest::Read(read)) => self.read_found(id, read, ReadAnswer::NotLeader(leader)),
+            Some(OpenRequest::Change) => self.change_declined(leader),
             None => {}
         }
     }
@@ -278,7 +278,7 @@ impl Program {
     }
 
     /// Finishes the first writes for which the condition holds.
-    pub(crate) fn finish_writes(&mut self, stored: &mut Stored, is_done: impl Fn(&Writing) -> bool) {
+    pub(crate) fn finish_writes(&mut self, stored: &mut ProgramDisk, is_done: impl Fn(&Writing) -> bool) {
         while let Some(write) = self.writes.pop_front_if(|write| is_done(write)) {
             for (key, value) in write.data {
                 match value {

@@ -17,7 +17,7 @@ use crate::world::World;
 use crate::world::event_log::{Failure, Trace, What};
 use crate::world::kv_store::Request;
 use crate::world::node_host::{Alarm, Host, Server};
-use crate::world::participant::{Asked, Participant, Program};
+use crate::world::participant::{OpenRequest, Participant, Program};
 
 impl World {
     /// Returns the program of a server that starts, with its first input.
@@ -54,7 +54,7 @@ impl World {
             Some(Own::TimerFired(timer)) => return self.ring(id, timer.into(), trace),
             Some(Own::Propose(proposal, command)) => self.command(id, proposal, command),
             Some(Own::Read(read)) => {
-                if let Some(request) = self.request_of(id, Asked::Read(read)) {
+                if let Some(request) = self.request_of(id, OpenRequest::Read(read)) {
                     self.add_input(id, Input::Read { id: request });
                 }
             }
@@ -93,7 +93,7 @@ impl World {
     }
 
     /// Numbers a request at a server.
-    pub(crate) fn request_of(&mut self, id: ServerId, asked: Asked) -> Option<u64> {
+    pub(crate) fn request_of(&mut self, id: ServerId, asked: OpenRequest) -> Option<u64> {
         let outside = self.outside.as_mut()?;
         outside.requests += 1;
         outside.storms.request();
@@ -111,7 +111,7 @@ impl World {
         if let Some(outside) = &mut self.outside {
             Arc::make_mut(&mut outside.commands).entry(text.clone()).or_insert(command);
         }
-        if let Some(request) = self.request_of(id, Asked::Command(proposal, text.clone())) {
+        if let Some(request) = self.request_of(id, OpenRequest::Command(proposal, text.clone())) {
             self.add_input(id, Input::Command { id: request, command: text });
         }
     }
@@ -121,7 +121,7 @@ impl World {
         if let Some(outside) = &mut self.outside {
             outside.majority.voters_change();
         }
-        if let Some(request) = self.request_of(id, Asked::Change) {
+        if let Some(request) = self.request_of(id, OpenRequest::Change) {
             self.give(id, Input::Change { id: request, voters }, trace);
         }
     }

@@ -22,7 +22,7 @@ const STEP: i64 = 64;
 /// The maximum number of arrows. More of them could not be distinguished.
 const ARROWS: usize = 3_000;
 
-struct Frame {
+struct DiagramLayout {
     from: Time,
     to: Time,
     lines: BTreeMap<Place, i64>,
@@ -33,7 +33,7 @@ pub fn space_time(excerpt: &Excerpt) -> String {
     let lines: BTreeMap<Place, i64> =
         excerpt.places().zip(0..).map(|(place, n)| (place, TOP + STEP * n + STEP / 2)).collect();
     let bottom = TOP + STEP * lines.len() as i64;
-    let frame = Frame { from: excerpt.from, to: excerpt.to.max(excerpt.from + Time(1)), lines };
+    let frame = DiagramLayout { from: excerpt.from, to: excerpt.to.max(excerpt.from + Time(1)), lines };
     let mut canvas = Canvas::new(WIDTH, bottom + 64, "space-time diagram", excerpt);
     canvas.bold((LEFT, 22), excerpt.title());
     parted(&mut canvas, excerpt, &frame, bottom);
@@ -49,7 +49,7 @@ pub fn space_time(excerpt: &Excerpt) -> String {
     canvas.done()
 }
 
-impl Frame {
+impl DiagramLayout {
     fn x(&self, at: Time) -> i64 {
         let (span, wide) = (self.to.since(self.from).0.max(1), (WIDTH - RIGHT - LEFT) as u64);
         let at = at.max(self.from).min(self.to).since(self.from).0;
@@ -63,7 +63,7 @@ impl Frame {
     }
 }
 
-fn parted(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame, bottom: i64) {
+fn parted(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout, bottom: i64) {
     for stretch in &excerpt.lanes.parted {
         let Some((left, right)) = frame.cut(stretch.from, stretch.to) else { continue };
         canvas.put(format_args!(
@@ -74,7 +74,7 @@ fn parted(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame, bottom: i64) {
     }
 }
 
-fn states(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
+fn states(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
     for Stretch { what: (id, state), from, to } in &excerpt.lanes.states {
         let Some(y) = frame.lines.get(&Place::Server(*id)) else { continue };
         let Some((left, right)) = frame.cut(*from, *to) else { continue };
@@ -90,7 +90,7 @@ fn states(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
     }
 }
 
-fn messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
+fn messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
     let (messages, left_out) = canvas::messages(excerpt, ARROWS);
     for (trip, at, lost) in &messages {
         arrow(canvas, frame, trip, *at, *lost);
@@ -101,7 +101,7 @@ fn messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
     }
 }
 
-fn arrow(canvas: &mut Canvas, frame: &Frame, trip: &Trip, at: Time, lost: bool) {
+fn arrow(canvas: &mut Canvas, frame: &DiagramLayout, trip: &Trip, at: Time, lost: bool) {
     let (Some(from), Some(to)) = (frame.lines.get(&trip.from), frame.lines.get(&trip.to)) else { return };
     // The arrow of a lost message ends on the way. A message that was sent before the start comes from the edge.
     let to = if lost { from + (to - from) * 6 / 10 } else { *to };
@@ -122,7 +122,7 @@ fn arrow(canvas: &mut Canvas, frame: &Frame, trip: &Trip, at: Time, lost: bool) 
     }
 }
 
-fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
+fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
     let mut free: BTreeMap<Place, i64> = BTreeMap::new();
     for Stretch { what: call, from, to } in &excerpt.lanes.calls {
         let place = Place::Client(call.client);
@@ -145,7 +145,7 @@ fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &Frame) {
 }
 
 /// Draws about ten round times.
-fn axis(canvas: &mut Canvas, frame: &Frame, bottom: i64) {
+fn axis(canvas: &mut Canvas, frame: &DiagramLayout, bottom: i64) {
     let span = frame.to.since(frame.from).0;
     let mut step: u64 = 1;
     while span / step > 12 {
