@@ -9,7 +9,7 @@ use crate::state::actions::message_action;
 use crate::state::playback::Playback;
 use crate::why;
 use raft_core::Time;
-use raft_sim::scenario::{Action, Who};
+use raft_sim_scenario::{Action, Who};
 
 use super::presentation;
 use crate::dom::browser;

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use leptos::web_sys::Element;
 use raft_core::Time;
-use raft_sim::scenario::Scenario;
-use raft_sim::timeline::Branch;
+use raft_sim_engine::timeline::Branch;
+use raft_sim_scenario::Scenario;
 
 use crate::dom::element::{El, html};
 use crate::dom::widgets::outer_link;

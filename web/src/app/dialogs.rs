@@ -5,8 +5,8 @@ use crate::{editor, exam, grade, possible_logs, saved, search, share, trace};
 use leptos::prelude::*;
 use leptos::web_sys::{Event, HtmlDialogElement};
 use raft_core::{RoleName, Time};
-use raft_sim::scenario::MAX_BYTES;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::MAX_BYTES;
 
 use super::{key_settings, presentation, url};
 use crate::compare::text as says;

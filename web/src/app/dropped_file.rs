@@ -3,8 +3,7 @@
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{DragEvent, Event, File};
-use raft_sim::scenario::MAX_BYTES;
-use raft_sim::text;
+use raft_sim_scenario::{MAX_BYTES, text};
 
 use super::url;
 use crate::dom::{browser, element};

@@ -10,8 +10,7 @@ use crate::learn::question_view::search_field;
 use crate::state::app_state::{Dialog, Page};
 use crate::state::layout::Layout;
 use crate::text::common;
-use raft_sim::scenario::Protocol;
-use raft_sim::text;
+use raft_sim_scenario::{Protocol, text};
 
 /// The header.
 pub fn header(page: Page, layout: Layout) -> El {

@@ -6,8 +6,8 @@ use std::cell::RefCell;
 use js_sys::Promise;
 use leptos::wasm_bindgen::JsCast;
 use raft_core::Time;
-use raft_sim::timeline::go_to::{Goal, Stop};
-use raft_sim::world::World;
+use raft_sim_engine::timeline::go_to::{Goal, Stop};
+use raft_sim_engine::world::World;
 use wasm_bindgen_futures::JsFuture;
 
 use super::text as says;

@@ -2,7 +2,7 @@
 //!
 //! The ring always has at least half of the height. Only the lesson and the notes shrink, and they scroll.
 
-use raft_sim::scenario::Protocol;
+use raft_sim_scenario::Protocol;
 
 use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;

@@ -1,8 +1,8 @@
 //! Raft beside Multi-Paxos with many seeds. Plain data; `protocols_view` shows it.
 
 use raft_core::Time;
-use raft_sim::metrics::seeds::{Measure, Plan, Samples, Spread};
-use raft_sim::scenario::{Scenario, format, parse};
+use raft_sim_engine::metrics::seeds::{Measure, Plan, Samples, Spread};
+use raft_sim_scenario::{Scenario, format, parse};
 
 /// The number of runs on each side.
 pub const SEEDS: u64 = 1_000;
@@ -48,8 +48,8 @@ impl Many {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::metrics::seeds::OF_PROTOCOLS;
-    use raft_sim::scenario::Protocol;
+    use raft_sim_engine::metrics::seeds::OF_PROTOCOLS;
+    use raft_sim_scenario::Protocol;
 
     use super::*;
 

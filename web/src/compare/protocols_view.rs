@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use raft_core::Time;
-use raft_sim::metrics::seeds::{self, Measure, OF_PROTOCOLS, Sample};
-use raft_sim::scenario::Scenario;
-use raft_sim::text::Text;
-use raft_sim::timeline::compare::Unit;
+use raft_sim_engine::metrics::seeds::{self, Measure, OF_PROTOCOLS, Sample};
+use raft_sim_engine::timeline::compare::Unit;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::text::Text;
 
 use super::protocols::{Many, SEEDS};
 use super::side_by_side::{versus, versus_row};

@@ -1,7 +1,7 @@
 //! The metrics of two runs side by side: as text, as a difference, and as bars.
 
 use raft_core::Time;
-use raft_sim::timeline::compare::Unit;
+use raft_sim_engine::timeline::compare::Unit;
 
 use crate::text::common;
 

@@ -1,9 +1,9 @@
 //! The view of two runs side by side: their first difference, their metrics, their servers.
 
-use raft_sim::explain::narration::line;
-use raft_sim::text::Text;
-use raft_sim::timeline::compare::{Difference, Measure, Owner, Unit, differences};
-use raft_sim::world::World;
+use raft_sim_engine::timeline::compare::{Difference, Measure, Owner, Unit, differences};
+use raft_sim_engine::world::World;
+use raft_sim_explain::narration::line;
+use raft_sim_scenario::text::Text;
 
 use super::run_difference;
 use super::text as says;

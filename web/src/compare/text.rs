@@ -1,11 +1,10 @@
 //! The texts of the comparison.
 
 use raft_core::Time;
-use raft_sim::scenario::Protocol;
-use raft_sim::scenario::settings::Takes;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::timeline::compare::{Aspect, Contrast, Knob, Measure, Owner};
+use raft_sim_engine::timeline::compare::{Aspect, Contrast, Knob, Measure, Owner};
+use raft_sim_scenario::settings::Takes;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Protocol, text};
 
 /// The title of the dialog.
 pub const TITLE: &str = "Compare two runs";

@@ -1,18 +1,18 @@
 //! The dialog that plays two runs on one clock: this run and another branch of it, or two clusters that differ in one
 //! setting.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::web_sys::Event;
 use raft_core::Time;
-use raft_sim::formats::share_link::{View, encode};
-use raft_sim::scenario::Scenario;
-use raft_sim::timeline::Timeline;
-use raft_sim::timeline::compare::{Contrast, Knob, Pair};
-use raft_sim::world::World;
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::timeline::compare::{Contrast, Knob, Pair};
+use raft_sim_engine::world::World;
+use raft_sim_scenario::Scenario;
 
 use super::text as says;
 use super::with_raft::{States, for_raft};

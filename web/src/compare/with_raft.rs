@@ -4,11 +4,11 @@
 use std::sync::Arc;
 
 use raft_core::{Note, Time};
-use raft_sim::programs::answers::Answers;
-use raft_sim::scenario::{Change, Scenario, Scope, Set};
-use raft_sim::timeline::compare::{Aspect, Difference, Pair};
-use raft_sim::world::event_log::{Trace, What};
-use raft_sim::world::run::Run;
+use raft_sim_engine::timeline::compare::{Aspect, Difference, Pair};
+use raft_sim_engine::world::event_log::{Trace, What};
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::programs::answers::Answers;
+use raft_sim_scenario::{Change, Scenario, Scope, Set};
 
 /// The time between two looks at the servers, and the number of looks in a part of a frame.
 const MOMENT: Time = Time::millis(5);
@@ -73,7 +73,7 @@ impl States {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     use super::*;
 

@@ -2,9 +2,8 @@
 
 use leptos::prelude::*;
 use raft_core::ServerId;
-use raft_sim::scenario::{Action, Change, Network, Who};
-use raft_sim::text;
-use raft_sim::world::kv_store::{ClientId, Operation};
+use raft_sim_engine::world::kv_store::{ClientId, Operation};
+use raft_sim_scenario::{Action, Change, Network, Who, text};
 
 use super::text as say;
 use crate::dom::element::{El, html};

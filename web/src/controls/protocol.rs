@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::Event;
-use raft_sim::scenario::Change;
-use raft_sim::scenario::settings::{Setting, TABLE, Takes};
-use raft_sim::text::Text;
+use raft_sim_scenario::Change;
+use raft_sim_scenario::settings::{Setting, TABLE, Takes};
+use raft_sim_scenario::text::Text;
 
 use super::text as say;
 use crate::dom::element::{El, html};

@@ -1,9 +1,9 @@
 //! The texts of the cards for the network and for election timing.
 
-use raft_sim::scenario::settings::Setting;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::timeline::election_sampling::RUNS;
+use raft_sim_engine::timeline::election_sampling::RUNS;
+use raft_sim_scenario::settings::Setting;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::timing::{Bar, Scale, Summary, Warning};
 use crate::text::common::length;

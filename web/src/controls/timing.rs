@@ -4,8 +4,8 @@
 use std::ops::Range;
 
 use raft_core::Time;
-use raft_sim::scenario::Settings;
-use raft_sim::timeline::election_sampling::Election;
+use raft_sim_engine::timeline::election_sampling::Election;
+use raft_sim_scenario::Settings;
 
 /// The number of bars. The last bar counts all longer elections.
 pub const BARS: usize = 12;

@@ -7,9 +7,9 @@ use std::ops::Range;
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim::scenario::{Change, Scenario};
-use raft_sim::timeline::election_sampling;
-use raft_sim::timeline::election_sampling::{Election, Elections};
+use raft_sim_engine::timeline::election_sampling;
+use raft_sim_engine::timeline::election_sampling::{Election, Elections};
+use raft_sim_scenario::{Change, Scenario};
 
 use super::text as say;
 use super::timing;
@@ -118,7 +118,7 @@ pub fn timing_card(page: Page) -> El {
         .slot(move || {
             let mut all = wanted.with(Timing::warnings);
             let votes_split =
-                page.picture.with_untracked(|picture| picture.protocol == raft_sim::scenario::Protocol::Raft);
+                page.picture.with_untracked(|picture| picture.protocol == raft_sim_scenario::Protocol::Raft);
             all.retain(|warning| votes_split || !matches!(warning, Warning::Splits(..)));
             warnings(&all)
         })

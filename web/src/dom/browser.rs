@@ -2,7 +2,7 @@
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Window};
-use raft_sim::formats::decode::decode;
+use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{js, scheduler};

@@ -1,7 +1,7 @@
 //! The texts about the reader's work in the storage of the browser.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::storage::Refusal;
 

@@ -10,7 +10,7 @@ use super::signal::{Memo, RwSignal};
 use super::{browser, js, scheduler};
 use crate::text::common;
 use crate::text::language::Say;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
 /// The parts of a dialog.
 pub struct DialogContent {

@@ -2,7 +2,7 @@
 
 use leptos::prelude::untrack;
 use leptos::web_sys::KeyboardEvent;
-use raft_sim::scenario::{Help, complete};
+use raft_sim_scenario::{Help, complete};
 
 use super::field::scroll_to;
 use super::text as says;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Element, Event, HtmlTextAreaElement, KeyboardEvent};
-use raft_sim::scenario::{Class, MAX_BYTES, ParseError};
+use raft_sim_scenario::{Class, MAX_BYTES, ParseError};
 
 use super::completion;
 use super::completion::Offers;

@@ -12,11 +12,11 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::formats::share_link::{MAX_LINK, View, encode_text};
-use raft_sim::scenario;
-use raft_sim::scenario::{Class, ParseError, Parsed, Scenario, Token, Trigger, format_step, tokens};
-use raft_sim::world::event_log::Trace;
-use raft_sim::world::run::Run;
+use raft_sim_engine::share_link::{MAX_LINK, View, encode_text};
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::{Class, ParseError, Parsed, Scenario, Token, Trigger, format_step, tokens};
 
 use crate::state::scenarios;
 

@@ -1,6 +1,6 @@
 //! Tests of the text beside a run: comments, the current line, positions of characters.
 
-use raft_sim::scenario::{Action, Who, parse};
+use raft_sim_scenario::{Action, Who, parse};
 
 use super::*;
 use crate::state::playback::Playback;
@@ -28,7 +28,7 @@ fn an_action_on_the_page_adds_a_line_to_the_text() {
 
 #[test]
 fn the_text_keeps_its_comments_while_programs_are_the_servers() {
-    let run = Scenario { programs: raft_sim::programs::answers::Answers::none(), ..read(TEXT).scenario };
+    let run = Scenario { programs: raft_sim_scenario::programs::answers::Answers::none(), ..read(TEXT).scenario };
     assert_eq!(text_of(&run, Some(TEXT)), TEXT);
     let longer = [TEXT, "at 1s restart S1\n"].concat();
     let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
@@ -172,9 +172,9 @@ fn comments_belong_to_the_text_and_to_its_link() {
 
     let view = View { at: Some(Time::millis(3)), ..View::default() };
     let fragment = fragment_with_comments(TEXT, &view).expect("there are comments");
-    let link = raft_sim::formats::share_link::decode(&fragment).expect("it is a link");
+    let link = raft_sim_engine::share_link::decode(&fragment).expect("it is a link");
     assert_eq!(link.view.at, view.at);
-    assert!(matches!(link.source, raft_sim::formats::share_link::Source::Scenario(says, _) if *says == *run));
+    assert!(matches!(link.source, raft_sim_engine::share_link::Source::Scenario(says, _) if *says == *run));
     assert_eq!(fragment_with_comments(&scenario::format(&run), &view), None);
     let long = [TEXT, &"# and so on\n".repeat(2_000)].concat();
     assert_eq!(fragment_with_comments(&long, &view), None);

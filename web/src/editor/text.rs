@@ -1,7 +1,7 @@
 //! The texts of the editor.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The name of the panel.
 pub const TEXT: &str = "Text";

@@ -1,16 +1,16 @@
 //! The editor. Actions on the page change its text, and changes of the text change the run. Each change is stored
 //! first, so that not even a panic loses it.
 
-use raft_sim::text::Text;
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 use std::sync::Arc;
 
 use leptos::prelude::{GetValue as _, LocalStorage, StoredValue, untrack};
 use leptos::web_sys::File;
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario;
-use raft_sim::scenario::{MAX_BYTES, ParseError, Scenario};
+use raft_sim_engine::share_link::View;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::{MAX_BYTES, ParseError, Scenario};
 
 use super::field::Field;
 use super::text as says;

@@ -3,7 +3,7 @@
 //! `docs/embed.md` has the table of commands. [`super::post_message`] receives the messages and executes the commands.
 
 use raft_core::Time;
-use raft_sim::scenario::MAX_BYTES;
+use raft_sim_scenario::MAX_BYTES;
 
 use crate::state::playback::Pace;
 

@@ -10,9 +10,9 @@ use std::cell::RefCell;
 use js_sys::Object;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{MessageEvent, Window};
-use raft_sim::explain::narration::line_at;
-use raft_sim::formats::share_link::View;
-use raft_sim::formats::state::State;
+use raft_sim_engine::share_link::View;
+use raft_sim_explain::narration::line_at;
+use raft_sim_explain::state::State;
 use serde::Serialize;
 
 use super::commands;

@@ -1,8 +1,8 @@
 //! The runs of a figure that replaces a frame of RaftScope. They have the times of RaftScope.
 
 use raft_core::{ServerId, Time};
-use raft_sim::world::World;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::node_host::Condition;
 
 /// The first run.
 ///
@@ -56,9 +56,9 @@ mod tests {
     use std::sync::Arc;
 
     use raft_core::Index;
-    use raft_sim::scenario::parse;
-    use raft_sim::world::event_log::Trace;
-    use raft_sim::world::run::Run;
+    use raft_sim_engine::world::event_log::Trace;
+    use raft_sim_engine::world::run::Run;
+    use raft_sim_scenario::parse;
 
     use super::*;
 

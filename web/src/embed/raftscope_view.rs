@@ -1,9 +1,9 @@
 //! The first run and the keys of a figure that replaces a frame of RaftScope.
 
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario::{Action, Who};
-use raft_sim::world::World;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::{Action, Who};
 
 use super::raftscope;
 use crate::state::app_state::Page;

@@ -1,4 +1,4 @@
-//! Exam questions: the instructor's dialog with the key, and a student's sheet. `raft_sim` makes the questions.
+//! Exam questions: the instructor's dialog with the key, and a student's sheet. `raft_sim_classroom` makes the questions.
 
 pub mod text;
 #[cfg(target_arch = "wasm32")]

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use raft_sim::possible_logs::exam::{Choice, Question, RULES, Sheet, letter};
+use raft_sim_classroom::possible_logs::exam::{Choice, Question, RULES, Sheet, letter};
 
 use super::text as says;
 use crate::dom::element::{El, html};

@@ -1,7 +1,7 @@
 //! The texts around exam questions. The questions themselves are English in each language.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The title of the instructor's dialog.
 pub const TITLE: &str = "Exam questions with a key";

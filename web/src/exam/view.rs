@@ -1,11 +1,11 @@
 //! The dialog in which an instructor chooses exam questions, reads their key, and saves them.
 
 use leptos::prelude::{event_target_value, untrack};
-use raft_sim::formats::exam_files;
-use raft_sim::possible_logs::exam::{
+use raft_sim_classroom::exam_files;
+use raft_sim_classroom::possible_logs::exam::{
     EXAM_LINK, Exam, Kind, Level, MOST_QUESTIONS, MOST_STUDENTS, Question, SHEET_LINK, Sheet,
 };
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
 use super::sheet_view::{self, asked, lettered, paper};
 use super::text as says;

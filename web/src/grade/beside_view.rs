@@ -64,7 +64,7 @@ pub fn texts(choice: Choice) -> El {
     let bar = move || {
         html("div")
             .class("chosen-texts")
-            .child(html("b").attr("role", "status").say(move || raft_sim::text::Text::verbatim(names())))
+            .child(html("b").attr("role", "status").say(move || raft_sim_scenario::text::Text::verbatim(names())))
             .child(html("button").class("primary").click(move || choice.open.set(true)).say(label))
     };
     let has_choice = move || !choice.is_open() && choice.rows.with(|rows| !rows.is_empty());

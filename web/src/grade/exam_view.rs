@@ -1,7 +1,7 @@
 //! The results of an exam: the points of each student, and the misconceptions of the class.
 
-use raft_sim::formats::class_list::Count;
-use raft_sim::formats::exam_files;
+use raft_sim_classroom::class_list::Count;
+use raft_sim_classroom::exam_files;
 
 use super::{Assignment, Class, text as says};
 use crate::dom::browser;

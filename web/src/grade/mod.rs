@@ -9,14 +9,14 @@ mod exam_view;
 pub(crate) mod view;
 pub mod text;
 
-use raft_sim::formats::class_list::{
+use raft_sim_classroom::class_list::{
     ClassList, Results, Solution, Submission, account_of, of_each_student, of_student, student_of,
 };
-use raft_sim::formats::share_link::{Source, decode};
-use raft_sim::possible_logs::exam::{Exam, Sheet};
-use raft_sim::scenario;
-use raft_sim::scenario::Scenario;
-use raft_sim::scenario::exercise::Exercise;
+use raft_sim_classroom::exercise::Exercise;
+use raft_sim_classroom::possible_logs::exam::{Exam, Sheet};
+use raft_sim_engine::share_link::{Source, decode};
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::Scenario;
 
 /// The work that a class has got.
 #[derive(Debug)]
@@ -147,7 +147,7 @@ fn owner(path: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     use super::*;
     use crate::state::scenarios;

@@ -1,7 +1,7 @@
 //! The texts about the solutions of a class.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The title of the dialog.
 pub const TITLE: &str = "Check the solutions of a class";

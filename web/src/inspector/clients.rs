@@ -4,17 +4,16 @@
 use std::sync::Arc;
 
 use raft_core::{Index, Payload, Position, Time};
-use raft_sim::checks::linearizability::{Asked, Check, Verdict};
-use raft_sim::world::World;
-use raft_sim::world::client::{Call, Client, Verdict as Told};
-use raft_sim::world::event_log::{Record, What};
-use raft_sim::world::kv_store::{ClientId, Outcome, Request};
-use raft_sim::world::network;
-use raft_sim::world::node_host::Server;
+use raft_sim_engine::checks::linearizability::{Asked, Check, Verdict};
+use raft_sim_engine::world::client::{Call, Client, Verdict as Told};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_engine::world::{World, network};
 
 use crate::scene::geometry::{Point, draw};
 use crate::scene::spacetime::Frame;
-use raft_sim::explain::intervals::End;
+use raft_sim_explain::intervals::End;
 
 // ---- Requests of a client ----------------------------------------------------------------------------
 

@@ -1,18 +1,18 @@
 //! The view of clients: the history of one client, the pending writes of a server, the linearizability check, and the
 //! signs in the space-time diagram.
 
-use raft_sim::text::Text;
-use raft_sim::world::network;
+use raft_sim_engine::world::network;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::{ServerId, Time};
-use raft_sim::checks::linearizability::Check;
-use raft_sim::explain::why::Question;
-use raft_sim::scenario::Action;
-use raft_sim::world::client::Client;
-use raft_sim::world::kv_store::{ClientId, Operation, Token};
+use raft_sim_engine::checks::linearizability::Check;
+use raft_sim_engine::world::client::Client;
+use raft_sim_engine::world::kv_store::{ClientId, Operation, Token};
+use raft_sim_explain::why::Question;
+use raft_sim_scenario::Action;
 
 use super::clients;
 use super::clients::{Answer, Contents, MOST_WORK, PastRequest, Pending, Place, Proof, SLICE, Stage, Step};

@@ -1,13 +1,12 @@
 //! The fields of a server or a message, each with its name, its value and its meaning.
 
 use raft_core::{Entry, Index, Message, RoleName, ServerId, State, Time};
-use raft_sim::explain::narration::vote_refusal;
-use raft_sim::scenario::Protocol;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::clock_and_disk_faults::Pace;
-use raft_sim::world::network::{Flight, Loss, Parcel, Reply};
-use raft_sim::world::node_host::Server;
+use raft_sim_engine::world::clock_and_disk_faults::Pace;
+use raft_sim_engine::world::network::{Flight, Loss, Parcel, Reply};
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::narration::vote_refusal;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Protocol, text};
 
 use crate::text::common;
 
@@ -262,7 +261,7 @@ fn listed(entries: &[Entry], none: &'static str) -> Text {
     let said: Vec<String> = entries
         .iter()
         .take(6)
-        .map(|e| format!("{}@{}", raft_sim::world::kv_store::caption(&e.payload), e.term))
+        .map(|e| format!("{}@{}", raft_sim_engine::world::kv_store::caption(&e.payload), e.term))
         .collect();
     let list = Text::verbatim(said.join(", "));
     match (entries.len(), entries.len().saturating_sub(6)) {

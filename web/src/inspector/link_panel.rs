@@ -1,11 +1,11 @@
 //! The card of a selected link: the settings of each direction, and the messages on the link.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
 use leptos::prelude::*;
 use raft_core::ServerId;
-use raft_sim::scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
-use raft_sim::world::network::{Flight, Place};
+use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 
 use super::link_text as say;
 use crate::dom::element::{El, html};

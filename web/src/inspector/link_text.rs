@@ -1,8 +1,8 @@
 //! The texts about a link between two servers.
 
 use raft_core::ServerId;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The button that cuts both directions.
 pub const CUT_BOTH: &str = "Cut both directions";

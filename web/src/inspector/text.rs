@@ -1,14 +1,14 @@
 //! The texts about clients: requests, answers, and linearizability.
 
 use raft_core::Time;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::kv_store::{ClientId, Outcome};
+use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::clients::{Answer, Lock, PastRequest, Pending, Place, Proof, Stage, Step};
 use crate::scene::spacetime::SIGNS;
 use crate::text::common::{moment, outcome};
-use raft_sim::explain::intervals::End;
+use raft_sim_explain::intervals::End;
 
 /// The heading of a client's history.
 pub const ASKED: &str = "Requests";

@@ -1,8 +1,8 @@
 //! The inspector: all fields of the selected server or message. The menu under the ring has their actions.
 
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::node_host::Server;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::clients_view;
 use super::fields;

@@ -59,7 +59,7 @@ fn spans(text: &str) -> Vec<Span> {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::scenario::{MAX_CLIENTS, MAX_SERVERS};
+    use raft_sim_scenario::{MAX_CLIENTS, MAX_SERVERS};
 
     use super::*;
 
@@ -121,9 +121,9 @@ mod tests {
         assert!(seeds.contains("const LONG: u64 = 30;"));
         assert!(source.contains("3,000,000 events by the explorer"));
         assert!(include_str!("../../../core/cli/tests/cli/main.rs").contains(r#""explore", "--events", "3M""#));
-        assert_eq!(raft_sim::world::broken_rules::TABLE.len(), 46, "forty-six rules, it says");
+        assert_eq!(raft_sim_engine::world::broken_rules::TABLE.len(), 46, "forty-six rules, it says");
         assert_eq!(
-            raft_sim::checks::safety::SafetyProperty::ALL.len(),
+            raft_sim_engine::checks::safety::SafetyProperty::ALL.len(),
             8,
             "seven after every event, and one where a run ends"
         );

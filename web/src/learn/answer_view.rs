@@ -3,7 +3,7 @@
 
 use raft_library::answers::{Answer, answers};
 use raft_library::scenarios::{EXERCISES, Shipped};
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
 
 use super::course::Course;
 use super::{course_view, lesson_text, library_text, question_text, quiz_view};

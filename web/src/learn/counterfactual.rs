@@ -1,13 +1,12 @@
 //! Shows a run in which a wrong answer is correct. The search starts at the question, and the result is a branch with
 //! its own name.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, text};
 
-use raft_sim::explain::narration::why::found as found_words;
-use raft_sim::explain::why::{Averting, Found, Goal, Search, Step};
-use raft_sim::scenario::Action;
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
+use raft_sim_explain::narration::why::found as found_words;
+use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 
 use crate::dom::element::{El, html};
 use crate::dom::scheduler::Job;

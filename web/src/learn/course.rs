@@ -1,9 +1,9 @@
 //! A course: lessons in order, each with a scenario of the library, and the reader's progress. Its source is a text
 //! file (docs/course.md), so that teachers can edit it.
 
-use raft_sim::scenario::exercise::Exercise;
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{self, Scenario};
+use raft_sim_classroom::exercise::Exercise;
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::{self as scenario, Scenario};
 
 use crate::state::progress::Done;
 use crate::state::scenarios;
@@ -173,7 +173,7 @@ impl Watch {
     }
 
     /// Checks the current run. Returns true if the scenario is now completed.
-    pub fn looks(&mut self, run: &raft_sim::world::run::Run) -> bool {
+    pub fn looks(&mut self, run: &raft_sim_engine::world::run::Run) -> bool {
         let Some(exercise) = &self.exercise else { return run.is_over() && **run.scenario() == self.scenario };
         while let Some(goal) = exercise.scenario().goals.get(self.reached) {
             if !run.world().holds(&goal.predicate) {

@@ -2,7 +2,7 @@
 //! long as the page.
 
 use raft_core::Time;
-use raft_sim::scenario;
+use raft_sim_scenario as scenario;
 
 use super::course::{Course, Watch};
 use super::library_text as words;

@@ -1,10 +1,10 @@
 //! The state of an exercise on the page. `raftlab grade` uses the same rules.
 
 use raft_core::Time;
-use raft_sim::scenario::exercise::{Exercise, Verdict};
-use raft_sim::scenario::{Scenario, format, parse};
-use raft_sim::text::Text;
-use raft_sim::world::run::Run;
+use raft_sim_classroom::exercise::{Exercise, Verdict};
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, format, parse};
 
 use super::exercise_text as words;
 use crate::state::scenarios;
@@ -90,7 +90,7 @@ impl Standing {
 #[cfg(test)]
 mod tests {
     use raft_core::ServerId;
-    use raft_sim::scenario::{Action, Who};
+    use raft_sim_scenario::{Action, Who};
 
     use super::*;
     use crate::state::playback::Playback;

@@ -1,7 +1,7 @@
 //! The texts of a lesson.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The button that pauses the run.
 pub const PAUSE: &str = "Pause";

@@ -1,6 +1,6 @@
 //! The strip of a lesson under the pictures: one text or question, and the button that continues.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
 use super::course::{Course, Lesson};
 use super::library::Door;

@@ -1,7 +1,7 @@
 //! The texts of the library and the course.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The title of the dialog, and the button that opens it.
 pub const TITLE: &str = "Course and scenarios";

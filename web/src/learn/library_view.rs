@@ -7,7 +7,7 @@ use raft_core::Time;
 use raft_library::answers::{Answer, answers};
 use raft_library::catalogue::Entry;
 use raft_library::search::Library;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
 use super::course::Course;
 use super::library::Door;

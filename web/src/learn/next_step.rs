@@ -2,9 +2,9 @@
 //! suggest.
 
 use raft_core::{RoleName, ServerId, Term};
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::scene::{Ask, Picture};
 use crate::state::progress::Tried;
@@ -127,7 +127,7 @@ fn reaches_majority(picture: &Picture, leader: ServerId) -> bool {
 #[cfg(test)]
 mod tests {
     use raft_core::Time;
-    use raft_sim::scenario::{Action, Who};
+    use raft_sim_scenario::{Action, Who};
 
     use super::*;
     use crate::state::playback::Playback;

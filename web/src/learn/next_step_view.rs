@@ -2,10 +2,9 @@
 
 use leptos::prelude::untrack;
 use raft_core::Time;
-use raft_sim::explain::why::Question;
-use raft_sim::scenario::{Action, Who};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_explain::why::Question;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Who, text};
 
 use super::next_step::{Hint, Try, hint};
 use super::{course_view, library_text};

@@ -2,8 +2,8 @@
 
 use raft_core::{ServerId, Time};
 use raft_library::forecast::{CALM, Fault, Numbers, PATIENCE, Summary};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::text::common::{length, list};
 

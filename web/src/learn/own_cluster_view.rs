@@ -7,8 +7,8 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::forecast::{Cluster, Forecast, Summary};
 use raft_library::scenarios;
-use raft_sim::formats::share_link::{View, encode};
-use raft_sim::text::Text;
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario::text::Text;
 
 use super::own_cluster_text as words;
 use crate::dom::element::{El, html};

@@ -2,8 +2,8 @@
 //! `question_view` shows it.
 
 use raft_library::search::Library;
-use raft_sim::formats::share_link::{self, LinkError};
-use raft_sim::scenario;
+use raft_sim_engine::share_link::{self, LinkError};
+use raft_sim_scenario as scenario;
 
 use super::question_text as words;
 

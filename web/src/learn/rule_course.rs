@@ -1,8 +1,8 @@
 //! A step of the course in which the reader writes rules: the typed rule, its hints and the answer of the page. Plain
 //! data; `rule_course_view` shows it.
 
-use raft_sim::scenario::rule::{EditedRule, Rule, Type};
-use raft_sim::text::Text;
+use raft_sim_scenario::rule::{EditedRule, Rule, Type};
+use raft_sim_scenario::text::Text;
 
 use super::course::Nearly;
 
@@ -66,7 +66,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use raft_library::counterexamples::{known_runs, worse_runs};
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     use super::*;
     use crate::learn::course::Course;

@@ -1,7 +1,7 @@
 //! The texts of the course in which the reader writes rules.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The button that starts the course.
 pub const START: &str = "Write the first rule";

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use leptos::prelude::event_target_value;
 use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
-use raft_sim::scenario::rule::{Comparison, EditedRule, Rule};
-use raft_sim::scenario::{Scenario, parse};
-use raft_sim::text::Text;
+use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, parse};
 
 use super::course::{Course, Nearly};
 use super::rule_course::{Work, choices, read, words};

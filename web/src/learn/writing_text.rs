@@ -1,8 +1,7 @@
 //! The texts of fields in which the reader writes.
 
-use raft_sim::scenario::{MAX_TEXT, clean_text};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MAX_TEXT, clean_text, text};
 
 /// The button that saves an answer.
 pub const ANSWER: &str = "Save answer";

@@ -1,7 +1,7 @@
 //! The fields in which the reader writes texts for the teacher: the answer to a question, and the explanation of a
 //! marked moment. The texts become part of the run, and its link contains them.
 
-use raft_sim::scenario::{Action, MAX_TEXT, clean_text};
+use raft_sim_scenario::{Action, MAX_TEXT, clean_text};
 
 use super::writing_text as words;
 use crate::dom::browser;

@@ -5,10 +5,10 @@ pub(crate) mod view;
 pub mod text;
 
 use raft_core::{Index, Membership, Position, RoleName, Rules, ServerId, Term, Time};
-use raft_sim::explain::knowledge::{Heard, Knowledge};
-use raft_sim::scenario::Protocol;
-use raft_sim::world::World;
-use raft_sim::world::node_host::Server;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::knowledge::{Heard, Knowledge};
+use raft_sim_scenario::Protocol;
 
 use crate::scene::members;
 
@@ -203,7 +203,8 @@ fn safety_of(world: &World, members: &Membership, at: Position) -> Safety {
     };
     let holder = world.servers().iter().find(|server| server.log().holds(at));
     let entry = holder.and_then(|server| server.log().entry(at.index));
-    let caption = entry.map(|entry| raft_sim::world::kv_store::caption(&entry.payload)).unwrap_or_else(|| "⬢".into());
+    let caption =
+        entry.map(|entry| raft_sim_engine::world::kv_store::caption(&entry.payload)).unwrap_or_else(|| "⬢".into());
     Safety { at, caption, halves: halves(members, &holders), standing, known }
 }
 
@@ -231,7 +232,11 @@ pub struct Known<'w> {
 
 impl Known<'_> {
     /// Returns the knowledge of a server at this moment.
-    pub fn of<'w>(world: &'w World, id: ServerId, records: &[raft_sim::world::event_log::Record]) -> Option<Known<'w>> {
+    pub fn of<'w>(
+        world: &'w World,
+        id: ServerId,
+        records: &[raft_sim_engine::world::event_log::Record],
+    ) -> Option<Known<'w>> {
         let own = world.server(id)?;
         let ids: Vec<ServerId> = world.servers().iter().map(|server| server.id).collect();
         let knowledge = Knowledge::of(id, world.now(), &ids, records);

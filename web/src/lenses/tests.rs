@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::playback::Playback;
-use raft_sim::scenario::parse;
+use raft_sim_scenario::parse;
 
 fn at_time(text: &str, at: u64) -> Playback {
     let mut playback = Playback::new(parse(text).expect("a scenario").scenario);

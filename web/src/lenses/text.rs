@@ -1,10 +1,9 @@
 //! The texts of the lenses.
 
 use raft_core::{Term, Time};
-use raft_sim::scenario::Protocol;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Protocol, text};
 
 use super::{Belief, Half, Known, Quorum, Safety, Side, Standing};
 use crate::state::lens::Lens;

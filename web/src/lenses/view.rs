@@ -1,12 +1,12 @@
 //! The lenses: a panel under the ring, and marks in the pictures.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
 use leptos::web_sys::Element;
 use raft_core::{RoleName, ServerId, Time};
-use raft_sim::world::event_log::{Record, What};
-use raft_sim::world::network::Place;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::network::Place;
 
 use super::text as words;
 use super::{Known, Quorum, safety};

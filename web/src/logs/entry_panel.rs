@@ -1,7 +1,7 @@
 //! Access to single entries in long logs: the field for an index, and the announcement of an entry.
 
 use raft_core::{Index, Payload, Position};
-use raft_sim::explain::narration::members;
+use raft_sim_explain::narration::members;
 
 use crate::dom::element::{El, html};
 use crate::scene;

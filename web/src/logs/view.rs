@@ -1,9 +1,9 @@
 //! The view of the logs: a row for each server, and a column for each index.
 
 use raft_core::{Position, RoleName, ServerId};
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::cells::cells;
 use super::entry_panel;

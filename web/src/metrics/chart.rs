@@ -2,7 +2,7 @@
 
 use core::fmt::Write;
 
-use raft_sim::metrics::Shape;
+use raft_sim_engine::metrics::Shape;
 
 /// The height of a chart in its own units. Its width depends on the number of columns.
 pub const TALL: u64 = 40;

@@ -1,8 +1,8 @@
 //! Many runs of one scenario as the page shows them: their progress, and a histogram of one metric. Plain data.
 
 use raft_core::Time;
-use raft_sim::metrics::seeds::{Measure, Plan, Sample, Summary};
-use raft_sim::scenario::Scenario;
+use raft_sim_engine::metrics::seeds::{Measure, Plan, Sample, Summary};
+use raft_sim_scenario::Scenario;
 
 /// The number of bars.
 pub const BARS: usize = 12;
@@ -97,8 +97,8 @@ fn round_numbers() -> impl Iterator<Item = u64> {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::metrics::seeds::MEASURES;
-    use raft_sim::scenario::parse;
+    use raft_sim_engine::metrics::seeds::MEASURES;
+    use raft_sim_scenario::parse;
 
     use super::*;
 

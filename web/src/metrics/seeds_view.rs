@@ -2,10 +2,10 @@
 //! after each frame, also while another panel is open.
 
 use raft_core::Time;
-use raft_sim::formats::share_link::{View, encode};
-use raft_sim::metrics::seeds::{MEASURES, Measure, Plan, Samples, csv};
-use raft_sim::scenario;
-use raft_sim::text::Text;
+use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Samples, csv};
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::text::Text;
 
 use super::seeds::{BARS, Bar, Comparison, bars};
 use super::text as says;

@@ -1,8 +1,8 @@
 //! The metrics of one run as tables, and as files.
 
 use raft_core::Time;
-use raft_sim::formats::export::to_json;
-use raft_sim::metrics::{ColumnReport, Report, Shape};
+use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
+use raft_sim_explain::export::to_json;
 
 use super::text as says;
 use super::view::sum;

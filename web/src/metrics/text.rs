@@ -1,9 +1,9 @@
 //! The sentences of the metrics panel.
 
 use raft_core::Time;
-use raft_sim::metrics::seeds::{Measure, Ranked, Unit};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_engine::metrics::seeds::{Measure, Ranked, Unit};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::seeds::{Bar, Comparison};
 use crate::text::common::length;

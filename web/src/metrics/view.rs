@@ -2,9 +2,9 @@
 //! chart has a description in words. `docs/raftlab.md` defines the numbers.
 
 use raft_core::Time;
-use raft_sim::metrics::{ColumnReport, Report, Shape};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::chart::{BINS, STEP, TALL};
 use super::tables_view::{save_buttons, tables};
@@ -207,7 +207,7 @@ fn axis(report: Memo<Report>) -> [Box<dyn Fn() -> String>; 2] {
 
 fn followers(report: Memo<Report>) -> El {
     let row = move |n: usize| {
-        let server = move |read: fn(&raft_sim::metrics::ServerReport) -> Text| {
+        let server = move |read: fn(&raft_sim_engine::metrics::ServerReport) -> Text| {
             move || report.with(|report| report.servers.get(n).map(read).unwrap_or_default())
         };
         let cell = move |read| html("td").say(server(read));
@@ -239,7 +239,7 @@ fn followers(report: Memo<Report>) -> El {
 
 fn messages(report: Memo<Report>) -> El {
     let row = move |n: usize| {
-        let kind = move |read: fn(&raft_sim::metrics::MessageReport) -> String| {
+        let kind = move |read: fn(&raft_sim_engine::metrics::MessageReport) -> String| {
             move || report.with(|report| report.messages.get(n).map(read).unwrap_or_default())
         };
         let cell = move |read| html("td").say(kind(read));

@@ -5,7 +5,7 @@ pub mod text;
 pub(crate) mod view;
 
 use raft_core::{Index, ServerId, Term};
-use raft_sim::possible_logs::{Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog};
+use raft_sim_classroom::possible_logs::{Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog};
 
 /// The minimum number of columns.
 const FEW: usize = 4;

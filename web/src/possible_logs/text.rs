@@ -1,9 +1,9 @@
 //! The texts of "Could these logs exist?".
 
 use raft_core::{ServerId, Term};
-use raft_sim::possible_logs::Committed;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_classroom::possible_logs::Committed;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::text::common;
 

@@ -4,8 +4,8 @@ use leptos::prelude::event_target_checked;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Event, KeyboardEvent};
 use raft_core::{Index, ServerId, Term};
-use raft_sim::formats::share_link::View;
-use raft_sim::possible_logs::{Cell, Contradiction, Fate, Logs, MOST_ENTRIES, MOST_SERVERS, Origin, Outlook};
+use raft_sim_classroom::possible_logs::{Cell, Contradiction, Fate, Logs, MOST_ENTRIES, MOST_SERVERS, Origin, Outlook};
+use raft_sim_engine::share_link::View;
 
 use super::{Grid, text as says};
 use crate::dom::browser;

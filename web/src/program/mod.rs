@@ -6,9 +6,9 @@ pub mod view;
 mod stored;
 pub mod text;
 
-use raft_sim::programs::{refused, stages};
-use raft_sim::scenario::{Action, Scenario};
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Scenario};
+use raft_sim_suite::{refused, stages};
 
 /// The name of each stage, and the part of Raft that it tests. The scenarios of the stages stay out of the page.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
@@ -123,9 +123,9 @@ mod tests {
             ("bug double-vote", true, editor, Servers::BuiltIn(has_bug)),
         ];
         for (line, has_programs, setting, servers) in cases {
-            let mut scenario = raft_sim::scenario::parse(&format!("raft 1\n{line}\n")).expect("a scenario").scenario;
+            let mut scenario = raft_sim_scenario::parse(&format!("raft 1\n{line}\n")).expect("a scenario").scenario;
             if has_programs {
-                scenario.programs = raft_sim::programs::answers::Answers::none();
+                scenario.programs = raft_sim_scenario::programs::answers::Answers::none();
             }
             assert_eq!(Servers::of(&scenario, setting), servers, "{line}, {has_programs}, {setting:?}");
         }

@@ -12,7 +12,7 @@ use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::File;
 use raft_core::Time;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{STAGES, Servers, Test, result, stored, text as says};

@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 
 use leptos::web_sys::{Element, PointerEvent};
 use raft_core::ServerId;
-use raft_sim::scenario::{Action, Who};
+use raft_sim_scenario::{Action, Who};
 
 use super::text as say;
 use crate::dom::browser;

@@ -1,6 +1,6 @@
 //! The highlighted fact in the ring.
 
-use raft_sim::world::network::Place;
+use raft_sim_engine::world::network::Place;
 
 use crate::scene::geometry::{MessagePath, Ring, circle, draw};
 use crate::scene::highlight::Fact;

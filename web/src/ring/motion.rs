@@ -1,7 +1,7 @@
 //! The messages on the ring, with their labels and targets.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{TARGETS, Tag};

@@ -5,11 +5,11 @@ use std::cell::Cell;
 use leptos::prelude::event_target_value;
 use leptos::web_sys::Event;
 use raft_core::{RoleName, ServerId, Time};
-use raft_sim::explain::why::Question;
-use raft_sim::scenario::{Action, Change, Reconfiguration, Scope, Set, Who};
-use raft_sim::text::Text;
-use raft_sim::world::clock_and_disk_faults::Pace;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::clock_and_disk_faults::Pace;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::why::Question;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Set, Who};
 
 use super::text;
 use crate::dom::browser;
@@ -56,7 +56,7 @@ pub fn menu(page: Page) -> Option<El> {
     let menu = html("div")
         .class(if is_low { "menu low" } else { "menu" })
         .attr("role", "dialog")
-        .follow("aria-label", move || raft_sim::text!("Actions for {title}", title = title.get()))
+        .follow("aria-label", move || raft_sim_scenario::text!("Actions for {title}", title = title.get()))
         .on("keydown", move |event| menu_key(page, &event));
     Some(menu.child(html("h3").say(move || title.get())).slot(items).child(close))
 }

@@ -3,9 +3,9 @@
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, MouseEvent};
 use raft_core::{RoleName, ServerId, Term};
-use raft_sim::text::Text;
-use raft_sim::world::kv_store::ClientId;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
 
 use super::cut_gesture;
 use super::node_menu::menu;
@@ -51,8 +51,9 @@ fn ring(page: Page) -> El {
         })
         .attr("role", "group")
         .follow("aria-label", move || {
-            page.roster
-                .with(|(servers, _)| raft_sim::text!("Cluster of {servers}", servers = common::servers(servers.len())))
+            page.roster.with(|(servers, _)| {
+                raft_sim_scenario::text!("Cluster of {servers}", servers = common::servers(servers.len()))
+            })
         })
         .bind("aria-describedby", move || (!page.playing.get()).then_some(RING_SUMMARY))
         .on("click", press)
@@ -573,7 +574,7 @@ pub fn poster(page: Page) -> El {
     let title = move || page.title_or(common::NAME);
     html("button")
         .class("poster")
-        .follow("aria-label", move || raft_sim::text!("Play: {title}", title = title()))
+        .follow("aria-label", move || raft_sim_scenario::text!("Play: {title}", title = title()))
         .click(move || page.play())
         .child(html("span").class("disc").child(play_icon()))
         .child(html("b").say(title))

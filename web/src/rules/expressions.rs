@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use raft_sim::scenario::complete;
-use raft_sim::scenario::rule::{Comparison, EditedRule, Rule};
-use raft_sim::text::Text;
+use raft_sim_scenario::complete;
+use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
+use raft_sim_scenario::text::Text;
 
 /// The most words that are offered at once.
 const MOST_OFFERS: usize = 8;

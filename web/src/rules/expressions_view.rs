@@ -3,10 +3,10 @@
 use leptos::prelude::{event_target_value, untrack};
 use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::Event;
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario;
-use raft_sim::scenario::rule::{EditedRule, Rule};
-use raft_sim::text::Text;
+use raft_sim_engine::share_link::View;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::rule::{EditedRule, Rule};
+use raft_sim_scenario::text::Text;
 
 use super::expressions::{in_force, is_found, offers, read, verdict, with};
 use super::text as words;

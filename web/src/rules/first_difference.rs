@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::explain::narration::line;
-use raft_sim::scenario::Scenario;
-use raft_sim::text::Text;
-use raft_sim::timeline::compare::Pair;
+use raft_sim_engine::timeline::compare::Pair;
+use raft_sim_explain::narration::line;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::text::Text;
 
 use super::text as words;
 use crate::dom::element::{El, html};

@@ -13,12 +13,12 @@ pub(crate) mod view;
 pub mod text;
 
 use raft_core::{Index, Note, ServerId, Term, Time};
-use raft_sim::checks::lemmas::BrokenLemma;
-use raft_sim::checks::safety::{Conflict, SafetyProperty, Violation};
-use raft_sim::explain::narration::{line, title, violations};
-use raft_sim::text::Text;
-use raft_sim::world::broken_rules::Bug;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim_engine::checks::lemmas::BrokenLemma;
+use raft_sim_engine::checks::safety::{Conflict, SafetyProperty, Violation};
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::narration::{line, title, violations};
+use raft_sim_scenario::text::Text;
 
 use crate::scene::highlight::Fact;
 use crate::state::rule_topics::TOPICS;
@@ -31,7 +31,7 @@ pub fn rules_of(topic: usize) -> impl Iterator<Item = Bug> {
 /// Returns the effect of a missing rule.
 pub fn effect(bug: Bug) -> Text {
     match bug.row().breaks {
-        Some(promise) => raft_sim::text!("{property} can be violated.", property = title(promise)),
+        Some(promise) => raft_sim_scenario::text!("{property} can be violated.", property = title(promise)),
         None => "The cluster can stop making progress.".into(),
     }
 }

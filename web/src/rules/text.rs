@@ -1,8 +1,8 @@
 //! The texts of the rules that can be switched off, and of violations.
 
-use raft_sim::checks::safety::Conflict;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_engine::checks::safety::Conflict;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The button that opens the list.
 pub const RULES: &str = "Rules";

@@ -2,11 +2,11 @@
 //! present moment, or stops at the first violation.
 
 use leptos::wasm_bindgen::JsValue;
-use raft_sim::explain::narration::title;
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario::Protocol;
-use raft_sim::text::Text;
-use raft_sim::world::broken_rules::Bug;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_explain::narration::title;
+use raft_sim_scenario::Protocol;
+use raft_sim_scenario::text::Text;
 
 use super::text as words;
 use super::{expressions_view, is_found, rules_of, switched};

@@ -12,13 +12,13 @@ use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::text::common;
-use raft_sim::checks::liveness::{Stall, Warning};
-use raft_sim::checks::stability::Unstable;
-use raft_sim::explain::narration::{stalls, title};
-use raft_sim::explain::why::Question;
-use raft_sim::possible_logs::Logs;
-use raft_sim::text::Text;
-use raft_sim::world::node_host::Server;
+use raft_sim_classroom::possible_logs::Logs;
+use raft_sim_engine::checks::liveness::{Stall, Warning};
+use raft_sim_engine::checks::stability::Unstable;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::narration::{stalls, title};
+use raft_sim_explain::why::Question;
+use raft_sim_scenario::text::Text;
 
 /// Returns the banner about switched-off rules.
 pub fn rules_off(page: Page) -> impl Fn() -> Option<El> {

@@ -9,11 +9,11 @@ pub(crate) mod view;
 pub mod text;
 
 use core::fmt;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
-use raft_sim::formats::foreign_traces::value::Value;
-use raft_sim::formats::share_link;
-use raft_sim::formats::share_link::MAX_LINK;
+use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::MAX_LINK;
+use raft_sim_traces::value::Value;
 
 use crate::state::progress::Done;
 use crate::state::scenarios;
@@ -102,22 +102,26 @@ impl BookError {
     /// Returns the reason as a clause.
     pub fn text(&self) -> Text {
         match self {
-            BookError::TooLarge => raft_sim::text!("the file is larger than {n} MiB", n = MOST_BYTES / 1024 / 1024),
-            BookError::NotJson(at) => raft_sim::text!("the file is not valid JSON at byte {n}", n = at),
+            BookError::TooLarge => {
+                raft_sim_scenario::text!("the file is larger than {n} MiB", n = MOST_BYTES / 1024 / 1024)
+            }
+            BookError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
             BookError::NotOurs => "the file contains no saved runs of this playground".into(),
             BookError::TooMany(count) => {
-                raft_sim::text!("the file has {n} runs, but at most {most} fit", n = count, most = MOST_RUNS)
+                raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MOST_RUNS)
             }
             BookError::Done => "the list of finished scenarios is not a list of names".into(),
             BookError::Run(n, Wrong::Name) => {
-                raft_sim::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)
+                raft_sim_scenario::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)
             }
-            BookError::Run(n, Wrong::Time) => raft_sim::text!("run {n} needs the time at which it was saved", n),
+            BookError::Run(n, Wrong::Time) => {
+                raft_sim_scenario::text!("run {n} needs the time at which it was saved", n)
+            }
             BookError::Run(n, Wrong::Link(why)) => {
-                raft_sim::text!("the link of run {n} cannot be opened: {why}", n, why)
+                raft_sim_scenario::text!("the link of run {n} cannot be opened: {why}", n, why)
             }
             BookError::Run(n, Wrong::Futures(why)) => {
-                raft_sim::text!("the other branches of run {n} cannot be read: {why}", n, why = why.clone())
+                raft_sim_scenario::text!("the other branches of run {n} cannot be read: {why}", n, why = why.clone())
             }
         }
     }
@@ -294,7 +298,7 @@ mod tests {
     /// Returns a branch in which another server crashes.
     fn branch(name: &str, server: u32) -> SavedBranch {
         let text = format!("raft 1\nat 5ms crash S{server}\n");
-        let scenario = raft_sim::scenario::parse(&text).expect("a scenario").scenario;
+        let scenario = raft_sim_scenario::parse(&text).expect("a scenario").scenario;
         SavedBranch {
             name: name.into(),
             from: 5_000,

@@ -1,14 +1,14 @@
 //! The other branches of a saved run.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::formats::foreign_traces::value::Value;
-use raft_sim::formats::share_link;
-use raft_sim::formats::share_link::{MAX_LINK, Source, View};
-use raft_sim::timeline::{Branch, MOST_BRANCHES};
+use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::{MAX_LINK, Source, View};
+use raft_sim_engine::timeline::{Branch, MOST_BRANCHES};
+use raft_sim_traces::value::Value;
 
 use super::{clean, quote};
 
@@ -96,7 +96,7 @@ pub(crate) fn read(link: &str, item: Option<&Value<'_>>) -> Result<Vec<SavedBran
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_sim::scenario;
+    use raft_sim_scenario as scenario;
 
     fn branch(name: &str, steps: usize) -> Branch {
         let notes: String = (0..steps).map(|n| format!("at {n}ms note {}\n", n * 7919 % 104_729)).collect();

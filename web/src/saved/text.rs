@@ -1,8 +1,8 @@
 //! The texts about saved runs.
 
 use super::{MOST_RUNS, Merged};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The title of the dialog.
 pub const TITLE: &str = "Saved runs";

@@ -1,15 +1,15 @@
 //! The dialog with the saved runs, the last run of the previous visit, and the message about a new version. If the
 //! browser refuses to store data, saved runs last as long as the page, and the page says so.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::Cell;
 
 use js_sys::{Date, Function};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::Event;
-use raft_sim::formats::share_link;
-use raft_sim::formats::share_link::Source;
+use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::Source;
 use wasm_bindgen_futures::JsFuture;
 
 use super::text as says;

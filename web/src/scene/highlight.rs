@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use raft_core::{Index, Note, Payload, Position, ServerId, Term, Time};
-use raft_sim::raft_paxos::Note::{Promises, Replaces, TakesOver};
-use raft_sim::timeline::is_routine;
-use raft_sim::world::World;
-use raft_sim::world::client::Call;
-use raft_sim::world::event_log::{Record, Trip, What};
-use raft_sim::world::kv_store::{ClientId, Operation, Request};
-use raft_sim::world::network::{Parcel, Place};
+use raft_paxos::Note::{Promises, Replaces, TakesOver};
+use raft_sim_engine::timeline::is_routine;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::client::Call;
+use raft_sim_engine::world::event_log::{Record, Trip, What};
+use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
+use raft_sim_engine::world::network::{Parcel, Place};
 
 use crate::scene::geometry::Point;
 use crate::scene::history::StoryRecord;
@@ -516,8 +516,7 @@ pub fn at(point: Point, frame: &Frame, world: &World, records: &[Record], story:
     };
     let shown = |at: Time| frame.window.start <= at && at <= world.now();
     let marks = story.iter().rev().take_while(|item| item.record.at >= frame.window.start);
-    let marks =
-        marks.filter(|item| shown(item.record.at) && item.weight == raft_sim::explain::narration::Weight::Story);
+    let marks = marks.filter(|item| shown(item.record.at) && item.weight == raft_sim_explain::narration::Weight::Story);
     let marks = marks.filter_map(|item| Some((near(item.record.what.subject()?, item.record.at)?, item.record.event)));
     if let Some((_, event)) = marks.min_by(|a, b| a.0.total_cmp(&b.0)) {
         return Some(Fact::Event(event));

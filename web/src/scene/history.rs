@@ -7,11 +7,11 @@ use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
 use raft_core::{Note, ServerId, Term, Time};
-use raft_sim::explain::narration::{Line, Weight, has_line, line, line_at};
-use raft_sim::timeline::is_routine;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim_engine::timeline::is_routine;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::narration::{Line, Weight, has_line, line, line_at};
 
-use raft_sim::explain::intervals::Intervals;
+use raft_sim_explain::intervals::Intervals;
 
 /// A record of the story with its number.
 #[derive(Clone, PartialEq, Debug)]

@@ -3,7 +3,7 @@
 use super::{Cell, CellState, Row, tint};
 use crate::dom::element::{El, html};
 use crate::text::common;
-use raft_sim::text;
+use raft_sim_scenario::text;
 
 /// Returns the role of a server and the end of its log in one line.
 pub fn row_view(row: &Row, name: &str, term: u64, differences: &[&'static str]) -> El {

@@ -16,21 +16,21 @@ pub(crate) mod log_row;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod painter;
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::collections::HashSet;
 use std::rc::Rc;
 
 use raft_core::{Entry, Index, Log, Membership, Message, Position, RoleName, ServerId, State, Term, Time, View};
-use raft_sim::programs::checks::Problem;
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{MessageKind, Protocol};
-use raft_sim::world::World;
-use raft_sim::world::broken_rules::Bug;
-use raft_sim::world::client::Verdict;
-use raft_sim::world::clock_and_disk_faults::Pace;
-use raft_sim::world::kv_store::{ClientId, Outcome, caption};
-use raft_sim::world::network::{Flight, Parcel, Place, Reply};
-use raft_sim::world::node_host::{Condition, Server};
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::clock_and_disk_faults::Pace;
+use raft_sim_engine::world::kv_store::{ClientId, Outcome, caption};
+use raft_sim_engine::world::network::{Flight, Parcel, Place, Reply};
+use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::{MessageKind, Protocol};
 
 use self::geometry::logs::Grid;
 use self::geometry::{MessagePath, Point, Ring, Stamp};
@@ -558,7 +558,7 @@ fn ballot(voter: &Server, candidate: &Server, counted: &[ServerId]) -> Ballot {
     }
 }
 
-fn client_scene(client: &raft_sim::world::client::Client) -> ClientScene {
+fn client_scene(client: &raft_sim_engine::world::client::Client) -> ClientScene {
     let waits = client.waits_for();
     let (state, text) = match client.last_call() {
         None => (Ask::Idle, Text::default()),
@@ -569,7 +569,7 @@ fn client_scene(client: &raft_sim::world::client::Client) -> ClientScene {
                 Some((_, Verdict::Ok(outcome))) => (Ask::Done, outcome_text(asked, outcome)),
                 Some((_, Verdict::Failed)) => (Ask::Failed, Text::verbatim(format!("{asked} ✕"))),
                 Some((_, Verdict::Unknown)) => (Ask::Unknown, Text::verbatim(format!("{asked} ?"))),
-                Some((_, Verdict::Expired)) => (Ask::Unknown, raft_sim::text!("{asked}: expired ?", asked)),
+                Some((_, Verdict::Expired)) => (Ask::Unknown, raft_sim_scenario::text!("{asked}: expired ?", asked)),
             }
         }
     };
@@ -581,10 +581,12 @@ fn outcome_text(asked: String, outcome: &Outcome) -> Text {
         Outcome::Done | Outcome::Token(_) => Text::verbatim(format!("{asked} ✓")),
         Outcome::OldToken => Text::verbatim(format!("{asked} ✕")),
         Outcome::Value(Some(value)) => Text::verbatim(format!("{asked} → {value}")),
-        Outcome::Value(None) => raft_sim::text!("{asked} → no value", asked),
-        Outcome::Mismatch(Some(found)) => raft_sim::text!("{asked}: is {value}", asked, value = Text::verbatim(found)),
-        Outcome::Mismatch(None) => raft_sim::text!("{asked}: no value", asked),
-        Outcome::Expired => raft_sim::text!("{asked}: expired ?", asked),
+        Outcome::Value(None) => raft_sim_scenario::text!("{asked} → no value", asked),
+        Outcome::Mismatch(Some(found)) => {
+            raft_sim_scenario::text!("{asked}: is {value}", asked, value = Text::verbatim(found))
+        }
+        Outcome::Mismatch(None) => raft_sim_scenario::text!("{asked}: no value", asked),
+        Outcome::Expired => raft_sim_scenario::text!("{asked}: expired ?", asked),
     }
 }
 

@@ -48,7 +48,7 @@ pub struct Tag {
     /// The message.
     pub flight: u64,
     /// Its text.
-    pub words: raft_sim::text::Text,
+    pub words: raft_sim_scenario::text::Text,
 }
 
 /// The maximum number of messages that the keyboard can reach.

@@ -1,8 +1,8 @@
 //! The partitions of the network while links are cut.
 
 use raft_core::ServerId;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The maximum number of cut links that are named if the network is not partitioned. Of more links, only the number
 /// is shown.

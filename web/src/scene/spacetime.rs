@@ -2,21 +2,21 @@
 //! slanted arrows. Plain path data from a world and its records.
 
 use core::ops::Range;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use raft_core::{ServerId, Time};
-use raft_sim::world::World;
-use raft_sim::world::event_log::{Record, Trip, What};
-use raft_sim::world::kv_store::ClientId;
-use raft_sim::world::network::Place;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trip, What};
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_engine::world::network::Place;
 
 use super::geometry::{Point, draw};
 use super::history::LeaderInterval;
 use super::partition;
 use crate::scene::Shape;
 use crate::text::common;
-use raft_sim::explain::intervals::{Cuts, End, Intervals, State, Stretch};
+use raft_sim_explain::intervals::{Cuts, End, Intervals, State, Stretch};
 
 /// The time span and the layout of the space-time diagram.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -405,7 +405,7 @@ fn across(path: &mut String, left: f64, right: f64, y: f64) {
 mod tests {
     use super::*;
     use crate::state::playback::Playback;
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     fn drawn(text: &str, at: Time) -> (Frame, Drawing) {
         let mut playback = Playback::new(parse(text).expect("a scenario").scenario);

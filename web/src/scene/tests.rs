@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::playback::Playback;
-use raft_sim::scenario::parse;
+use raft_sim_scenario::parse;
 
 fn logs_of(text: &str, at: u64, columns: usize, from: Option<u64>) -> Logs {
     let mut playback = Playback::new(parse(text).expect("a scenario").scenario);

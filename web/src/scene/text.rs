@@ -1,13 +1,13 @@
 //! The texts of the pictures.
 
 use raft_core::{Index, Message, RoleName, ServerId};
-use raft_sim::explain::narration::vote_content;
-use raft_sim::programs::contract::kind;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::clock_and_disk_faults::Pace;
-use raft_sim::world::network::{Flight, Parcel, Reply};
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::clock_and_disk_faults::Pace;
+use raft_sim_engine::world::network::{Flight, Parcel, Reply};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::narration::vote_content;
+use raft_sim_scenario::programs::contract::kind;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::{Ask, Ballot, Cell, ClientScene, ServerScene, VotingRole};
 use crate::text::common::{letter, list, role, said, short, with_commas};

@@ -5,8 +5,8 @@ pub(crate) mod view;
 pub mod text;
 
 use raft_core::Time;
-use raft_sim::explore::Budget;
-use raft_sim::text::Text;
+use raft_sim_explore::Budget;
+use raft_sim_scenario::text::Text;
 
 use self::text as words;
 

@@ -1,8 +1,8 @@
 //! The texts of the search for violations.
 
 use super::{Finding, Tally};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The heading of the search.
 pub const FIND: &str = "Find a run that violates a safety property";

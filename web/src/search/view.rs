@@ -1,7 +1,7 @@
 //! The search on the page. `search/search.js` runs the explorer in a worker, or in slices if workers are refused. The
 //! page loads the script when a search starts, and receives its progress.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
 use js_sys::Function;
@@ -9,8 +9,8 @@ use leptos::prelude::{event_target_value, untrack};
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario::{self};
+use raft_sim_engine::share_link::View;
+use raft_sim_scenario as scenario;
 
 use super::text as words;
 use super::{BUDGET, Finding, Search, Stage, Tally, Target, wrong_budget};

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
-use raft_sim::formats::export;
-use raft_sim::formats::export::Excerpt;
-use raft_sim::formats::foreign_traces;
-use raft_sim::scenario::{Scenario, parse_time};
+use raft_sim_explain::export;
+use raft_sim_explain::export::Excerpt;
+use raft_sim_scenario::{Scenario, parse_time};
+use raft_sim_traces as foreign_traces;
 
 use super::raster_export;
 use super::text as says;

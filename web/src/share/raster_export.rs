@@ -1,6 +1,6 @@
 //! Exports with pixels, created by `film.js` on demand: a picture as PNG, and an animation as GIF.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -9,8 +9,8 @@ use leptos::prelude::on_cleanup;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
-use raft_sim::formats::export::{COLOURS, FRAME, Reel};
-use raft_sim::scenario::Scenario;
+use raft_sim_explain::export::{COLOURS, FRAME, Reel};
+use raft_sim_scenario::Scenario;
 
 use super::export::{MOST_EVENTS, SLOWER};
 use super::text as says;

@@ -1,8 +1,8 @@
 //! The texts of exports.
 
 use raft_core::Time;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::text::common::moment;
 

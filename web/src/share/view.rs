@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use raft_core::Time;
-use raft_sim::formats::share_link::{MAX_LINK, View};
-use raft_sim::scenario;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim_engine::share_link::{MAX_LINK, View};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::embed_snippets::{Run, SNIPPETS};
 use super::export::exporting;

@@ -1,12 +1,12 @@
 //! The causes and the possible effects of an event (Lamport's happened-before), in the story and in the space-time
 //! diagram. This code runs only when a reader asks for it.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
 use raft_core::Time;
-use raft_sim::explain::why::Cone;
-use raft_sim::world::event_log::{Trip, What};
+use raft_sim_engine::world::event_log::{Trip, What};
+use raft_sim_explain::why::Cone;
 
 use super::text as words;
 use super::view;

@@ -1,9 +1,9 @@
 //! Events as marks on the lines of the space-time diagram: a shape for each kind, so that none needs its colour.
 
 use raft_core::{Note, ServerId, Time};
-use raft_sim::raft_paxos::Note::Promises;
-use raft_sim::world::event_log::{Record, What};
-use raft_sim::world::network::Place;
+use raft_paxos::Note::Promises;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::network::Place;
 
 use crate::scene::geometry::{circle, draw};
 use crate::scene::history::StoryRecord;
@@ -141,7 +141,7 @@ pub fn marks(frame: &Frame, story: &[StoryRecord], now: Time) -> [String; Kind::
 mod tests {
     use super::*;
     use crate::state::playback::Playback;
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     fn count(text: &str, from: u64, now: u64) -> Vec<(&'static str, usize)> {
         let mut playback = Playback::new(parse(text).expect("a scenario").scenario);

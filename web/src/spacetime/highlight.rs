@@ -1,6 +1,6 @@
 //! The highlighted fact in the space-time diagram.
 
-use raft_sim::world::network::Place;
+use raft_sim_engine::world::network::Place;
 
 use crate::scene::geometry::{Point, circle, draw};
 use crate::scene::highlight::Fact;

@@ -1,7 +1,7 @@
 //! The texts of the space-time diagram.
 
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The button that shows the causes and effects of an event.
 pub const LED: &str = "Causes";

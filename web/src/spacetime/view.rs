@@ -1,15 +1,15 @@
 //! The space-time diagram above the scrub bar. Its lines depend on the scenario, and its content is painted with every
 //! frame.
 
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::network::Place;
+use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 use std::cell::Cell;
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, MouseEvent};
 use raft_core::{ServerId, Time};
-use raft_sim::world::kv_store::ClientId;
+use raft_sim_engine::world::kv_store::ClientId;
 
 use super::event_marks;
 use super::event_marks::Kind;

@@ -3,14 +3,14 @@
 use std::ops::Range;
 
 use raft_core::{ServerId, Time};
-use raft_sim::explain::why::Step;
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{self, Action, Change, Heal, Scenario, Scope, Select, Who};
-use raft_sim::text::Text;
-use raft_sim::timeline::Branch;
-use raft_sim::world::broken_rules::Bug;
-use raft_sim::world::kv_store::{ClientId, Operation};
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::timeline::Branch;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::kv_store::{ClientId, Operation};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::why::Step;
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{self as scenario, Action, Change, Heal, Scenario, Scope, Select, Who};
 
 use super::app_state::Page;
 use super::keymap::Command;

@@ -4,16 +4,16 @@
 //! updates only the signals that differ. The other modules of this folder contain the methods of [`Page`].
 
 use leptos::prelude::{LocalStorage, StoredValue, UpdateValue as _, WithValue as _};
-use raft_sim::text::Text;
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::text::Text;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
-use raft_sim::formats::share_link;
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario::{Scenario, Site};
-use raft_sim::world::kv_store::ClientId;
+use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_scenario::{Scenario, Site};
 
 use super::arrangement::is_arranged;
 use super::embed_options::{Figure, Part};

@@ -1,7 +1,7 @@
 //! Detects the timers, delays and sections that the author of a scenario has set.
 
-use raft_sim::scenario::{Action, Scenario};
-use raft_sim::world::run::Run;
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::{Action, Scenario};
 
 /// Returns true if a step sets a timer or the delay of a message, so that not everything is random.
 pub fn is_arranged(scenario: &Scenario) -> bool {
@@ -30,8 +30,8 @@ mod tests {
     use std::sync::Arc;
 
     use raft_core::Time;
-    use raft_sim::scenario::parse;
-    use raft_sim::world::event_log::Trace;
+    use raft_sim_engine::world::event_log::Trace;
+    use raft_sim_scenario::parse;
 
     use super::*;
     use crate::state::scenarios;

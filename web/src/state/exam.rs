@@ -1,6 +1,6 @@
 //! The exam that an instructor has chosen. Its dialog and the check of a class share it, and the browser stores it.
 
-use raft_sim::possible_logs::exam::{Exam, Kind, Level};
+use raft_sim_classroom::possible_logs::exam::{Exam, Kind, Level};
 
 use crate::dom::signal::RwSignal;
 use crate::dom::versions::Versions;

@@ -9,18 +9,18 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_core::Time;
-use raft_sim::checks::safety::Violation;
-use raft_sim::explain::narration::{Weight, line};
-use raft_sim::scenario::prediction::predict;
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{Action, Answers, Scenario, Speed, Step, format_action};
-use raft_sim::text::Text;
-use raft_sim::timeline::go_to::{Goal, Progress, Search};
-use raft_sim::timeline::{Branch, Timeline, is_routine};
-use raft_sim::world::World;
-use raft_sim::world::broken_rules::Bug;
-use raft_sim::world::event_log::{Record, What};
-use raft_sim::world::run::Run;
+use raft_sim_classroom::prediction::predict;
+use raft_sim_engine::checks::safety::Violation;
+use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
+use raft_sim_engine::timeline::{Branch, Timeline, is_routine};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::run::Run;
+use raft_sim_explain::narration::{Weight, line};
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Answers, Scenario, Speed, Step, format_action};
 
 use super::quiz::{Asked, Halt};
 use super::quiz_text;
@@ -644,7 +644,7 @@ pub fn shared(a: &[Step], b: &[Step]) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_sim::scenario::{Who, format, parse};
+    use raft_sim_scenario::{Who, format, parse};
 
     #[test]
     fn a_frame_of_a_crowded_run_has_no_more_events_than_it_has_time_for() {

@@ -1,9 +1,9 @@
 //! The reasons why the run waits for the reader: a text of the scenario, a question, or a violation.
 
 use raft_core::{ServerId, Time};
-use raft_sim::scenario::prediction::Prediction;
-use raft_sim::scenario::{Answer, Answers, Predicate, Quiz, Scenario, State, Who};
-use raft_sim::text::Text;
+use raft_sim_classroom::prediction::Prediction;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Answer, Answers, Predicate, Quiz, Scenario, State, Who};
 
 use super::quiz_text as words;
 
@@ -248,7 +248,7 @@ impl Asked {
 #[cfg(test)]
 mod tests {
     use raft_core::Time;
-    use raft_sim::scenario::{Action, parse};
+    use raft_sim_scenario::{Action, parse};
 
     use super::*;
     use crate::state::playback::Playback;
@@ -431,7 +431,7 @@ mod tests {
         let mut playback =
             played("raft 1\nset speed 1\nat 0ms ask \"Is there a leader by then?\" = leader\nat 900ms stop So.\n");
         playback.answer(0);
-        playback.act(Action::Crash(raft_sim::scenario::Who::Follower)).expect("an action");
+        playback.act(Action::Crash(raft_sim_scenario::Who::Follower)).expect("an action");
         playback.play();
         for _ in 0..200 {
             playback.tick(10_000, || true);

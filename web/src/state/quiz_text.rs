@@ -1,13 +1,12 @@
 //! The texts of questions to the reader.
 
 use raft_core::{ServerId, Time};
-use raft_sim::programs::answers::Question;
-use raft_sim::programs::checks::Problem;
-use raft_sim::programs::expected::expected;
-use raft_sim::scenario::{Predicate, format_predicate};
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::event_log::Failure;
+use raft_sim_engine::programs::checks::Problem;
+use raft_sim_engine::world::event_log::Failure;
+use raft_sim_scenario::programs::answers::Question;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Predicate, format_predicate, text};
+use raft_sim_suite::expected::expected;
 
 use super::quiz::Mark;
 use crate::text::common::{moment, with_commas};

@@ -5,9 +5,9 @@ use std::cell::Cell;
 
 use raft_core::Time;
 use raft_library::counterexamples::{known_runs, worse_runs};
-use raft_sim::explore::{Trial, Trials};
-use raft_sim::scenario::rule::EditedRule;
-use raft_sim::scenario::{Scenario, Trigger};
+use raft_sim_explore::{Trial, Trials};
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::{Scenario, Trigger};
 
 use crate::dom::scheduler;
 

@@ -4,8 +4,8 @@
 use std::ops::Range;
 
 use raft_core::Time;
-use raft_sim::scenario::Scoped;
-use raft_sim::text::Text;
+use raft_sim_scenario::Scoped;
+use raft_sim_scenario::text::Text;
 
 use super::actions::whole_milliseconds;
 use super::app_state::Page;

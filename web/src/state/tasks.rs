@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use raft_core::{Position, Time};
-use raft_sim::explain::why::Question;
-use raft_sim::formats::share_link::View;
-use raft_sim::scenario::Scenario;
-use raft_sim::timeline::go_to::Progress;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::timeline::go_to::Progress;
+use raft_sim_explain::why::Question;
+use raft_sim_scenario::Scenario;
 
 use super::app_state::{Notice, Page};
 use super::keymap::Command;

@@ -3,8 +3,8 @@
 use std::cell::Cell;
 
 use raft_core::Time;
-use raft_sim::timeline::Branch;
-use raft_sim::timeline::go_to::Progress;
+use raft_sim_engine::timeline::Branch;
+use raft_sim_engine::timeline::go_to::Progress;
 
 use super::app_state::{Model, Page};
 use super::playback::{Pace, Playback};

@@ -1,10 +1,9 @@
 //! The description of a moment in a few sentences, for readers who do not see the ring.
 
 use raft_core::{RoleName, ServerId, Time};
-use raft_sim::scenario::MessageKind;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MessageKind, text};
 
 use crate::scene::{Logs, Picture, ServerScene, partition};
 use crate::text::common;
@@ -85,7 +84,7 @@ fn in_transit(flights: impl Iterator<Item = MessageKind>) -> Vec<Text> {
 mod tests {
     use super::*;
     use crate::state::playback::Playback;
-    use raft_sim::scenario;
+    use raft_sim_scenario as scenario;
 
     fn at(text: &str, to: Time) -> String {
         let mut playback = Playback::new(scenario::parse(text).expect("a scenario").scenario);

@@ -1,7 +1,7 @@
 //! The announcements for screen readers: the state of the ring, and the effect of a step.
 
-use raft_sim::explain::narration::line_at;
-use raft_sim::text::Text;
+use raft_sim_explain::narration::line_at;
+use raft_sim_scenario::text::Text;
 
 use super::description::summary;
 use crate::dom::element::{El, html};

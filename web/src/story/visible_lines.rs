@@ -4,9 +4,9 @@ use std::borrow::Borrow;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use raft_sim::explain::narration::{Weight, line_at, own_rule};
-use raft_sim::scenario::Scenario;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::narration::{Weight, line_at, own_rule};
+use raft_sim_scenario::Scenario;
 
 use crate::dom::scheduler;
 use crate::scene::history::{StoryRecord, told};

@@ -1,18 +1,17 @@
-//! The texts that several features use. The texts about the run are in `raft_sim::explain::narration`.
+//! The texts that several features use. The texts about the run are in `raft_sim_explain::narration`.
 
 use raft_core::{Index, RoleName, ServerId, Time};
-use raft_sim::explain::narration;
-use raft_sim::explain::why::{Question, Step};
-use raft_sim::scenario::rule::EditedRule;
-pub use raft_sim::scenario::units::length;
-use raft_sim::scenario::{MessageKind, ParseError};
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::world::World;
-use raft_sim::world::broken_rules::Bug;
-use raft_sim::world::kv_store::{ClientId, Outcome};
-use raft_sim::world::network::Flight;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_engine::world::network::Flight;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::narration;
+use raft_sim_explain::why::{Question, Step};
+use raft_sim_scenario::rule::EditedRule;
+use raft_sim_scenario::text::Text;
+pub use raft_sim_scenario::units::length;
+use raft_sim_scenario::{MessageKind, ParseError, text};
 
 /// The message about a file of the page that did not arrive. `boot.js` has the same words.
 pub const NOT_LOADED: &str = "A part of the page could not be loaded. Check the connection and try again.";

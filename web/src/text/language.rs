@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
 
 use leptos::wasm_bindgen::JsValue;
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 
 use super::table::{Table, mirrored};
 use crate::dom::{browser, js};

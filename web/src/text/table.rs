@@ -12,7 +12,7 @@
 
 use std::collections::HashMap;
 
-use raft_sim::text::{Form, Piece, Text, argument, capital, pieces};
+use raft_sim_scenario::text::{Form, Piece, Text, argument, capital, pieces};
 
 /// The translations of one language.
 #[derive(Debug, Default)]

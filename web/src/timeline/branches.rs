@@ -4,7 +4,7 @@
 //! correct when a branch is opened, renamed or deleted.
 
 use raft_core::Time;
-use raft_sim::scenario::{Scenario, Step, Trigger};
+use raft_sim_scenario::{Scenario, Step, Trigger};
 
 use crate::state::playback::shared;
 
@@ -54,7 +54,7 @@ fn divergence(a: &[Step], b: &[Step], shared: usize) -> Option<Time> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     fn run(steps: &str) -> Scenario {
         parse(&format!("raft 1\nservers 3\n{steps}")).expect("a scenario").scenario

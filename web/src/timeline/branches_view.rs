@@ -3,10 +3,9 @@
 use leptos::prelude::event_target_value;
 use leptos::web_sys::Event;
 use raft_core::Time;
-use raft_sim::scenario::Scenario;
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::timeline::{Branch, MOST_BRANCHES};
+use raft_sim_engine::timeline::{Branch, MOST_BRANCHES};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, text};
 
 use super::branches::{Node, tree};
 use crate::dom::browser;

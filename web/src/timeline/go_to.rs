@@ -1,14 +1,14 @@
 //! The card that searches for an event or a condition, or goes to a time.
 
-use raft_sim::text::Text;
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::text::Text;
 use std::cell::{Cell, RefCell};
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, HtmlInputElement};
 use raft_core::Time;
-use raft_sim::scenario::{parse_time, read_condition};
-use raft_sim::timeline::go_to::{Goal, Progress, Stop};
+use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
+use raft_sim_scenario::{parse_time, read_condition};
 
 use super::text as says;
 use crate::dom::browser;

@@ -3,8 +3,8 @@
 //! While time runs, the span of the bar grows with nearly each frame. So the elements stay and move.
 
 use raft_core::Time;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::dom::element::{El, svg};
 use crate::dom::signal::Memo;

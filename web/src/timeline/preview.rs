@@ -2,15 +2,15 @@
 //! read from the known history, without a replay.
 
 use raft_core::{ServerId, Term, Time};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::scene::geometry::{Point, circle, draw, on_circle};
 use crate::scene::history::{History, last_line};
 use crate::scene::partition;
 use crate::state::playback::Playback;
 use crate::text::common;
-use raft_sim::explain::intervals::{Cuts, State, Stretch};
+use raft_sim_explain::intervals::{Cuts, State, Stretch};
 
 /// The centre and the half width of the small ring.
 const MIDDLE: f64 = 38.0;
@@ -181,7 +181,7 @@ fn lasts<T>(one: &Stretch<T>, at: Time) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raft_sim::scenario::parse;
+    use raft_sim_scenario::parse;
 
     const STORY: &str = "raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms crash S5\n\
         at 150ms pause S4\nat 200ms partition S1 S2 | S3 S4 S5\nat 300ms heal\nat 350ms crash S1\n";

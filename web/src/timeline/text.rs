@@ -1,8 +1,8 @@
 //! The texts of the card that goes to an event.
 
-use raft_sim::text;
-use raft_sim::text::Text;
-use raft_sim::timeline::go_to::Stop;
+use raft_sim_engine::timeline::go_to::Stop;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 /// The title of the card.
 pub const TITLE: &str = "Go to an event";

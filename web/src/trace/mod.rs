@@ -8,12 +8,12 @@ pub mod text;
 use std::collections::BTreeMap;
 
 use raft_core::{Cause, Index, Note, RoleName, ServerId, StepDown, Term, Time};
-use raft_sim::formats::foreign_traces::{Change, Failure, Message, Replay, Report, Server, Step, value};
-use raft_sim::scenario::MessageKind;
-use raft_sim::text::Text;
-use raft_sim::world::event_log::{Record, What};
-use raft_sim::world::network::Place;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
+use raft_sim_traces::{Change, Failure, Message, Replay, Report, Server, Step, value};
 
 use crate::scene::geometry::draw;
 use crate::scene::history::History;
@@ -387,7 +387,7 @@ fn history(replay: &Replay, clock: &[Time]) -> (History, Vec<usize>) {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim::formats::foreign_traces::Reading;
+    use raft_sim_traces::Reading;
 
     use super::*;
 

@@ -1,9 +1,9 @@
 //! The texts about logs of other implementations.
 
 use raft_core::Time;
-use raft_sim::formats::foreign_traces::{Cause, Finding, Odd, Report};
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+use raft_sim_traces::{Cause, Finding, Odd, Report};
 
 /// The title of the dialog.
 pub const TITLE: &str = "Check your own Raft's log";

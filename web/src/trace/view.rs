@@ -8,11 +8,11 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, File, HtmlInputElement, MouseEvent};
 use raft_core::Time;
-use raft_sim::formats::foreign_traces;
-use raft_sim::formats::foreign_traces::{LeaderInterval, MOST_BYTES, Reading, Report};
-use raft_sim::programs::recording;
-use raft_sim::scenario::Scenario;
-use raft_sim::text::Text;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::text::Text;
+use raft_sim_suite::recording;
+use raft_sim_traces as foreign_traces;
+use raft_sim_traces::{LeaderInterval, MOST_BYTES, Reading, Report};
 
 use super::text as says;
 use crate::dom::element::{El, html, path, svg};

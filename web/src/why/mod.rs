@@ -1,16 +1,16 @@
-//! The questions about a moment, and their answers. Plain data; `raft_sim::explain::why` searches for the steps.
+//! The questions about a moment, and their answers. Plain data; `raft_sim_explain::why` searches for the steps.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;
 
 use raft_core::{Index, Position, ServerId, Time};
-use raft_sim::explain::narration::why as said;
-use raft_sim::explain::narration::why::Said;
-use raft_sim::explain::why::{Answer, Goal, Question, Since};
-use raft_sim::text::Text;
-use raft_sim::world::World;
-use raft_sim::world::node_host::Condition;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::narration::why as said;
+use raft_sim_explain::narration::why::Said;
+use raft_sim_explain::why::{Answer, Goal, Question, Since};
+use raft_sim_scenario::text::Text;
 
 use self::text as words;
 use crate::scene::highlight::Fact;

@@ -3,9 +3,9 @@
 use super::*;
 use crate::text::common::steps;
 use raft_core::Term;
-use raft_sim::explain::why::{Found, Search, Step};
-use raft_sim::scenario::parse;
-use raft_sim::world::kv_store::ClientId;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_explain::why::{Found, Search, Step};
+use raft_sim_scenario::parse;
 
 fn at_time(text: &str, at: u64) -> Playback {
     let mut playback = Playback::new(parse(text).expect("a scenario").scenario);

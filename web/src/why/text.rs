@@ -1,9 +1,9 @@
-//! The texts of the panel with answers. The texts of facts and steps are in `raft_sim::explain::narration::why`.
+//! The texts of the panel with answers. The texts of facts and steps are in `raft_sim_explain::narration::why`.
 
 use raft_core::{Position, Time};
-use raft_sim::explain::narration::why::Said;
-use raft_sim::text;
-use raft_sim::text::Text;
+use raft_sim_explain::narration::why::Said;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::text::common::moment;
 

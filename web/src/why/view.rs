@@ -1,13 +1,13 @@
 //! The panel "Why?": a question, its answer as a list of facts with links to their events, and the steps that would
 //! change the answer. It computes nothing before a question is asked.
 
-use raft_sim::text::Text;
+use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
 use raft_core::Position;
-use raft_sim::explain::narration::why::found as found_words;
-use raft_sim::explain::why::{Found, Goal, Question, Search, Step};
-use raft_sim::scenario::Action;
+use raft_sim_explain::narration::why::found as found_words;
+use raft_sim_explain::why::{Found, Goal, Question, Search, Step};
+use raft_sim_scenario::Action;
 
 use super::text as words;
 use crate::dom::element::{El, html};

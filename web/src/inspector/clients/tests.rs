@@ -3,8 +3,8 @@
 use super::*;
 use crate::state::playback::Playback;
 use raft_core::ServerId;
-use raft_sim::scenario::parse;
-use raft_sim::world::World;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::parse;
 
 fn at(text: &str, at: u64) -> Playback {
     let mut playback = Playback::new(parse(text).expect("a scenario").scenario);

@@ -2,7 +2,7 @@
 
 use raft_core::{ServerId, Time};
 use raft_library::catalogue::questions;
-use raft_sim::scenario::{Action, Who, parse};
+use raft_sim_scenario::{Action, Who, parse};
 
 use super::*;
 use crate::state::playback::{Playback, Says, right_answers};

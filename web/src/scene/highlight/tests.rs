@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::state::playback::Playback;
-use raft_sim::scenario::parse;
+use raft_sim_scenario::parse;
 
 const STORY: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
 
@@ -22,7 +22,7 @@ fn entry(index: u64, term: u64) -> Position {
 
 fn lines_of(playback: &Playback, highlight: &Highlight) -> Vec<String> {
     let shown = playback.history.story.iter().filter(|item| highlight.has(Fact::Event(item.record.event)));
-    shown.map(|item| raft_sim::explain::narration::line(&item.record).text.into()).collect()
+    shown.map(|item| raft_sim_explain::narration::line(&item.record).text.into()).collect()
 }
 
 #[test]

@@ -6,14 +6,14 @@
 use std::sync::Arc;
 
 use raft_core::{Envelope, Message, Time};
-use raft_sim::explain::narration::{Weight, line};
-use raft_sim::scenario::{MessageKind, Scenario};
-use raft_sim::timeline::is_routine;
-use raft_sim::world::World;
-use raft_sim::world::event_log::{Record, Trace, What};
-use raft_sim::world::network::{Flight, Parcel, Place};
-use raft_sim::world::node_host::Condition;
-use raft_sim::world::run::Run;
+use raft_sim_engine::timeline::is_routine;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_engine::world::run::Run;
+use raft_sim_explain::narration::{Weight, line};
+use raft_sim_scenario::{MessageKind, Scenario};
 
 /// The real time for which a message with news flies, in microseconds.
 const FLIGHT: f64 = 1_200_000.0;

@@ -4,9 +4,9 @@
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim::scenario::Scenario;
-use raft_sim::timeline::Branch;
-use raft_sim::world::event_log::What;
+use raft_sim_engine::timeline::Branch;
+use raft_sim_engine::world::event_log::What;
+use raft_sim_scenario::Scenario;
 
 use super::Playback;
 use crate::state::quiz::{Asked, Halt};
@@ -158,7 +158,7 @@ impl Playback {
 /// Returns the answer that a lesson accepts, for a reader who knows everything.
 #[cfg(test)]
 pub(crate) fn right_answers(asked: &Asked) -> Vec<usize> {
-    use raft_sim::scenario::Answers;
+    use raft_sim_scenario::Answers;
     let listed = asked.quiz.answers.listed();
     let shown = asked.answers();
     let place = |text: &String| shown.iter().position(|answer| answer == text).unwrap_or_default();

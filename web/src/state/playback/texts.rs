@@ -2,9 +2,9 @@
 //! scenario and change none of its events. The later part of the run therefore stays, and there is no new branch.
 
 use raft_core::Time;
-use raft_sim::scenario::{Action, Answers, MAX_TEXT, Scenario, Step, Trigger, clean_text};
-use raft_sim::text::Text;
-use raft_sim::world::event_log::{Record, What};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, Step, Trigger, clean_text};
 
 use super::{EVENTS_A_SEEK, Playback};
 use crate::state::quiz::{Asked, Halt};
@@ -124,7 +124,7 @@ impl Playback {
 #[cfg(test)]
 mod tests {
     use raft_core::Time;
-    use raft_sim::scenario::{format, parse};
+    use raft_sim_scenario::{format, parse};
 
     use super::*;
 

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use raft_core::ServerId;
-use raft_sim::text;
+use raft_sim_scenario::text;
 
 use super::*;
 
