@@ -10,6 +10,61 @@
 //! - [`scene`]: plain data for the pictures. [`state`]: the run, the reader's selection, and actions on both.
 //! - The features, one folder each.
 //! - `app`: the page as a whole, and the table of its panels.
+//!
+//! The page starts at `app::start`. Its styles, scripts and texts are in `www`.
+//!
+//! # How it works
+//!
+//! - **Data flow.** A click calls a method of `Page`, which changes the `Timeline`. Then `render` computes a new
+//!   `Picture` from the world, and updates the signals that differ. `scene` writes moving parts directly to the
+//!   elements, without signals.
+//! - **Lists and versions.** The number of an event, a record or a message means something else in another branch, so a
+//!   list has no keys. `each` keeps an element while its whole item is equal, and a debug build panics if the element
+//!   copies any other state. The elements of `repeat` follow what is at their position. A result that is stored for
+//!   later has `Playback::version` beside it, which no two runs share.
+//! - **Feature folders.** `view.rs` has the browser code, and `text.rs` the sentences. A feature calls another one only
+//!   by `page.dispatch(Task::…)`, which ends in one `match` in `app/tasks.rs`.
+//! - **Highlighting.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
+//!   highlighted together.
+//! - **Elements and signals.** The page uses the signals of Leptos, but not its views: these generate code for each
+//!   type, which is 383 KB for this page.
+//! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`. A table
+//!   in `www/lang` has the same template in another language, and `cargo xtask translations` lists the texts without a
+//!   row, which stay in English. `?lang=ar-XB` is an artificial right-to-left language for tests.
+//! - **Embedded figures** are the same page with fewer parts. `www/embed/v1.js` gives the frame all attributes, so new
+//!   options of the page need no new version of this file.
+//! - **Storage.** All tabs share it, so a tab never stores its own copy of the reader's work: it applies its change to
+//!   the value that is stored at this moment (`dom/storage.rs`). A text is a list of versions, in which a tab replaces
+//!   only the one that it edits (`dom/versions.rs`). Events only update what a tab shows.
+//! - **Long work** on the page, such as the runs of a histogram, is a `scheduler::Job`: it continues in slices after
+//!   each frame, and new work ends the old one.
+//! - **Long searches** run in a worker (`www/search`), or between two pictures if the browser allows no workers. Their
+//!   module `web/worker` is compiled for speed, and the page for a small size.
+//! - **A reader's program** in the panel *Code* runs in a worker, too. The same module runs the tests of `raftlab
+//!   test`. `web/program` has the JavaScript interpreter and the editor, which the build bundles from npm packages. The
+//!   page loads them when the panel opens, and the page as one file does not contain them. `SECURITY.md` says why it is
+//!   an interpreter.
+//! - **The servers of a run** are the built-in Raft, the reader's program, or a recording. A feature that opens a run
+//!   does not choose them: `app/own_program.rs` does, before the next frame, with `Servers::of`.
+//! - **Files that load late** report a failure in the place of their part, with `widgets::not_loaded`: the name of the
+//!   file, and *Try again*. A browser remembers a failed module by its address, so the next attempt adds a query.
+//!   `boot.js` has a card of its own for `later.css`.
+//! - **Two editors.** Programs have CodeMirror, and scenarios a text field of our own (`web/src/editor`). CodeMirror
+//!   with completion and error marks has 339 KB (109 KB compressed), and would replace only `field.rs` and
+//!   `completion.rs`, about 520 lines: colours, offers and errors come from the parser. The page as one file and
+//!   figures edit scenarios too, so each would have to contain it.
+//!
+//! # Invariants
+//!
+//! - Text of a scenario, a link or a message never becomes HTML: the code creates each element by its name, and puts
+//!   text into text nodes.
+//! - Every position in a picture follows from the simulated time alone, so the page can pause, jump to any time, and
+//!   export a picture of it.
+//! - After any actions, steps back and branches, the page shows the same as a fresh load of its link.
+//!   `tests/e2e/timeline-fresh-load.test.mjs` checks this with random moves.
+//! - The work per frame is limited. A very large scenario can play slowly, but it cannot freeze the browser tab.
+//! - The page also works in a sandboxed frame and with the policy `default-src 'none'`, where storage, clipboard,
+//!   history, workers and requests to other sites are forbidden.
 
 pub mod dom;
 pub mod text;

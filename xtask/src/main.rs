@@ -1,5 +1,29 @@
 //! `cargo xtask`: builds, tests and measures the project. A task installs the tools that it needs: a new machine
 //! needs only `rustup`, and Node.js for the browser tests and the release.
+//!
+//! `trunk serve` runs `cargo page-parts` before each build (`parts.rs`). It compiles the page and the workers with one
+//! command, so that they share all crates, and bundles the editor, whose packages `web/program/package.json` lists.
+//! Meanwhile, it puts `wasm-bindgen` into trunk's cache: downloaded, or else compiled from `xtask/bindgen`.
+//!
+//! `cargo xtask dist` writes the release to the folder `dist`.
+//!
+//! - **Two files of code.** The command opens the page once in Chromium, and puts the functions that this first visit
+//!   uses into the first file. `boot.js` loads the second file when a reader starts to use the page, and at once for a
+//!   share link or a figure. In both files, similar functions stand beside each other, so they compress better.
+//! - **One script with all files.** A sandboxed figure has no origin, so it gets modules only from a host with CORS
+//!   headers. On other hosts, `boot.js` starts the page from the script `packed-*.js`, which needs none.
+//! - **Other files:** a page for each scenario and each frequent question, the reference pages, the licences, and a
+//!   service worker with the checksums of all files.
+//!
+//! `cargo xtask packages` packs the crates of `core` and the npm package (`publish/npm`), installs them in an empty
+//! folder, and runs them there. `xtask/one-file` writes the page as one file. It is Rust, because the build script of
+//! `raftlab` runs it on machines without Node.js.
+//!
+//! # Invariants
+//!
+//! - The code of a crate in `core` includes only files of its own folder, because its package contains no others. Only
+//!   the build script of `raftlab` looks outside, for the sources of the page.
+//! - The service worker never mixes files of different versions. An embedded figure does not use it.
 
 mod archive;
 mod bench;

@@ -1,6 +1,8 @@
 //! `raftlab`: runs, checks, searches and converts Raft scenarios in a terminal and in CI.
 //!
 //! Each command has a module. Its options are the fields of one type there.
+//!
+//! The exit code is 0 for success, 1 for a negative result, and 2 for invalid input.
 
 mod arguments;
 mod check;

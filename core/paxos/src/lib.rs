@@ -13,6 +13,13 @@
 //! 7. `snapshot` and `read`: snapshots, and reads without a log entry.
 //! 8. [`note`]: the decisions that a server of Raft never makes.
 //!
+//! This is a second core and no setting, because Raft deletes the entries after a conflict, which Paxos must never do.
+//! It takes the log, `Storage`, `Progress` and the contract with the host from `raft-core`.
+//!
+//! Programs match `Message` and `Parcel` without a wildcard, so these enums cannot grow. A vote therefore travels as
+//! Raft's reply, with its entries in `Flight::vote`. A decision that both protocols make is a `Note` of Raft, so the
+//! story and the pictures need code only for the differences.
+//!
 //! ```
 //! use raft_core::{Config, Durable, Index, Membership, ServerId, Term, Timer};
 //! use raft_paxos::{Node, Outbox, Rules};

@@ -27,6 +27,29 @@
 //!
 //! The feature `serde` serialises messages ([`Envelope`]) and stored state ([`Write`], [`Durable`]).
 //!
+//! # The host
+//!
+//! The host is the program around the core, and calls [`Node::step`]. It executes each effect at once ([`Sink`]), or
+//! reads a list ([`Outbox`]). Each disk write has a token, and the server sends its acknowledgement only when the host
+//! returns the token. `examples/kv_store.rs` is a whole host with TCP and `fsync`.
+//!
+//! # Invariants
+//!
+//! - The core returns no errors and does not panic: late, duplicated and unexpected messages are normal. Assertions
+//!   hold with any `Rules`, also with a bug.
+//! - A server reports data as stored only after it is on disk. This includes a leader's own copy and a candidate's own
+//!   vote.
+//! - One disk write stores a snapshot and removes the entries that it replaces, so no crash can happen between the two.
+//! - A server reads its configuration only from its log or snapshot. If the entry is removed, the previous
+//!   configuration is valid again.
+//! - Every message has its sender's current term, and a newer term makes every server a follower.
+//! - With streams, a heartbeat does not check the log, so it commits and acknowledges only what the stream of this
+//!   leader has checked in this term.
+//! - A leader lease starts when its round of heartbeats starts. A server that may have answered this round votes for no
+//!   other candidate during the lease, also after a restart or in a newer term.
+//!
+//! # Example
+//!
 //! ```
 //! use raft_core::*;
 //!
