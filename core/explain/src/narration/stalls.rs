@@ -84,28 +84,17 @@ pub fn drops_surplus() -> Text {
 
 #[cfg(test)]
 mod tests {
-    use alloc::string::String;
-    use alloc::sync::Arc;
-    use alloc::vec::Vec;
-
-    use raft_core::Time;
+    use raft_core::{ServerId, Time};
+    use raft_sim_engine::world::event_log::{Record, What};
 
     use crate::narration::line;
-    use raft_sim_engine::world::event_log::{Trace, What};
-    use raft_sim_engine::world::run::Run;
-    use raft_sim_scenario::parse;
 
-    /// The limit is low in the tests of this crate. Golden scripts would need more than a million entries.
+    /// A run would need more than a million entries. The engine tests the refusal itself, with a low limit.
     #[test]
     fn the_story_says_that_a_leader_refuses_the_load() {
-        let text = "raft 1\nservers 3\nset latency 1ms\nset load 10000/s\nat 0ms timeout S1\n";
-        let mut trace = Trace::new();
-        let mut run = Run::new(Arc::new(parse(text).expect("a scenario").scenario), &mut trace);
-        run.advance(Time::millis(400), usize::MAX, &mut trace);
-        let refusals = trace.drain().filter(|record| matches!(record.what, What::RefusesLoad(..)));
-        let lines: Vec<String> = refusals.map(|record| line(&record).text.as_str().into()).collect();
-        let [line] = lines.as_slice() else { panic!("{lines:?}") };
-        assert!(line.starts_with("S1 rejects further writes of the load: its log already has "), "{line}");
+        let text = line(&Record { at: Time::ZERO, event: 1, what: What::RefusesLoad(ServerId(1), 500) }).text;
+        let line = text.as_str();
+        assert!(line.starts_with("S1 rejects further writes of the load: its log already has 500 entries."), "{line}");
         assert!(line.ends_with("Snapshots keep the log short."), "{line}");
     }
 }
