@@ -25,9 +25,7 @@ pub fn header(page: Page, layout: Layout) -> El {
         .child(brand())
         .maybe(tools.then(|| chooser(page, opens("chooser", Dialog::Scenarios))))
         .child(html("span").class("space"))
-        .slot(move || {
-            broken.with(|broken| if tools || !broken.is_empty() { Some(promises(page, broken)) } else { None })
-        })
+        .slot(move || broken.with(|broken| (tools || !broken.is_empty()).then(|| promises(page, broken))))
         .child(search_field(page, "question"))
         .maybe(tools.then(fewer))
         .child(

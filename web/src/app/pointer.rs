@@ -3,7 +3,7 @@
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
-use crate::dom::browser;
+use crate::dom::browser::{self, closest};
 use crate::dom::element::El;
 use crate::logs::keyboard;
 use crate::ring::cut_gesture;
@@ -49,21 +49,21 @@ fn heard(page: Page, event: &Event) {
             }
         }
         "pointerdown" => {
-            if let Some(ring) = element_at(&target, "svg.ring").filter(|_| carried(&target).is_none()) {
+            if let Some(ring) = closest(&target, "svg.ring").filter(|_| carried(&target).is_none()) {
                 cut_gesture::begin(page, &ring, event.unchecked_ref());
             }
         }
         "pointerup" | "pointercancel" => cut_gesture::end(page, event.unchecked_ref()),
         // A click has already highlighted its fact.
         "focusin" if !target.matches(":focus-visible").unwrap_or(true) => {}
-        "focusin" => match element_at(&target, ".matrix svg") {
+        "focusin" => match closest(&target, ".matrix svg") {
             Some(_) => page.point(keyboard::entry_at(page, 0, 0)),
             None => page.point(carried(&target)),
         },
         "keydown" => {
-            if element_at(&target, ".matrix svg").is_some() {
+            if closest(&target, ".matrix svg").is_some() {
                 keyboard::walk(page, event.unchecked_ref());
-            } else if element_at(&target, ".client").is_some() {
+            } else if closest(&target, ".client").is_some() {
                 choose_by_key(page, &target, event.unchecked_ref());
             }
         }
@@ -78,10 +78,10 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         return;
     }
     let found = under(page, target, event, 18.0);
-    if found.is_none() && element_at(target, ".ring-box, .matrix, .space-time svg").is_none() {
+    if found.is_none() && closest(target, ".ring-box, .matrix, .space-time svg").is_none() {
         return;
     }
-    if element_at(target, ".matrix").is_some()
+    if closest(target, ".matrix").is_some()
         && let Some(Fact::Server(id)) = found
     {
         if page.answer_by(&id.to_string()) {
@@ -94,7 +94,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
     {
         return;
     }
-    if let Some(ring) = element_at(target, "svg.ring").filter(|_| found.is_none())
+    if let Some(ring) = closest(target, "svg.ring").filter(|_| found.is_none())
         && let Some((a, b)) =
             link_at(&page.server_places(), point_in(&ring, event.client_x(), event.client_y()), NEAR_LINK)
     {
@@ -120,11 +120,11 @@ fn choose_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
 fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option<Fact> {
     let own = carried(target);
     let here = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
-    if let Some(ring) = element_at(target, "svg.ring") {
+    if let Some(ring) = closest(target, "svg.ring") {
         let near = page.with(|model| model.motion.nearest(here(ring), reach).map(|flight| Fact::Message(flight.id)));
         return near.or(own);
     }
-    if let Some(diagram) = element_at(target, "#st") {
+    if let Some(diagram) = closest(target, "#st") {
         return own.or_else(|| page.with(|model| in_diagram(model, here(diagram))));
     }
     own
@@ -136,10 +136,6 @@ fn in_diagram(model: &Model, point: Point) -> Option<Fact> {
     at(point, &spacetime::view::now_in(playback), playback.world(), playback.records(), story)
 }
 
-fn element_at(target: &Element, selector: &str) -> Option<Element> {
-    target.closest(selector).ok().flatten()
-}
-
 fn carried(target: &Element) -> Option<Fact> {
-    fact_of(&element_at(target, "[data-fact]")?)
+    fact_of(&closest(target, "[data-fact]")?)
 }

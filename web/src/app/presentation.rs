@@ -82,7 +82,7 @@ pub fn full_screen(page: Page) {
 /// The two buttons of the help dialog: presentation mode and full screen.
 pub fn buttons(page: Page) -> [El; 2] {
     // The click must leave the dialog first.
-    let close = move || scheduler::soon(move || page.dialog.set(None));
+    let close = move || page.leave_dialog(|| ());
     let presents = browser::root().has_attribute("data-present");
     let present = move || {
         close();

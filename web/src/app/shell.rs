@@ -194,7 +194,7 @@ fn key(page: Page, event: &KeyboardEvent) {
     }
     // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
     page.dialog.set_if_new(None);
-    let target = browser::target(event).filter(|element| matches!(element.closest("dialog"), Ok(None)));
+    let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
     let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
     let typing = matches!(tag.as_str(), "input" | "textarea" | "select");
     let leaves = pressed == "Escape";
@@ -216,7 +216,7 @@ fn key(page: Page, event: &KeyboardEvent) {
 fn close_outside(page: Page, target: Option<Element>) {
     saved::view::follow(page);
     let Some(element) = target else { return };
-    let inside = |selector: &str| element.closest(selector).ok().flatten().is_some();
+    let inside = |selector: &str| browser::closest(&element, selector).is_some();
     if page.popover.get_untracked().is_some() && !inside(".pops") {
         page.popover.set(None);
     }

@@ -33,6 +33,11 @@ pub fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
+/// The element itself or its nearest ancestor that matches a selector.
+pub fn closest(element: &Element, selector: &str) -> Option<Element> {
+    element.closest(selector).ok().flatten()
+}
+
 /// The element on which an event happens.
 pub fn target(event: &Event) -> Option<Element> {
     event.target()?.dyn_into().ok()

@@ -148,7 +148,7 @@ pub fn view(editor: Editor, list: RwSignal<Offers>) -> El {
     let pick = move |event: leptos::web_sys::Event| {
         // The field keeps the focus.
         event.prevent_default();
-        let option = browser::target(&event).and_then(|target| target.closest("[role=option]").ok().flatten());
+        let option = browser::target(&event).and_then(|target| browser::closest(&target, "[role=option]"));
         let place = option.and_then(|option| option.id().rsplit('-').next().and_then(|n| n.parse().ok()));
         if let Some(place) = place {
             take(editor, list, place);

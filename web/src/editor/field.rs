@@ -305,7 +305,7 @@ pub(crate) fn view(editor: Editor, field: &Field) -> El {
         .on("click", move |_| completion::close(list))
         .on("blur", move |_| completion::close(list));
     let gutter = move |event: Event| {
-        let Some(line) = browser::target(&event).and_then(|target| target.closest(".ed-line").ok()?) else { return };
+        let Some(line) = browser::target(&event).and_then(|at| browser::closest(&at, ".ed-line")) else { return };
         let all = editor.field().lines.node().children();
         let place = (0..all.length()).find(|n| all.item(*n).is_some_and(|other| other == line));
         seek_line(editor, place.map_or(0, |place| place + 1));

@@ -250,14 +250,10 @@ fn line(page: Page, choice: Choice, class: &Class, n: usize) -> Option<El> {
     let answer = |n: usize| written(answers.get(n).map_or("", String::as_str));
     let same = results.same_run(n);
     let same = if same.is_empty() { String::new() } else { format!("= {}", same.join(", ")) };
-    let open = || {
-        let open = html("button").class("small").attr("aria-label", says::show(&name)).text(says::SHOW);
-        open.click(move || show(page, n))
-    };
-    let report = (!explanations.is_empty()).then(|| {
-        let report = html("button").class("small").attr("aria-label", says::report(&name)).text(says::REPORT);
-        report.click(move || save_report(n))
-    });
+    let open = || text_button(says::SHOW, move || show(page, n)).class("small").attr("aria-label", says::show(&name));
+    let report =
+        || text_button(says::REPORT, move || save_report(n)).class("small").attr("aria-label", says::report(&name));
+    let report = (!explanations.is_empty()).then(report);
     let line = html("tr")
         .child(html("th").attr("scope", "row").verbatim(&name))
         .child(html("td").class("result").text(says::result(result.word())))

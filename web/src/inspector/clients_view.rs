@@ -60,10 +60,7 @@ fn client_card(page: Page, chosen: Memo<Option<ClientId>>) -> El {
         .child(actions(page, chosen))
         .child(html("p").class("why").say(locks))
         .child(html("h4").text(say::ASKED))
-        .when(
-            move || past.with(|(requests, _)| requests.is_empty()),
-            || html("p").class("empty").text(say::NOTHING_ASKED),
-        )
+        .when(move || count() == 0, || html("p").class("empty").text(say::NOTHING_ASKED))
         .child(html("ol").class("deeds").repeat(count, move |n| request_view(page, chosen, request, n)))
         .when(
             move || past.with(|(_, earlier)| *earlier > 0),

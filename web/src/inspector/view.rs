@@ -22,13 +22,8 @@ pub const PANEL: Panel = Panel { id: DETAILS, title: "Details", view: inspector,
 /// The details of the selected server, message, client or link.
 fn inspector(page: Page) -> El {
     from_the_top();
-    let card = html("div").class("inspect").when(
-        move || page.chosen.get().is_none(),
-        || {
-            let words = "To see details here, click a server or a message, or press a digit.";
-            html("p").class("empty").text(words)
-        },
-    );
+    let how = || html("p").class("empty").text("To see details here, click a server or a message, or press a digit.");
+    let card = html("div").class("inspect").when(move || page.chosen.get().is_none(), how);
     link_panel::card(page, clients_view::card(page, message_card(page, server_card(page, card))))
 }
 
@@ -123,13 +118,8 @@ fn message_card(page: Page, card: El) -> El {
     let there = Memo::new(move || facts.with(Option::is_some));
     let listed = Memo::new(move || facts.get().map(|(_, facts)| facts).unwrap_or_default());
     let head = move || facts.get().map(|(head, _)| head).unwrap_or_default();
-    card.when(
-        move || chosen.with(Option::is_some) && !there.get(),
-        || {
-            let words = "This message is no longer in transit. Step back to see it again.";
-            html("p").class("empty").text(words)
-        },
-    )
-    .when(move || there.get(), move || html("h3").say(head))
-    .when(move || there.get(), move || facts_list(listed))
+    let gone = || html("p").class("empty").text("This message is no longer in transit. Step back to see it again.");
+    card.when(move || chosen.with(Option::is_some) && !there.get(), gone)
+        .when(move || there.get(), move || html("h3").say(head))
+        .when(move || there.get(), move || facts_list(listed))
 }

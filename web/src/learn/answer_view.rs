@@ -107,8 +107,7 @@ fn doubt(page: Page, told: &Told) -> Option<El> {
 /// Returns the button that leads back to the lesson, or to the lesson that explains the answer.
 fn back(page: Page, told: &Told) -> Option<El> {
     if let Some(left) = told.lesson {
-        let back = html("button").class("primary").click(move || course_view::go_back(page, left));
-        return Some(back.text(lesson_text::BACK));
+        return Some(text_button(lesson_text::BACK, move || course_view::go_back(page, left)).class("primary"));
     }
     let lesson = told.taught?;
     Some(text_button(lesson_text::open(lesson), move || course_view::go(page, lesson)))

@@ -51,10 +51,7 @@ pub fn in_lesson(page: Page, how: &[String]) -> Option<El> {
     if page.scenario().goals.is_empty() {
         return None;
     }
-    let text = match page.with(look).0 {
-        Some(standing) => standing.says(),
-        None => how.join(" ").into(),
-    };
+    let text = page.with(look).0.map_or_else(|| how.join(" ").into(), |standing| standing.says());
     Some(html("p").class("how").text(text))
 }
 

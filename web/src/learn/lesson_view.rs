@@ -145,10 +145,7 @@ fn buttons(page: Page, says: Memo<Says>, asked: Memo<Option<Asked>>, is_open: Me
     let gives = move || is_open.get() && asked.with_some(Asked::wants_all);
     // The solution of an exercise can have an action too many.
     let tries = move || says.with(|says| matches!(says, Says::Text(_))) && page.watch(Playback::has_action);
-    let back = move || {
-        let back = move || page.back_to_lesson();
-        text_button(words::BACK, back).class("primary").attr("id", MAIN)
-    };
+    let back = move || text_button(words::BACK, move || page.back_to_lesson()).class("primary").attr("id", MAIN);
     html("div")
         .class("talk-buttons")
         .when(tries, move || again(page, number, library_text::AGAIN))
@@ -186,7 +183,7 @@ fn show(is_answered: bool) {
 fn follow(is_open: bool, ends: bool) {
     let at = browser::document().active_element();
     let is_free = at.is_none_or(|at| {
-        at.tag_name() == "BODY" || at.id() == "lesson" || at.closest(".talk-body").is_ok_and(|found| found.is_some())
+        at.tag_name() == "BODY" || at.id() == "lesson" || browser::closest(&at, ".talk-body").is_some()
     });
     if !is_free {
         return;

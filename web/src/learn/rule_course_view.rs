@@ -102,10 +102,7 @@ fn head(page: Page, course: &Course, number: usize) -> El {
         .child(html("span").text(&lesson.title))
         .maybe(is_done.then(|| html("span").class("done").text(library_text::DONE)));
     let is_right = || work().with(|work| work.is_right);
-    let share = move || {
-        let share = html("button").class("small").click(move || page.dialog.set(Some(Dialog::Share)));
-        share.text(says::SHARE)
-    };
+    let share = move || text_button(says::SHARE, move || page.dialog.set(Some(Dialog::Share))).class("small");
     let button = |label: &str, to: usize| text_button(label, move || go(page, to));
     let next = || {
         let next = button(says::NEXT, number + 1).attr("id", NEXT);

@@ -302,7 +302,7 @@ fn marked(shade: &Shade, fact: Fact, element: &Element) -> Option<&'static str> 
         (Shade::Unknown { whose, .. }, Fact::Server(id)) => Some(if id == *whose { "picked" } else { "unknown" }),
         (Shade::Unknown { .. }, Fact::Client(_)) => Some("unknown"),
         (Shade::Unknown { cells, .. }, Fact::Entry(at)) => {
-            let Fact::Server(id) = fact_of(&element.closest(".row").ok()??)? else { return None };
+            let Fact::Server(id) = fact_of(&browser::closest(element, ".row")?)? else { return None };
             cells.contains(&(id, at)).then_some("unknown")
         }
         (Shade::Unknown { events, .. }, Fact::Event(event)) => {

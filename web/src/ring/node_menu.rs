@@ -249,8 +249,7 @@ fn disk(page: Page, id: ServerId) -> (&'static str, Action) {
 
 /// Cuts all links of a server in one direction.
 fn cut_off(page: Page, id: ServerId, sends: bool) {
-    let others = page.roster.with_untracked(|(servers, _)| servers.clone());
-    for other in others.into_iter().filter(|other| *other != id) {
+    for other in page.roster.get_untracked().0.into_iter().filter(|other| *other != id) {
         let (from, to) = if sends { (id, other) } else { (other, id) };
         page.act(Action::Cut { from: Who::Server(from), to: Who::Server(to), both: false });
     }

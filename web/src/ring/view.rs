@@ -11,7 +11,7 @@ use super::cut_gesture;
 use super::node_menu::menu;
 use super::sites::{site_names, sites};
 use super::text;
-use crate::dom::element::{El, html, svg};
+use crate::dom::element::{El, html, path, svg};
 use crate::dom::icons::{picture, play_icon};
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{Memo, unsealed};
@@ -185,11 +185,8 @@ fn cut_view(cut: Cut, from: Point, to: Point, many: bool) -> [El; 2] {
         // This direction is cut, and the other one works.
         (false, _) => "M-12 0h10m-4 -4l4 4l-4 4M3 -6v12",
     };
-    let mark = svg("path").class("cut-mark").attr("d", sign).attr("fill", "none");
-    [
-        svg("path").class("cut").attr("d", straight(from, to)),
-        mark.attr("transform", format!("{middle} rotate({})", Tenths(turn))),
-    ]
+    let mark = path("cut-mark", sign).attr("fill", "none");
+    [path("cut", &straight(from, to)), mark.attr("transform", format!("{middle} rotate({})", Tenths(turn)))]
 }
 
 // ---- Servers --------------------------------------------------------------------------------
@@ -278,9 +275,7 @@ fn server_face(server: El, id: ServerId, scene: Memo<Option<ServerScene>>, radiu
             .attr("rx", "6")
     };
     let cross = move || {
-        svg("path")
-            .class("cross")
-            .attr("d", "M-4.5 -4.5l9 9m0 -9l-9 9")
+        path("cross", "M-4.5 -4.5l9 9m0 -9l-9 9")
             .follow("transform", move || translate(Point { x: 0.0, y: radius.get() * 0.84 }))
     };
     server
@@ -334,7 +329,7 @@ fn server_words(server: El, id: ServerId, scene: Memo<Option<ServerScene>>, ring
 
 /// The sign of a paused server or client.
 fn pause_sign() -> El {
-    svg("path").class("bars").attr("d", "M-5 -5h3.4v10h-3.4zM1.6 -5h3.4v10h-3.4z")
+    path("bars", "M-5 -5h3.4v10h-3.4zM1.6 -5h3.4v10h-3.4z")
 }
 
 /// The background of a term.
@@ -400,17 +395,13 @@ fn open_menu(page: Page, chosen: Chosen, event: &Event) {
 fn with_menu(page: Page, element: El, it: Chosen, all: fn(Page) -> Vec<(Chosen, String)>) -> El {
     let key = move |event: Event| {
         let turn = match browser::key(&event).as_str() {
-            "Enter" | " " => None,
-            "ArrowDown" => Some(1),
-            "ArrowUp" => Some(-1),
+            "Enter" | " " => return open_menu(page, it, &event),
+            "ArrowDown" => 1,
+            "ArrowUp" => -1,
             _ => return,
         };
         event.prevent_default();
         event.stop_propagation();
-        let Some(turn) = turn else {
-            page.choose(it, true);
-            return browser::enter(".menu");
-        };
         let all = all(page);
         let here = all.iter().position(|(other, _)| *other == it).unwrap_or(0) as i64;
         if let Some((next, id)) = all.get((here + turn).rem_euclid(all.len().max(1) as i64) as usize) {
@@ -546,14 +537,12 @@ pub fn legend(page: Page) -> El {
     let sign = |shape: Shape, words: &str| {
         let mut d = String::new();
         shape.outline(Point { x: 7.0, y: 7.0 }, 5.6, &mut d);
-        let path = svg("path").class(&format!("body {}", shape.class())).attr("d", &d);
-        let picture = picture("0 0 14 14").child(path);
+        let picture = picture("0 0 14 14").child(path(&format!("body {}", shape.class()), &d));
         html("li").child(picture).text(words)
     };
     let streams = move || page.picture.with(|picture| !picture.streams.is_empty());
     let stream = || {
-        let path = svg("path").class("stream").attr("d", "M1 7h20");
-        let picture = picture("0 0 22 14").class("wide").child(path);
+        let picture = picture("0 0 22 14").class("wide").child(path("stream", "M1 7h20"));
         html("li").child(picture).text("open stream")
     };
     let snapshots = move || page.logs.with(Logs::folded);

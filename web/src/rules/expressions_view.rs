@@ -90,7 +90,6 @@ fn item(page: Page, rule: Rule, edited: Memo<Vec<EditedRule>>, look: impl Fn() +
         .on_enter(run);
     let words_that_fit = move || {
         let (words, place) = fits.get();
-        let id = id.clone();
         let button = |word: String| {
             let (place, id, shown) = (place.clone(), id.clone(), word.clone());
             let take = move || {

@@ -27,19 +27,15 @@ struct Known {
 }
 
 impl Known {
-    /// Stores the value of an attribute. Returns true if it was different.
-    fn differs(&mut self, name: &'static str, value: &str) -> bool {
+    /// Returns the element if it exists and this value differs from the last written one, and records the value.
+    fn outdated(&mut self, name: &'static str, value: &str) -> Option<&Element> {
+        let element = self.element.as_ref()?;
         match self.written.iter_mut().find(|(known, _)| *known == name) {
-            Some((_, before)) if before == value => false,
-            Some((_, before)) => {
-                value.clone_into(before);
-                true
-            }
-            None => {
-                self.written.push((name, value.to_owned()));
-                true
-            }
+            Some((_, before)) if before == value => return None,
+            Some((_, before)) => value.clone_into(before),
+            None => self.written.push((name, value.to_owned())),
         }
+        Some(element)
     }
 }
 
@@ -64,11 +60,8 @@ impl Painter {
     }
 
     fn find(&mut self, id: &str) -> &mut Known {
-        let stale = match self.known.get(id) {
-            Some(known) => known.element.as_ref().is_none_or(|element| !element.is_connected()),
-            None => true,
-        };
-        if stale {
+        let element = self.known.get(id).and_then(|known| known.element.as_ref());
+        if element.is_none_or(|element| !element.is_connected()) {
             let known = Known { element: browser::document().get_element_by_id(id), written: Vec::new() };
             self.known.insert(id.to_owned(), known);
         }
@@ -87,22 +80,14 @@ impl Painter {
     }
 
     fn set(&mut self, id: &str, name: &'static str, value: &str) {
-        let known = self.find(id);
-        if known.element.is_none() || !known.differs(name, value) {
-            return;
-        }
-        let Some(element) = &known.element else { return };
+        let Some(element) = self.find(id).outdated(name, value) else { return };
         browser::set(element, name, value);
     }
 
     /// Writes the text of an element into its existing node. The browser would compute the style of a new node again.
     pub fn say(&mut self, id: &str, text: impl Say) {
         let text = text.said();
-        let known = self.find(id);
-        if known.element.is_none() || !known.differs("#text", &text) {
-            return;
-        }
-        let Some(element) = &known.element else { return };
+        let Some(element) = self.find(id).outdated("#text", &text) else { return };
         match element.first_child().and_then(|node| node.dyn_into::<Text>().ok()) {
             Some(node) => node.set_data(&text),
             None => element.set_text_content(Some(&text)),

@@ -73,8 +73,6 @@ pub struct Tally {
     pub worlds: u64,
     /// The duration.
     pub milliseconds: u64,
-    /// True if the search runs in a worker, and false if it runs between frames.
-    pub worker: bool,
 }
 
 /// A search.

@@ -48,7 +48,7 @@ pub fn seconds(n: u64) -> Text {
 
 /// Returns the amount of work so far.
 pub fn tried(tally: &Tally) -> Text {
-    let Tally { runs, events, worlds, milliseconds, .. } = tally;
+    let Tally { runs, events, worlds, milliseconds } = tally;
     let (whole, tenths) = (milliseconds / 1_000, milliseconds % 1_000 / 100);
     text!(
         "{runs} runs, {events} events, {states} states, {time} s",

@@ -139,9 +139,7 @@ pub fn with_rules(page: Page) {
 fn find(page: Page, anywhere: bool, budget: String, milliseconds: u64) {
     let fell = page.world(|world| !world.checker().violations().is_empty());
     if fell && !anywhere {
-        return search().update(|search| {
-            *search = Search { stage: Stage::Failed(words::ALREADY_VIOLATED.into()), ..Search::default() }
-        });
+        return search().set(Search { stage: Stage::Failed(words::ALREADY_VIOLATED.into()), ..Search::default() });
     }
     let scenario = page.read(|playback| playback.run().scenario_until_now());
     let at = (!anywhere).then_some(page.now().0 as f64);
@@ -182,7 +180,7 @@ fn end() {
 /// Starts a search. `order` has the parameters for the script.
 fn begin(target: Target, order: JsValue) {
     end();
-    search().update(|search| *search = Search { target, stage: Stage::Begins, tally: Tally::default() });
+    search().set(Search { target, stage: Stage::Begins, tally: Tally::default() });
     ORDER.set(order.clone());
     lazy_script::with(SCRIPT, "raftSearch", move |script| match script {
         Some(script) => start(&script, &order),
@@ -209,7 +207,6 @@ fn hear(news: &JsValue) {
         events: number("events"),
         worlds: number("worlds"),
         milliseconds: number("milliseconds"),
-        worker: js::get(news, "worker").is_truthy(),
     };
     let stage = match text("type").as_deref() {
         Some("looks") => Stage::Looks,

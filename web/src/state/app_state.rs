@@ -187,6 +187,7 @@ pub struct Target {
 }
 
 /// The part of the state that no component listens to.
+#[derive(Default)]
 pub struct Model {
     /// The run.
     pub playback: Playback,
@@ -314,29 +315,7 @@ impl Page {
     pub fn new(hooks: Hooks) -> Page {
         let embed = browser::query("embed").as_deref() == Some("1");
         let figure = if embed { Figure::read(browser::query) } else { Figure::WHOLE };
-        let model = Model {
-            playback: Playback::new(scenarios::first()),
-            motion: Motion::default(),
-            painter: Painter::default(),
-            highlight: Highlight::default(),
-            lens: false,
-            written: 0,
-            turn: Default::default(),
-            story_shown: None,
-            story_due: 0,
-            story_brief: false,
-            story_pages: 0,
-            saved: 0,
-            rush: Default::default(),
-            reduced_motion: browser::reduced_motion(),
-            moment_due: 0,
-            diagram_due: 0,
-            jump: None,
-            then: None,
-            untouched: true,
-            announced: 0,
-            announce_due: 0,
-        };
+        let model = Model { reduced_motion: browser::reduced_motion(), untouched: true, ..Model::default() };
         Page {
             hooks,
             model: StoredValue::new_local(model),

@@ -168,6 +168,13 @@ pub struct Playback {
     pub is_recording: bool,
 }
 
+impl Default for Playback {
+    /// The run of a first visit.
+    fn default() -> Playback {
+        Playback::new(super::scenarios::first())
+    }
+}
+
 impl Playback {
     /// Returns the first action of another branch that this branch does not have.
     pub fn first_difference(&self, branch: &Branch) -> String {
