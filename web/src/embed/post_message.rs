@@ -23,12 +23,12 @@ use crate::state::app_state::{Notice, Page};
 use crate::state::tasks::Task;
 
 thread_local! {
-    static LINE: RefCell<Line> = RefCell::new(Line::default());
+    static LINE: RefCell<Conversation> = RefCell::new(Conversation::default());
 }
 
 /// The state of the conversation with the embedding page.
 #[derive(Default)]
-struct Line {
+struct Conversation {
     /// The name that the embedding page gave to the channel.
     channel: String,
     /// The last sent state: playing, time, version.

@@ -42,7 +42,7 @@ const EXAM: usize = usize::MAX;
 
 thread_local! {
     /// The open dialog, or the last one.
-    static DESK: Cell<Option<Desk>> = const { Cell::new(None) };
+    static DESK: Cell<Option<GradeDialog>> = const { Cell::new(None) };
     static CLASS: RwSignal<Option<Class>> = RwSignal::lasting(None);
 }
 
@@ -55,7 +55,7 @@ pub(super) fn class() -> RwSignal<Option<Class>> {
 
 /// The state of the dialog.
 #[derive(Clone, Copy)]
-struct Desk {
+struct GradeDialog {
     page: Page,
     /// The chosen exercise: a place in the list of the page, [`EXAM`], or else the run on the page.
     exercise: RwSignal<Option<usize>>,
@@ -67,7 +67,7 @@ pub fn grade(page: Page, is_exam: bool, exam: El) -> DialogContent {
     page.pause();
     let has_goal = !page.scenario().goals.is_empty();
     let first = if is_exam { Some(EXAM) } else { (!has_goal).then_some(0) };
-    let desk = Desk { page, exercise: RwSignal::new(first), wrong: RwSignal::default() };
+    let desk = GradeDialog { page, exercise: RwSignal::new(first), wrong: RwSignal::default() };
     DESK.set(Some(desk));
     let progress = || {
         class().with(|class| {
@@ -115,7 +115,7 @@ fn chosen(input: &HtmlInputElement) -> Vec<Located> {
     files.unwrap_or_default()
 }
 
-impl Desk {
+impl GradeDialog {
     fn exercises(self, has_goal: bool) -> El {
         let titles = scenarios::EXERCISES.iter().enumerate().map(|(place, shipped)| {
             let title = parse(shipped.text).map(|parsed| parsed.scenario.title).unwrap_or_default();

@@ -24,7 +24,7 @@ const STEP: u64 = 600;
 
 /// The state of the search for another run.
 #[derive(Clone, PartialEq, Debug)]
-enum Stage {
+enum RunSearch {
     Idle,
     Looks,
     None(Text),
@@ -49,14 +49,14 @@ fn search(what: Counterfactual, world: &World) -> Box<dyn FnMut() -> Found> {
 
 /// Returns the button below a wrong answer, and its result.
 pub fn offer(page: Page, asked: Memo<Option<Asked>>) -> El {
-    let stage = RwSignal::new(Stage::Idle);
+    let stage = RwSignal::new(RunSearch::Idle);
     let what = Memo::new(move || asked.with(|asked| Some((asked.as_ref()?.counterfactual()?, asked.as_ref()?.event))));
     html("span").class("otherwise").slot(move || {
         let (what, event) = what.get()?;
         Some(match stage.get() {
-            Stage::Idle => text_button(words::HOW, move || look(page, stage, what.clone(), event)),
-            Stage::Looks => status(common::LOOKS),
-            Stage::None(said) => status(&said),
+            RunSearch::Idle => text_button(words::HOW, move || look(page, stage, what.clone(), event)),
+            RunSearch::Looks => status(common::LOOKS),
+            RunSearch::None(said) => status(&said),
         })
     })
 }
@@ -68,11 +68,11 @@ fn status(text: &str) -> El {
 }
 
 /// Searches in slices after each frame. The card does not change during the search.
-fn look(page: Page, stage: RwSignal<Stage>, what: Counterfactual, event: u64) {
+fn look(page: Page, stage: RwSignal<RunSearch>, what: Counterfactual, event: u64) {
     page.pause();
     let world = page.read(|playback| playback.world_at(event));
     let mut advance = search(what.clone(), &world);
-    stage.set(Stage::Looks);
+    stage.set(RunSearch::Looks);
     let version = page.read(|playback| playback.version());
     SEARCH.start(move || {
         let gone = page.read(|playback| playback.version()) != version || page.waits.with_untracked(Option::is_none);
@@ -84,7 +84,7 @@ fn look(page: Page, stage: RwSignal<Stage>, what: Counterfactual, event: u64) {
             Found::Way(way) if !way.is_empty() || matches!(what, Counterfactual::Never(..)) => {
                 show(page, &what, event, way)
             }
-            found => stage.set(Stage::None(found_words(&found))),
+            found => stage.set(RunSearch::None(found_words(&found))),
         }
         true
     });

@@ -178,7 +178,7 @@ fn row(page: Page, entry: &Entry, done: bool, here: bool) -> El {
 }
 
 /// The words of a course, and the function that opens a lesson of it.
-struct Words {
+struct CourseWords {
     start: &'static str,
     go_on_with: fn(usize) -> Text,
     progress: fn(usize, usize) -> Text,
@@ -187,7 +187,7 @@ struct Words {
 }
 
 /// The words of the first course.
-const LESSONS: Words = Words {
+const LESSONS: CourseWords = CourseWords {
     start: words::START,
     go_on_with: words::go_on_with,
     progress: words::progress,
@@ -196,7 +196,7 @@ const LESSONS: Words = Words {
 };
 
 /// The words of the course in which the reader writes rules.
-const RULES: Words = Words {
+const RULES: CourseWords = CourseWords {
     start: rule_course_text::START,
     go_on_with: rule_course_text::go_on_with,
     progress: rule_course_text::progress,
@@ -205,7 +205,7 @@ const RULES: Words = Words {
 };
 
 /// Returns a course with the reader's progress and all lessons.
-fn lessons(page: Page, course: &Course, of: &'static Words) -> El {
+fn lessons(page: Page, course: &Course, of: &'static CourseWords) -> El {
     let done = progress::done();
     let (count, through) = (course.lessons.len(), course.lessons_done(&done));
     let next = course.next(&done).map_or(1, |place| place + 1);

@@ -31,7 +31,7 @@ static RUNS: Job = Job::idle();
 
 /// The results so far.
 #[derive(Clone, PartialEq, Default)]
-struct Known {
+struct ForecastResults {
     percent: usize,
     summaries: Vec<Summary>,
 }
@@ -63,12 +63,12 @@ pub fn card(page: Page, study: Study) -> Option<El> {
 /// The fields, and the results below them.
 fn form() -> El {
     let numbers = RwSignal::new(NUMBERS.get().unwrap_or_default());
-    let known = RwSignal::new(Known::default());
+    let known = RwSignal::new(ForecastResults::default());
     Effect::new(move |_| {
         let numbers = numbers.get();
         NUMBERS.set(Some(numbers));
         // The results of other numbers would mislead.
-        known.set(Known::default());
+        known.set(ForecastResults::default());
         begin(Forecast::of(numbers), known);
     });
     on_cleanup(|| RUNS.end());
@@ -109,12 +109,12 @@ fn settings(numbers: RwSignal<Cluster>) -> El {
 }
 
 /// A slice of the runs after every frame.
-fn begin(mut runs: Forecast, known: RwSignal<Known>) {
+fn begin(mut runs: Forecast, known: RwSignal<ForecastResults>) {
     /// The number of events between two checks of the time. They take less than a millisecond.
     const EVENTS: usize = 100;
     RUNS.start(move || {
         let over = scheduler::work(|| runs.go(EVENTS), |over| !over);
-        known.set_if_new(Known { percent: runs.percent(), summaries: runs.summaries() });
+        known.set_if_new(ForecastResults { percent: runs.percent(), summaries: runs.summaries() });
         over
     });
 }

@@ -31,7 +31,7 @@ pub fn library() -> Rc<Library> {
 
 /// What the reader asked, and what the page offers.
 #[derive(Clone, PartialEq, Eq, Default)]
-struct Asked {
+struct SearchField {
     text: String,
     offers: Vec<Offer>,
     /// The place of the chosen row. The field keeps the focus.
@@ -41,7 +41,7 @@ struct Asked {
 
 /// Returns the field for questions, lines of logs and links. Its results stand below it, over the page.
 pub fn search_field(page: Page, id: &'static str) -> El {
-    let asked = RwSignal::new(Asked::default());
+    let asked = RwSignal::new(SearchField::default());
     html("div")
         .class("question")
         .attr("role", "search")
@@ -49,7 +49,7 @@ pub fn search_field(page: Page, id: &'static str) -> El {
         .when(move || asked.with(|asked| asked.is_open && !asked.text.is_empty()), move || results(page, asked, id))
 }
 
-fn field(page: Page, asked: RwSignal<Asked>, id: &'static str) -> El {
+fn field(page: Page, asked: RwSignal<SearchField>, id: &'static str) -> El {
     let is_open = move || asked.with(|asked| asked.is_open && !asked.offers.is_empty());
     let input = html("input");
     let node: HtmlInputElement = input.as_node();
@@ -87,13 +87,13 @@ fn row_id(field: &str, place: usize) -> String {
     format!("{field}-{place}")
 }
 
-fn ask(asked: RwSignal<Asked>, text: String) {
+fn ask(asked: RwSignal<SearchField>, text: String) {
     let offers = if text.trim().is_empty() { Vec::new() } else { offers(&library(), &text) };
-    asked.set(Asked { text, offers, chosen: 0, is_open: true });
+    asked.set(SearchField { text, offers, chosen: 0, is_open: true });
 }
 
 /// Takes a text with several lines: the field itself would join them.
-fn paste(asked: RwSignal<Asked>, event: &Event) {
+fn paste(asked: RwSignal<SearchField>, event: &Event) {
     let data = js::get(event, "clipboardData");
     let text = data.dyn_ref::<DataTransfer>().and_then(|data| data.get_data("text").ok()).unwrap_or_default();
     if text.trim().contains('\n') {
@@ -102,7 +102,7 @@ fn paste(asked: RwSignal<Asked>, event: &Event) {
     }
 }
 
-fn key(page: Page, asked: RwSignal<Asked>, event: &Event) {
+fn key(page: Page, asked: RwSignal<SearchField>, event: &Event) {
     let count = asked.with_untracked(|asked| asked.offers.len());
     let to = |place: fn(usize, usize) -> usize| {
         event.prevent_default();
@@ -119,13 +119,13 @@ fn key(page: Page, asked: RwSignal<Asked>, event: &Event) {
         // A second Escape closes the dialog around the field.
         "Escape" if asked.with_untracked(|asked| !asked.text.is_empty()) => {
             event.prevent_default();
-            asked.set(Asked::default());
+            asked.set(SearchField::default());
         }
         _ => {}
     }
 }
 
-fn results(page: Page, asked: RwSignal<Asked>, id: &'static str) -> El {
+fn results(page: Page, asked: RwSignal<SearchField>, id: &'static str) -> El {
     let row = move |(place, offer): (usize, &Offer)| {
         let opens = offer.opens.clone();
         html("li")
@@ -148,9 +148,9 @@ fn results(page: Page, asked: RwSignal<Asked>, id: &'static str) -> El {
     html("div").class("question-results").slot(list).child(html("p").attr("role", "status").say(nothing))
 }
 
-fn open(page: Page, asked: RwSignal<Asked>, opens: Opens) {
+fn open(page: Page, asked: RwSignal<SearchField>, opens: Opens) {
     own_cluster_view::read_log(&asked.with_untracked(|asked| asked.text.clone()));
-    asked.set(Asked::default());
+    asked.set(SearchField::default());
     // From now on, the keys belong to the run.
     if let Some(field) = browser::document().active_element().and_then(|at| at.dyn_into::<HtmlElement>().ok()) {
         let _ = field.blur();

@@ -29,7 +29,7 @@ const LETTER: f64 = 5.6;
 /// Returns the cells of a row.
 pub fn cells(row: Memo<Option<Rc<Row>>>, grid: Memo<Grid>) -> El {
     let group = svg("g");
-    let mut shown = Shown {
+    let mut shown = DrawnCells {
         group: group.node().clone(),
         moved: i64::MIN,
         base: 0,
@@ -44,7 +44,7 @@ pub fn cells(row: Memo<Option<Rc<Row>>>, grid: Memo<Grid>) -> El {
     group
 }
 
-struct Shown {
+struct DrawnCells {
     group: Element,
     moved: i64,
     /// The index whose cell is at the origin of the container.
@@ -70,7 +70,7 @@ struct View {
     grid: Grid,
 }
 
-impl Shown {
+impl DrawnCells {
     fn show(&mut self, cells: &[Cell], grid: Grid) {
         if self.grid.wide != grid.wide {
             // Cells of another width are new elements.

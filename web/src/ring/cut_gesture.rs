@@ -17,7 +17,7 @@ use crate::state::app_state::Page;
 
 thread_local! {
     /// The current line.
-    static LINE: RefCell<Option<Line>> = const { RefCell::new(None) };
+    static LINE: RefCell<Option<DrawnLine>> = const { RefCell::new(None) };
     /// True if the next finger draws a line.
     static ASKED: Cell<bool> = const { Cell::new(false) };
     /// True if the last press was a line and not a click.
@@ -25,7 +25,7 @@ thread_local! {
 }
 
 /// A line, its pointer, and the position of the ring at its start.
-struct Line {
+struct DrawnLine {
     pointer: i32,
     ring: Place,
     points: Vec<Point>,
@@ -65,14 +65,14 @@ pub fn begin(page: Page, ring: &Element, event: &PointerEvent) {
     if !finger && page.with(|model| model.motion.nearest(at, 18.0).is_some()) {
         return;
     }
-    LINE.set(Some(Line { pointer: event.pointer_id(), ring: place, points: vec![at] }));
+    LINE.set(Some(DrawnLine { pointer: event.pointer_id(), ring: place, points: vec![at] }));
 }
 
 /// Continues the line. Returns false if there is none.
 pub fn go_on(page: Page, event: &PointerEvent) -> bool {
     let drawing = LINE.with_borrow_mut(|line| {
         let ours = line.as_mut().filter(|line| line.pointer == event.pointer_id());
-        let Some(Line { pointer, ring, points }) = ours else { return false };
+        let Some(DrawnLine { pointer, ring, points }) = ours else { return false };
         let at = ring.point(event.client_x(), event.client_y());
         // The button was released outside the window.
         if event.buttons() == 0 {
@@ -99,7 +99,7 @@ pub fn go_on(page: Page, event: &PointerEvent) -> bool {
 
 /// Ends the line and cuts the links.
 pub fn end(page: Page, event: &PointerEvent) {
-    let Some(Line { points, .. }) = LINE.take().filter(|line| line.pointer == event.pointer_id()) else { return };
+    let Some(DrawnLine { points, .. }) = LINE.take().filter(|line| line.pointer == event.pointer_id()) else { return };
     if event.type_() == "pointerup" && drawn() {
         ask(false);
         cut(page, &cutting(&page.server_places(), &points));

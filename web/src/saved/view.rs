@@ -169,7 +169,7 @@ impl Status {
 }
 
 #[derive(Clone, Copy)]
-struct Desk {
+struct SavedRunsDialog {
     page: Page,
     book: RwSignal<Book>,
     /// The completed scenarios, which the exported file contains.
@@ -185,7 +185,7 @@ pub fn dialog(page: Page) -> DialogContent {
     let unread = set_aside();
     let value = storage::read(SAVED);
     let first = warning(&value).or(unread.then_some(says::UNREADABLE)).unwrap_or_default();
-    let desk = Desk {
+    let desk = SavedRunsDialog {
         page,
         book: RwSignal::new(book_in(&value.text)),
         done: RwSignal::new(progress::done()),
@@ -207,7 +207,7 @@ fn name_field(id: &str, name: RwSignal<String>) -> El {
     field.on("input", move |event| name.set(event_target_value(&event)))
 }
 
-impl Desk {
+impl SavedRunsDialog {
     /// Changes the runs that are saved at this moment, and shows the result.
     fn change(self, change: impl Fn(&mut Book) -> Status + 'static) {
         set_aside();

@@ -17,16 +17,16 @@ use crate::text::language::Say;
 /// The elements by id, with the last value of each attribute.
 #[derive(Default)]
 pub struct Painter {
-    known: HashMap<String, Known>,
+    known: HashMap<String, CachedElement>,
 }
 
-struct Known {
+struct CachedElement {
     /// The element; `None` if it does not exist.
     element: Option<Element>,
     written: Vec<(&'static str, String)>,
 }
 
-impl Known {
+impl CachedElement {
     /// Returns the element if it exists and this value differs from the last written one, and records the value.
     fn outdated(&mut self, name: &'static str, value: &str) -> Option<&Element> {
         let element = self.element.as_ref()?;
@@ -59,10 +59,10 @@ impl Painter {
         self.known.clear();
     }
 
-    fn find(&mut self, id: &str) -> &mut Known {
+    fn find(&mut self, id: &str) -> &mut CachedElement {
         let element = self.known.get(id).and_then(|known| known.element.as_ref());
         if element.is_none_or(|element| !element.is_connected()) {
-            let known = Known { element: browser::document().get_element_by_id(id), written: Vec::new() };
+            let known = CachedElement { element: browser::document().get_element_by_id(id), written: Vec::new() };
             self.known.insert(id.to_owned(), known);
         }
         self.known.get_mut(id).expect("it is there, or was just put there")

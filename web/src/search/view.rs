@@ -29,7 +29,7 @@ const SCRIPT: &str = "search/search.js";
 const TIMES: [u64; 3] = [10, 60, 600];
 
 /// The function that receives the messages of a search.
-type News = Closure<dyn FnMut(JsValue)>;
+type MessageHandler = Closure<dyn FnMut(JsValue)>;
 
 thread_local! {
     /// The current search.
@@ -39,7 +39,7 @@ thread_local! {
     /// The function that ends the running search.
     static END: RefCell<Option<Function>> = const { RefCell::new(None) };
     /// The receiver of the messages of the running search.
-    static NEWS: RefCell<Option<News>> = const { RefCell::new(None) };
+    static NEWS: RefCell<Option<MessageHandler>> = const { RefCell::new(None) };
 }
 
 fn search() -> RwSignal<Search> {

@@ -27,7 +27,7 @@ const SCALE: u32 = 2;
 
 /// The state of an export.
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Stage {
+enum Export {
     Idle,
     Goes { frames: u64 },
     Done { url: String, frames: u64, kilobytes: u64 },
@@ -39,19 +39,19 @@ enum Stage {
 /// The function that returns the next picture to the script.
 type Next = Closure<dyn FnMut() -> JsValue>;
 /// The function that receives the messages of the script.
-type News = Closure<dyn FnMut(JsValue)>;
+type MessageHandler = Closure<dyn FnMut(JsValue)>;
 
 thread_local! {
     /// The function that ends the running export.
     static END: RefCell<Option<Function>> = const { RefCell::new(None) };
     /// The functions that the script calls. They stay until the next export, because the script notices its end only
     /// between two pictures.
-    static CALLED: RefCell<Option<(Option<Next>, News)>> = const { RefCell::new(None) };
+    static CALLED: RefCell<Option<(Option<Next>, MessageHandler)>> = const { RefCell::new(None) };
 }
 
 /// Returns a button that creates a PNG of a picture, and then a link to it.
 pub fn pixels(svg: String, name: &str) -> El {
-    let stage = RwSignal::new(Stage::Idle);
+    let stage = RwSignal::new(Export::Idle);
     let name = [name.trim_end_matches("svg"), "png"].concat();
     let make = move || begin(stage, js::object(&[("svg", svg.as_str().into()), ("scale", SCALE.into())]), None);
     html("div")
@@ -59,15 +59,15 @@ pub fn pixels(svg: String, name: &str) -> El {
         .child(text_button(says::PNG, make.clone()))
         .slot(move || link(&stage.get(), &name, says::SAVE_PNG))
         .child(html("span").attr("role", "status").say(move || match stage.get() {
-            Stage::Failed(why) => why,
+            Export::Failed(why) => why,
             _ => Text::default(),
         }))
-        .when(move || stage.get() == Stage::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
+        .when(move || stage.get() == Export::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
 }
 
 /// Returns the controls that create an animation of the ring, show its progress, and save it.
 pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) -> El {
-    let stage = RwSignal::new(Stage::Idle);
+    let stage = RwSignal::new(Export::Idle);
     let frames = Reel::new(Arc::clone(&scenario), from, to, SLOWER, 0).frames;
     let make = move || {
         let mut reel = Reel::new(Arc::clone(&scenario), from, to, SLOWER, MOST_EVENTS);
@@ -78,24 +78,24 @@ pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) 
             js::object(&[("next", next.as_ref().clone()), ("colours", colours.into()), ("delay", delay.into())]);
         begin(stage, order, Some(next));
     };
-    let goes = move || matches!(stage.get(), Stage::Goes { .. });
+    let goes = move || matches!(stage.get(), Export::Goes { .. });
     let says = move || match stage.get() {
-        Stage::Idle | Stage::NotLoaded => Text::default(),
-        Stage::Goes { frames: so_far } => says::so_far(so_far, frames),
-        Stage::Done { frames: made, kilobytes, .. } if made == frames => says::film(made, kilobytes),
-        Stage::Done { frames: made, kilobytes, .. } => says::ended_early(made, kilobytes),
-        Stage::Cancelled => says::CANCELLED.into(),
-        Stage::Failed(why) => why,
+        Export::Idle | Export::NotLoaded => Text::default(),
+        Export::Goes { frames: so_far } => says::so_far(so_far, frames),
+        Export::Done { frames: made, kilobytes, .. } if made == frames => says::film(made, kilobytes),
+        Export::Done { frames: made, kilobytes, .. } => says::ended_early(made, kilobytes),
+        Export::Cancelled => says::CANCELLED.into(),
+        Export::Failed(why) => why,
     };
     let progress = move || {
         let value = move || match stage.get() {
-            Stage::Goes { frames } => frames.to_string(),
+            Export::Goes { frames } => frames.to_string(),
             _ => String::new(),
         };
         let bar = html("progress").attr("aria-label", says::GIF).attr("max", frames.to_string());
         let cancel = move || {
             end();
-            stage.set(Stage::Cancelled);
+            stage.set(Export::Cancelled);
         };
         html("div").class("with").child(bar.follow("value", value)).child(text_button(says::CANCEL, cancel))
     };
@@ -109,23 +109,23 @@ pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) 
                 .slot(move || link(&stage.get(), name, says::SAVE)),
         )
         .when(goes, progress)
-        .when(move || stage.get() == Stage::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
+        .when(move || stage.get() == Export::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
         .child(html("small").attr("role", "status").say(says))
 }
 
-fn link(stage: &Stage, name: &str, words: &str) -> Option<El> {
-    let Stage::Done { url, .. } = stage else { return None };
+fn link(stage: &Export, name: &str, words: &str) -> Option<El> {
+    let Export::Done { url, .. } = stage else { return None };
     Some(html("a").class("button").attr("href", url).attr("download", name).text(words))
 }
 
-fn begin(stage: RwSignal<Stage>, order: JsValue, next: Option<Next>) {
+fn begin(stage: RwSignal<Export>, order: JsValue, next: Option<Next>) {
     end();
-    stage.set(Stage::Goes { frames: 0 });
+    stage.set(Export::Goes { frames: 0 });
     lazy_script::with(SCRIPT, "raftFilm", move |script| {
-        let Some(script) = script else { return stage.set(Stage::NotLoaded) };
+        let Some(script) = script else { return stage.set(Export::NotLoaded) };
         // The dialog may be closed, or the export cancelled.
         let mut wanted = false;
-        stage.update(|stage| wanted = matches!(stage, Stage::Goes { .. }));
+        stage.update(|stage| wanted = matches!(stage, Export::Goes { .. }));
         if !wanted {
             return;
         }
@@ -143,19 +143,19 @@ fn end() {
     }
 }
 
-fn hear(stage: RwSignal<Stage>, news: &JsValue) {
+fn hear(stage: RwSignal<Export>, news: &JsValue) {
     let number = |name: &str| js::number(news, name) as u64;
     let text = |name: &str| js::get(news, name).as_string().unwrap_or_default();
     let heard = match text("type").as_str() {
-        "goes" => Stage::Goes { frames: number("frames") },
+        "goes" => Export::Goes { frames: number("frames") },
         "done" => {
-            Stage::Done { url: text("url"), frames: number("frames"), kilobytes: number("bytes").div_ceil(1_000) }
+            Export::Done { url: text("url"), frames: number("frames"), kilobytes: number("bytes").div_ceil(1_000) }
         }
-        _ => Stage::Failed(says::failed(&text("what"))),
+        _ => Export::Failed(says::failed(&text("what"))),
     };
     // The dialog may be closed, or the export cancelled.
     stage.update(|stage| {
-        if matches!(stage, Stage::Goes { .. }) {
+        if matches!(stage, Export::Goes { .. }) {
             *stage = heard;
         }
     });

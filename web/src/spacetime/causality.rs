@@ -25,7 +25,7 @@ const ARROWS: usize = 1_000;
 
 /// The causes and effects of an event.
 #[derive(Default)]
-struct Shown {
+struct CausalCone {
     event: u64,
     /// The version of the run.
     version: u64,
@@ -39,7 +39,7 @@ struct Shown {
 thread_local! {
     /// The event whose causes and effects are visible.
     static LED: RwSignal<Option<u64>> = RwSignal::lasting(None);
-    static SHOWN: RefCell<Option<Shown>> = const { RefCell::new(None) };
+    static SHOWN: RefCell<Option<CausalCone>> = const { RefCell::new(None) };
 }
 
 fn led() -> RwSignal<Option<u64>> {
@@ -137,7 +137,7 @@ fn look_up(model: &Model, event: Option<u64>) {
         let all: Vec<_> = arrivals.collect();
         let middle = all.partition_point(|leg| leg.2);
         let near = middle.saturating_sub(ARROWS)..all.len().min(middle + ARROWS);
-        *shown = Some(Shown { event, version, of, messages: all[near].to_vec(), cone });
+        *shown = Some(CausalCone { event, version, of, messages: all[near].to_vec(), cone });
     });
 }
 

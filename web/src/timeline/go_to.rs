@@ -124,14 +124,14 @@ pub fn go_to_card(page: Page) -> El {
 }
 
 /// A text field with its label and its error.
-struct Line {
+struct CheckedField {
     text: RwSignal<String>,
     wrong: RwSignal<Text>,
     field: El,
     alert: El,
 }
 
-fn line(id: &str, placeholder: &str) -> Line {
+fn line(id: &str, placeholder: &str) -> CheckedField {
     let (text, wrong) = (RwSignal::new(String::new()), RwSignal::new(Text::default()));
     let described = format!("{id}-wrong");
     let field = code_field()
@@ -145,11 +145,11 @@ fn line(id: &str, placeholder: &str) -> Line {
             wrong.set(Text::default());
         });
     let alert = html("p").class("warm").attr("id", &described).attr("role", "alert").say(move || wrong.get());
-    Line { text, wrong, field, alert }
+    CheckedField { text, wrong, field, alert }
 }
 
 fn to_moment(page: Page) -> El {
-    let Line { text, wrong, field, alert } = line("to-moment", "1.5s");
+    let CheckedField { text, wrong, field, alert } = line("to-moment", "1.5s");
     let go = move || {
         // The field also accepts the format of the clock: `820.0 ms`.
         let plain: String = text.get_untracked().split_whitespace().collect();
@@ -168,7 +168,7 @@ fn to_moment(page: Page) -> El {
 }
 
 fn until(page: Page) -> El {
-    let Line { text, wrong, field, alert } = line("until", "S1 is leader");
+    let CheckedField { text, wrong, field, alert } = line("until", "S1 is leader");
     let field = field.attr("list", "until-some");
     let within = RwSignal::new(WITHIN[1]);
     let some = ["leader", "no leader", "joint", "quiet", "not safe", "commit >= 2 on all", "C1 got ok"];

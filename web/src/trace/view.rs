@@ -92,7 +92,7 @@ fn open_run(page: Page, scenario: Scenario, at: Time) {
 
 /// The state and the signals of the dialog.
 #[derive(Clone, Copy)]
-struct Desk {
+struct TraceDialog {
     page: Page,
     /// Changes with the position in the log.
     changed: RwSignal<u32>,
@@ -109,7 +109,7 @@ struct Desk {
 /// Returns the dialog.
 pub fn trace(page: Page) -> DialogContent {
     page.pause();
-    let desk = Desk {
+    let desk = TraceDialog {
         page,
         changed: RwSignal::new(0),
         there: RwSignal::new(0),
@@ -139,7 +139,7 @@ pub fn trace(page: Page) -> DialogContent {
     DialogContent { title: says::TITLE, fields: false, body: vec![body] }
 }
 
-impl Desk {
+impl TraceDialog {
     /// Reads a log, with one slice in each frame.
     fn begin(self, files: Vec<(String, String)>) {
         self.wrong.set(String::new());
@@ -264,7 +264,7 @@ impl Desk {
 
 // ---- Opening a log ---------------------------------------------------------------------------
 
-fn source(desk: Desk) -> El {
+fn source(desk: TraceDialog) -> El {
     let take = move |event: Event| {
         let input: HtmlInputElement = event_target(&event);
         let files: Vec<File> =
@@ -289,7 +289,7 @@ fn one(text: String) -> Vec<(String, String)> {
     vec![(String::new(), text)]
 }
 
-fn take_files(desk: Desk, files: Vec<File>) {
+fn take_files(desk: TraceDialog, files: Vec<File>) {
     // A log in UTF-16 has twice as many bytes.
     if files.iter().map(|file| file.size()).sum::<f64>() > 2.0 * MOST_BYTES as f64 {
         return desk.refuse(&says::too_large(MOST_BYTES));
@@ -306,7 +306,7 @@ fn take_files(desk: Desk, files: Vec<File>) {
 
 // ---- The result ------------------------------------------------------------------------------
 
-fn walked(desk: Desk) -> El {
+fn walked(desk: TraceDialog) -> El {
     let all = untrack(|| {
         desk.read(|walk| {
             let Report { findings, notes, .. } = &walk.report;
@@ -358,7 +358,7 @@ fn walked(desk: Desk) -> El {
 }
 
 /// Returns the table of leaders, with the button that runs a scenario with the same faults.
-fn leaders(desk: Desk, walk: &Walk) -> Option<El> {
+fn leaders(desk: TraceDialog, walk: &Walk) -> Option<El> {
     let report = &walk.report;
     let group = report.leadership.first()?;
     let head = html("tr").children(says::LEADER_COLUMNS.map(|name| html("th").attr("scope", "col").text(name)));
@@ -389,7 +389,7 @@ fn titled(title: &str, what: El) -> El {
     html("section").attr("aria-label", title).child(html("h3").text(title)).child(what)
 }
 
-fn findings(desk: Desk) -> El {
+fn findings(desk: TraceDialog) -> El {
     let all = untrack(|| {
         desk.read(|walk| {
             let all = walk.report.all().take(FINDINGS);
@@ -408,7 +408,7 @@ fn findings(desk: Desk) -> El {
     titled(says::FINDINGS, html("ul").class("trace-findings").children(all.unwrap_or_default().into_iter().map(item)))
 }
 
-fn place(desk: Desk) -> El {
+fn place(desk: TraceDialog) -> El {
     let here = move || desk.read(Walk::here).unwrap_or_default();
     let line = |walk: &Walk| {
         let line = says::line(&walk.report, walk.line());
@@ -447,7 +447,7 @@ fn place(desk: Desk) -> El {
 }
 
 /// Returns the ring, with the messages of a recording above it.
-fn stage(desk: Desk) -> El {
+fn stage(desk: TraceDialog) -> El {
     let picture = || svg("svg").class("trace-ring").attr("viewBox", format!("0 0 {} {}", RING.0, RING.1));
     let shape = |shape: Shape| {
         let name = shape.class();
@@ -537,7 +537,7 @@ fn logs(walk: &Walk) -> El {
         .children(rows.iter().zip(&traced_servers).map(|(row, stand)| row_view(row, &stand.name, stand.term.0, &[])))
 }
 
-fn lines(desk: Desk, said: Vec<Said>) -> El {
+fn lines(desk: TraceDialog, said: Vec<Said>) -> El {
     let list =
         html("ol").class("trace-lines").attr("tabindex", "0").attr("role", "list").attr("aria-label", says::LINES);
     let mut current = None;
@@ -572,7 +572,7 @@ fn lines(desk: Desk, said: Vec<Said>) -> El {
     list
 }
 
-fn diagram(desk: Desk, walk: &Walk) -> El {
+fn diagram(desk: TraceDialog, walk: &Walk) -> El {
     let traced_servers = walk.traced_servers();
     let ids: Vec<_> = traced_servers.iter().map(|stand| stand.id).collect();
     let height = LINE * ids.len() as f64 + 8.0;
