@@ -1,5 +1,5 @@
 # Publishes a version on GitHub when it is tagged: `git tag v0.2.0`. It has `raftlab` for Linux, macOS and Windows with
-# the page inside, the page as one file, the packages for cargo and npm, and checksums.
+# the page inside, the page as one file, the npm package, and checksums.
 name: release
 on:
   push:
@@ -22,7 +22,7 @@ jobs:
       - run: cargo xtask dist --single
       - name: The packages can be installed
         run: cargo xtask packages --built
-      - run: mkdir out && mv dist/raft-playground.html dist/licences.txt target/package/*.tgz target/package/*.crate out
+      - run: mkdir out && mv dist/raft-playground.html dist/licences.txt target/package/*.tgz out
       - uses: actions/upload-artifact@v5
         with:
           name: page

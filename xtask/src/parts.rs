@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use crate::run::{Outcome, beside, cargo, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
-use crate::{bindgen, dist, files, node};
+use crate::{bindgen, dist, files, node, tools};
 
 /// The folder of the workers' module in the page, and the name of its files.
 const SIMULATOR: &str = "simulator";
@@ -64,6 +64,7 @@ pub fn hook() -> Outcome {
 
 /// Compiles the workers, and meanwhile installs wasm-bindgen. Returns the path of this tool.
 pub fn prepare(build: Build) -> Outcome<PathBuf> {
+    tools::targets()?;
     beside(bindgen::provide, || compile(build)).map(|(tool, ())| tool)
 }
 
