@@ -112,7 +112,8 @@ impl Place {
         let mut config = "[patch.crates-io]\n".to_owned();
         for name in CRATES {
             let folder = folder_of(name);
-            run(command("tar").arg("-xzf").arg(packed().join(format!("{folder}.crate"))).arg("-C").arg(&place.0))?;
+            // Packed files have a fixed date. With it, cargo would take the build of earlier files for theirs.
+            run(command("tar").arg("-xmzf").arg(packed().join(format!("{folder}.crate"))).arg("-C").arg(&place.0))?;
             if name != "raftlab" {
                 config += &format!("{name} = {{ path = \"{folder}\" }}\n");
             }
