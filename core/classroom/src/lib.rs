@@ -1,4 +1,4 @@
-//! What an instructor gives to a class and gets back: exercises, exam questions, and the lists with their solutions.
+//! The material of a class: exercises, exam questions, and the lists with their solutions.
 //!
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.

@@ -21,7 +21,7 @@ pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
     all
 };
 
-/// What the servers of the open run are, once the reader has started a program.
+/// The kind of servers in the open run, once the reader has started a program.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Servers {
     /// The reader's program.

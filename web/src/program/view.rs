@@ -49,7 +49,7 @@ enum Editor {
     NeedsNode(String),
 }
 
-/// What the worker was about to do.
+/// The last order for the worker.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Order {
     Play,

@@ -61,7 +61,7 @@ pub fn menu(page: Page) -> Option<El> {
     Some(menu.child(html("h3").say(move || title.get())).slot(items).child(close))
 }
 
-/// What the items of a menu depend on. Keys change the run and the moment while the menu is open.
+/// The state that determines the items of a menu. Keys change the run and the moment while the menu is open.
 #[derive(PartialEq)]
 enum Basis {
     Server { condition: Condition, leads: bool, voting_role: VotingRole, pace: Pace, disk: &'static str },

@@ -173,8 +173,8 @@ impl Story {
     }
 }
 
-/// What the lines of the story depend on: the version of the run, the present line, the number of known lines, and for
-/// all events the start and the length of the stored records.
+/// The state that determines the lines of the story: the version of the run, the present line, the number of known
+/// lines, and for all events the start and the length of the stored records.
 pub(crate) type StoryBasis = (u64, usize, usize, Option<(usize, usize)>);
 
 /// A message that pointer and keyboard can select.

@@ -1,4 +1,4 @@
-//! What commit 9cbdee1 released: its API, and links and files that it wrote. `cargo xtask compat` runs these tests too.
+//! The release of commit 9cbdee1: its API, and links and files that it wrote. `cargo xtask compat` runs these tests too.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.

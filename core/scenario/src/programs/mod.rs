@@ -1,4 +1,4 @@
-//! What a server that is a program gets and answers. A scenario can contain these answers.
+//! The inputs and answers of a server that is a program. A scenario can contain these answers.
 
 pub mod contract;
 pub mod answers;
