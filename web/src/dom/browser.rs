@@ -133,13 +133,18 @@ pub fn coarse() -> bool {
 /// after this visit.
 pub fn store(name: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(&["raft-playground.", name].concat(), value);
+        let _ = storage.set_item(&storage_key(name), value);
     }
 }
 
 /// Returns a value that an earlier visit stored.
 pub fn stored(name: &str) -> Option<String> {
-    window().local_storage().ok().flatten()?.get_item(&["raft-playground.", name].concat()).ok().flatten()
+    window().local_storage().ok().flatten()?.get_item(&storage_key(name)).ok().flatten()
+}
+
+/// Returns the key of a value in the storage, which other pages of the same site share.
+pub(super) fn storage_key(name: &str) -> String {
+    ["raft-playground.", name].concat()
 }
 
 /// Sets an attribute if its value differs.

@@ -59,7 +59,7 @@ pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
 
 /// Stores a text that follows from the stored one, or removes the value for `None`.
 pub fn set(name: &str, text: Option<&str>) -> Result<(), Refusal> {
-    let (storage, key) = (storage()?, ["raft-playground.", name].concat());
+    let (storage, key) = (storage()?, browser::storage_key(name));
     text.map_or_else(|| storage.remove_item(&key), |text| storage.set_item(&key, text)).map_err(|_| Refusal::Full)
 }
 
