@@ -2,7 +2,7 @@
 // `cargo xtask packages` run these tests.
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { after, before, test } from "node:test";
 
 import { launch, open } from "./lib/browser.mjs";
 import { button, leader, until } from "./lib/play.mjs";
-import { copyProgram } from "./lib/program.mjs";
+import { copyProgram, serveCommand } from "./lib/program.mjs";
 
 const { RAFTLAB } = process.env;
 const PATIENCE = 60_000;
@@ -27,15 +27,9 @@ after(async () => {
 });
 
 /** Runs a command of raftlab in the folder, and opens the address that it prints. */
-async function served(t, command, ...rest) {
-  const child = spawn(RAFTLAB, [command, "--no-browser", "--port", "0", ...rest], { cwd: folder });
+async function served(t, ...words) {
+  const { child, address: url } = await serveCommand(RAFTLAB, words, { cwd: folder });
   t.after(() => child.kill());
-  let errors = "";
-  child.stderr.on("data", (text) => (errors += text));
-  const url = await new Promise((told, fail) => {
-    child.stdout.once("data", (line) => told(String(line).trim()));
-    child.once("close", () => fail(new Error(`raftlab ${command} has ended: ${errors}`)));
-  });
   const { page, problems, close } = await open(browser, { origin: new URL(url).origin }, { url });
   t.after(async () => {
     const found = await problems();

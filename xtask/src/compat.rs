@@ -12,6 +12,7 @@ use std::thread;
 
 use serde_json::Value;
 
+use crate::files;
 use crate::packages::CRATES;
 use crate::run::{Outcome, cargo, command, root, run, target_dir};
 
@@ -88,7 +89,7 @@ pub fn compat() -> Outcome {
                 "raft" => (commit.scenarios.to_owned(), kind),
                 _ => (format!("tests/{kind}"), "txt"),
             };
-            let mut files = files(&release.folder, &release.folder.join(folder), ending)?;
+            let mut files = files_with_ending(&release.folder, &release.folder.join(folder), ending)?;
             // A list of differences is no link.
             files.retain(|file| !file.ends_with("corrected.txt"));
             // A file that did not change is tested once.
@@ -234,20 +235,17 @@ fn build(workspace: &Path) -> Outcome<PathBuf> {
 
 /// Writes a workspace with the libraries of today, and with a folder for each commit.
 fn unpack(workspace: &Path) -> Outcome {
-    let error = |error| format!("{}: {error}", workspace.display());
     let extract = |commit: &Commit, files: &[&str], folder: &Path| {
-        fs::create_dir_all(folder).map_err(error)?;
+        fs::create_dir_all(folder).map_err(files::at(folder))?;
         let archive = workspace.with_extension("tar");
         run(command("git").args(["archive", "--output"]).arg(&archive).arg(commit.name).args(files))?;
         run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(folder))
     };
     let change = |folder: &Path, changed: &dyn Fn(&str) -> String| {
         let manifest = folder.join("Cargo.toml");
-        fs::read_to_string(&manifest).and_then(|text| fs::write(&manifest, changed(&text))).map_err(error)
+        files::write(&manifest, changed(&files::read(&manifest)?))
     };
-    if workspace.exists() {
-        fs::remove_dir_all(workspace).map_err(error)?;
-    }
+    files::remove(workspace)?;
     let latest = &COMMITS[0];
     extract(latest, &["Cargo.toml", "Cargo.lock"], workspace)?;
     change(workspace, &|text| workspace_manifest(text, root()))?;
@@ -289,17 +287,12 @@ fn slashed(path: &Path) -> String {
 }
 
 /// The files below a folder with this ending, as paths from the root of the commit.
-fn files(root: &Path, folder: &Path, ending: &str) -> Outcome<Vec<String>> {
-    let mut found = vec![];
-    for entry in fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?.flatten() {
-        let path = entry.path();
-        if path.is_dir() {
-            found.extend(files(root, &path, ending)?);
-        } else if path.extension().is_some_and(|extension| extension == ending) {
-            let path = path.strip_prefix(root).expect("the folder is below the root");
-            found.push(slashed(path));
-        }
-    }
+fn files_with_ending(root: &Path, folder: &Path, ending: &str) -> Outcome<Vec<String>> {
+    // A missing folder would test nothing.
+    folder.metadata().map_err(files::at(folder))?;
+    let named = files::below(folder).into_iter().filter(|path| path.extension().is_some_and(|found| found == ending));
+    let mut found: Vec<_> =
+        named.map(|path| slashed(path.strip_prefix(root).expect("the folder is below the root"))).collect();
     found.sort();
     Ok(found)
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::files;
 use crate::run::{Outcome, command, find, output_of, root, run, target_dir, with_path};
 use crate::system::{Commands, apt_install, command_to_type, is_root_with_apt};
 use crate::tools::version;
@@ -119,13 +120,13 @@ pub fn with_web_sockets() -> Option<&'static str> {
 fn install_packages(folder: &Path) -> Outcome {
     let lock = folder.join("package-lock.json");
     let stamp = folder.join("node_modules").join(".installed-lock.json");
-    let wanted = fs::read(&lock).map_err(|error| format!("{}: {error}", lock.display()))?;
+    let wanted = fs::read(&lock).map_err(files::at(&lock))?;
     if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
     let quiet = ["--ignore-scripts", "--no-audit", "--no-fund"];
     run(program(NPM).current_dir(folder).arg("ci").args(quiet))?;
-    fs::write(&stamp, wanted).map_err(|error| format!("{}: {error}", stamp.display()))
+    files::write(&stamp, wanted)
 }
 
 /// Finds Chromium, or installs it where this needs no question.

@@ -108,7 +108,7 @@ impl Place {
         // Always the same folder: cargo builds a crate again if its path has changed.
         let place = Place(env::temp_dir().join("raft-packages"));
         files::remove(&place.0)?;
-        fs::create_dir_all(place.0.join(".cargo")).map_err(|error| format!("{}: {error}", place.0.display()))?;
+        fs::create_dir_all(&place.0).map_err(files::at(&place.0))?;
         let mut config = "[patch.crates-io]\n".to_owned();
         for name in CRATES {
             let folder = folder_of(name);
@@ -170,7 +170,7 @@ impl Place {
         self.write("program/src/main.rs", &self.example("raft-sim", "rust")?)?;
         // The versions of all other crates stay those of the repository.
         let lock = self.0.join(folder_of("raft-sim")).join("Cargo.lock");
-        fs::copy(lock, self.0.join("program/Cargo.lock")).map_err(|error| format!("program/Cargo.lock: {error}"))?;
+        files::copy(&lock, &self.0.join("program/Cargo.lock"))?;
         let manifest = self.locked("program")?;
         run(self.cargo("build").arg("--manifest-path").arg(manifest))?;
         let story = self.output("built/debug/program", &[])?;

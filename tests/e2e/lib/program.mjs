@@ -91,14 +91,17 @@ export function copyProgram(language, ending, folder) {
 }
 
 /** Starts `raftlab play` with the page as one file, and the file of a scenario if there is one. Returns the process and its address. */
-export async function servePlay(raftlab, file, command, ...scenario) {
-  const options = ["play", ...scenario, "--no-browser", "--port", "0", "--page", file, "--", ...command];
-  const child = spawn(raftlab, options);
+export const servePlay = (raftlab, file, command, ...scenario) =>
+  serveCommand(raftlab, ["play", ...scenario, "--page", file, "--", ...command]);
+
+/** Starts a command of `raftlab` that serves the page, on a free port. Returns the process and its address. */
+export async function serveCommand(raftlab, [command, ...rest], options) {
+  const child = spawn(raftlab, [command, "--no-browser", "--port", "0", ...rest], options);
   let errors = "";
   child.stderr.on("data", (text) => (errors += text));
   const address = await new Promise((told, fail) => {
     child.stdout.once("data", (line) => told(String(line).trim()));
-    child.once("close", () => fail(new Error(`raftlab play has ended: ${errors}`)));
+    child.once("close", () => fail(new Error(`raftlab ${command} has ended: ${errors}`)));
   });
   return { child, address };
 }
