@@ -30,7 +30,7 @@ pub fn control_bar(page: Page) -> El {
 
 /// The buttons at the right end of the bar.
 fn actions(page: Page) -> El {
-    let leader = Memo::new(move || page.picture.with(|picture| picture.leader));
+    let leader = Memo::new(move || page.cluster.with(|cluster| cluster.leader));
     let sheet = expander("Actions …", page.sheet).class("faults-button");
     let crash = fault(page, "Crash leader", Page::crash_leader);
     let heal = move || fault(page, "Heal links", Page::heal);
@@ -42,7 +42,7 @@ fn actions(page: Page) -> El {
         .child(opener(page, Popover::Write, "Write …"))
         .child(crash.flag("disabled", move || leader.get().is_none()))
         .child(opener(page, Popover::Partition, "Partition …"))
-        .when(move || page.picture.with(|picture| !picture.cuts.is_empty()), heal)
+        .when(move || page.cluster.with(|cluster| !cluster.cuts.is_empty()), heal)
         .child(opener(page, Popover::Network, "Network …"))
         .child(opener(page, Popover::Protocol, "Protocol …"))
         .slot(move || page.popover.get().map(|popover| card(page, popover)))

@@ -15,7 +15,7 @@ use raft_sim_scenario::{Protocol, text};
 /// The header.
 pub fn header(page: Page, layout: Layout) -> El {
     let tools = layout == Layout::Tools;
-    let broken = Memo::new(move || page.picture.with(|picture| picture.broken.clone()));
+    let broken = Memo::new(move || page.cluster.with(|cluster| cluster.broken.clone()));
     let opens = move |class: &str, dialog: Dialog| {
         html("button").class(class).attr("aria-haspopup", "dialog").click(move || page.dialog.set(Some(dialog)))
     };
@@ -63,7 +63,7 @@ fn promises(page: Page, broken: &[&'static str]) -> El {
     let Some(first) = broken.first() else {
         return html("span")
             .class("chip ok")
-            .follow("title", move || match page.picture.with(|picture| picture.protocol) {
+            .follow("title", move || match page.cluster.with(|cluster| cluster.protocol) {
                 Protocol::Raft => "Election Safety, Leader Append-Only, Log Matching, Leader Completeness, State Machine Safety: checked after every event",
                 Protocol::MultiPaxos => "Election Safety, Leader Completeness, State Machine Safety: checked after every event",
             })

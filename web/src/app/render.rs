@@ -7,7 +7,7 @@ use crate::dom::{browser, scheduler};
 use crate::embed::post_message;
 use crate::inspector::clients_view;
 use crate::scene::geometry::scrub;
-use crate::scene::{Logs, Picture};
+use crate::scene::{ClusterState, Logs};
 use crate::state::app_state::{Model, Page};
 use crate::state::turns::Turn;
 use crate::story::{live_region, visible_lines};
@@ -81,7 +81,7 @@ fn pictures(model: &mut Model, page: Page, turn: Turn, anew: bool, aloud: bool) 
     let (world, lens) = (model.playback.world(), page.lens.with_untracked(Option::is_some));
     let (width, from) = (page.logs_width.get_untracked(), page.logs_from.get_untracked());
     let marked = lens || model.lens;
-    let picture = (turn.of(Turn::Rest) || marked).then(|| Picture::of(world));
+    let picture = (turn.of(Turn::Rest) || marked).then(|| ClusterState::of(world));
     let logs = (turn.of(Turn::Logs) || marked).then(|| Logs::fit(world, width, from));
     let frame = spacetime::view::shown_frame(&model.playback);
     if let Some(frame) = frame.as_ref().filter(|_| page.diagram.get_untracked() && turn.of(Turn::Diagram)) {
@@ -97,7 +97,7 @@ fn pictures(model: &mut Model, page: Page, turn: Turn, anew: bool, aloud: bool) 
         model.lens = lens;
     }
     if let Some(picture) = picture {
-        page.picture.set_if_new(picture);
+        page.cluster.set_if_new(picture);
     }
     if let Some(logs) = logs {
         page.logs.set_if_new(logs);

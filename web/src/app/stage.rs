@@ -38,7 +38,7 @@ fn is_lesson(page: Page) -> bool {
 /// Returns the ring, with its description for screen readers.
 pub fn ring_area(page: Page) -> El {
     ring::view::ring_box(page)
-        .when(move || page.picture.with(|picture| picture.protocol == Protocol::MultiPaxos), move || paxos_sign(page))
+        .when(move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos), move || paxos_sign(page))
         .when(move || !page.playing.get(), move || live_region::described(page))
         .when(move || page.poster.get(), move || ring::view::poster(page))
 }

@@ -108,7 +108,7 @@ pub fn partition_card(page: Page) -> El {
         let [first, second] = [false, true].map(|is_b| common::list(&side(is_b)));
         text!("Side A: {first}. Side B: {second}.", first, second)
     };
-    let cut = move || page.picture.with(|picture| !picture.cuts.is_empty());
+    let cut = move || page.cluster.with(|cluster| !cluster.cuts.is_empty());
     let mend = move || {
         page.heal();
         page.popover.set(None);
@@ -146,7 +146,7 @@ fn side_button(group_b: RwSignal<Vec<ServerId>>, n: usize, id: ServerId) -> El {
 
 /// Returns the initial group B: the leader with as many other servers as possible without a majority.
 fn minority(page: Page, servers: &[ServerId]) -> Vec<ServerId> {
-    let leader = page.picture.with_untracked(|picture| picture.leader);
+    let leader = page.cluster.with_untracked(|cluster| cluster.leader);
     let size = servers.len().saturating_sub(1) / 2;
     let mut side: Vec<ServerId> = leader.into_iter().collect();
     side.extend(servers.iter().copied().filter(|id| Some(*id) != leader));

@@ -48,7 +48,7 @@ pub fn protocol_card(page: Page) -> El {
 
 /// Returns false if the protocol of the run does not have the word of a setting at this place.
 fn is_possible(page: Page, setting: &Setting, place: usize) -> bool {
-    let protocol = page.picture.with_untracked(|picture| picture.protocol);
+    let protocol = page.cluster.with_untracked(|cluster| cluster.protocol);
     setting.choice(place).is_none_or(|change| protocol.refuses_setting(&change).is_none())
 }
 

@@ -118,7 +118,7 @@ pub fn timing_card(page: Page) -> El {
         .slot(move || {
             let mut all = wanted.with(Timing::warnings);
             let votes_split =
-                page.picture.with_untracked(|picture| picture.protocol == raft_sim_scenario::Protocol::Raft);
+                page.cluster.with_untracked(|cluster| cluster.protocol == raft_sim_scenario::Protocol::Raft);
             all.retain(|warning| votes_split || !matches!(warning, Warning::Splits(..)));
             warnings(&all)
         })

@@ -22,7 +22,7 @@ use crate::text::language::{Say, is_read};
 
 /// An element with its children.
 #[derive(Clone)]
-pub struct El(Element);
+pub struct El(pub(super) Element);
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
@@ -240,7 +240,7 @@ pub fn react(mut run: Box<dyn FnMut()>) {
 }
 
 /// Keeps a value as long as the current owner.
-fn keep<T: 'static>(what: T) {
+pub(super) fn keep<T: 'static>(what: T) {
     StoredValue::new_local(what);
 }
 

@@ -4,6 +4,7 @@
 pub(crate) mod browser;
 pub(crate) mod js;
 pub(crate) mod element;
+pub(crate) mod components;
 pub(crate) mod scheduler;
 pub(crate) mod icons;
 pub(crate) mod dropped;

@@ -75,7 +75,7 @@ fn actions(page: Page, chosen: Memo<Option<ClientId>>) -> El {
     const TTL: Time = Time::seconds(1);
     let is_paused = move || {
         let id = chosen.get();
-        page.picture.with(|picture| picture.clients.iter().any(|client| Some(client.id) == id && client.paused))
+        page.cluster.with(|cluster| cluster.clients.iter().any(|client| Some(client.id) == id && client.paused))
     };
     let pause = move || {
         if let Some(id) = chosen.get_untracked() {

@@ -50,7 +50,7 @@ fn server_card(page: Page, card: El) -> El {
     let chosen = Memo::new(move || page.chosen.get().and_then(Chosen::server));
     let scene = Memo::new(move || {
         let id = chosen.get()?;
-        page.picture.with(|picture| picture.server(id).cloned())
+        page.cluster.with(|cluster| cluster.server(id).cloned())
     });
     let facts = of_server(page, chosen, fields::of_server);
     let followers = of_server(page, chosen, |server, _| fields::followers(server));

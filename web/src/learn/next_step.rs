@@ -6,7 +6,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::scene::{Ask, Picture};
+use crate::scene::{Ask, ClusterState};
 use crate::state::progress::Tried;
 use crate::text::common;
 
@@ -43,17 +43,17 @@ pub struct Hint {
 }
 
 /// Returns the suggestion for a picture. Each sentence has at most 15 words.
-pub fn hint(picture: &Picture, tried: Tried) -> Hint {
-    let up = picture.servers.iter().filter(|s| s.condition == Condition::Up).count();
-    let down = picture.servers.iter().find(|s| s.condition == Condition::Down);
-    let line = |says: Text, offer: Option<Try>| Hint { says, offer, passes: picture.leader.is_none() };
-    if 2 * up <= picture.servers.len() {
-        let all = picture.servers.len();
+pub fn hint(cluster: &ClusterState, tried: Tried) -> Hint {
+    let up = cluster.servers.iter().filter(|s| s.condition == Condition::Up).count();
+    let down = cluster.servers.iter().find(|s| s.condition == Condition::Down);
+    let line = |says: Text, offer: Option<Try>| Hint { says, offer, passes: cluster.leader.is_none() };
+    if 2 * up <= cluster.servers.len() {
+        let all = cluster.servers.len();
         let offer = down.map(|server| Try::Restart(server.id));
         return line(text!("Only {up} of {all} servers are up: too few to elect a leader.", up, all), offer);
     }
-    let candidate = picture.servers.iter().find(|s| s.role == RoleName::Candidate && s.condition == Condition::Up);
-    let Some(leader) = picture.leader else {
+    let candidate = cluster.servers.iter().find(|s| s.role == RoleName::Candidate && s.condition == Condition::Up);
+    let Some(leader) = cluster.leader else {
         return match candidate {
             Some(server) => {
                 line(text!("{server} wants to lead and asks the others for their votes.", server = server.id), None)
@@ -64,22 +64,22 @@ pub fn hint(picture: &Picture, tried: Tried) -> Hint {
             None => line("No server leads yet. The one whose arc runs out first asks for votes.".into(), None),
         };
     };
-    if picture.servers.iter().any(|server| server.id == leader && server.condition == Condition::Paused) {
+    if cluster.servers.iter().any(|server| server.id == leader && server.condition == Condition::Paused) {
         return line(
             text!("{leader} is paused. Without its heartbeats, the others will elect a new leader.", leader),
             None,
         );
     }
-    if !reaches_majority(picture, leader) {
+    if !reaches_majority(cluster, leader) {
         return line(text!("{leader} reaches no majority, so it cannot commit anything.", leader), Some(Try::Heal));
     }
     // A candidate of the leader's own term has lost, and hears of it in a moment.
-    let term = picture.servers.iter().find(|server| server.id == leader).map(|server| server.term);
+    let term = cluster.servers.iter().find(|server| server.id == leader).map(|server| server.term);
     if let Some(rival) = candidate.filter(|rival| Some(rival.term) > term) {
         let says = text!("{rival} does not hear {leader} and asks for votes in a new term.", rival = rival.id, leader);
         return Hint { says, offer: None, passes: true };
     }
-    if let Some((old, new)) = &picture.joint {
+    if let Some((old, new)) = &cluster.joint {
         let says = text!(
             "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
             old = common::list(old),
@@ -87,7 +87,7 @@ pub fn hint(picture: &Picture, tried: Tried) -> Hint {
         );
         return line(says, None);
     }
-    let waiting = picture.clients.iter().any(|client| client.state == Ask::Waiting);
+    let waiting = cluster.clients.iter().any(|client| client.state == Ask::Waiting);
     let leads = || text!("{leader} is the leader. The others wait for its heartbeats.", leader);
     match tried {
         Tried { crash: false, .. } => line(leads(), Some(Try::CrashLeader)),
@@ -100,7 +100,7 @@ pub fn hint(picture: &Picture, tried: Tried) -> Hint {
         Tried { back: false, .. } => {
             line("The write is committed. You can go back in time at any moment.".into(), Some(Try::WatchAgain))
         }
-        _ if !picture.cuts.is_empty() => line("Some links are cut.".into(), Some(Try::Heal)),
+        _ if !cluster.cuts.is_empty() => line("Some links are cut.".into(), Some(Try::Heal)),
         _ => match down {
             Some(server) => line(
                 text!(
@@ -116,12 +116,12 @@ pub fn hint(picture: &Picture, tried: Tried) -> Hint {
 }
 
 /// Returns true if the leader and the servers that are up and exchange messages with it are a majority.
-fn reaches_majority(picture: &Picture, leader: ServerId) -> bool {
+fn reaches_majority(cluster: &ClusterState, leader: ServerId) -> bool {
     let is_cut = |id: ServerId| {
-        picture.cuts.iter().any(|cut| (cut.from, cut.to) == (leader, id) || (cut.from, cut.to) == (id, leader))
+        cluster.cuts.iter().any(|cut| (cut.from, cut.to) == (leader, id) || (cut.from, cut.to) == (id, leader))
     };
-    let near = picture.servers.iter().filter(|server| server.condition == Condition::Up && !is_cut(server.id));
-    2 * near.count() > picture.servers.len()
+    let near = cluster.servers.iter().filter(|server| server.condition == Condition::Up && !is_cut(server.id));
+    2 * near.count() > cluster.servers.len()
 }
 
 #[cfg(test)]
@@ -138,9 +138,9 @@ mod tests {
         let mut playback = Playback::new(scenarios::first());
         let mut seen = Vec::new();
         while playback.now() < Time::seconds(1) && playback.step(1) > 0 {
-            let picture = Picture::of(playback.world());
-            let hint = hint(&picture, Tried::default());
-            assert_eq!(hint.passes, picture.leader.is_none(), "{}", hint.says);
+            let cluster = ClusterState::of(playback.world());
+            let hint = hint(&cluster, Tried::default());
+            assert_eq!(hint.passes, cluster.leader.is_none(), "{}", hint.says);
             seen.push(hint.passes);
         }
         assert!(seen.contains(&true) && seen.contains(&false));
@@ -155,7 +155,7 @@ mod tests {
             if let Some(fault) = fault {
                 playback.act(fault).expect("an action");
             }
-            hint(&Picture::of(playback.world()), Tried::default()).says.replace(&leader.to_string(), "S*")
+            hint(&ClusterState::of(playback.world()), Tried::default()).says.replace(&leader.to_string(), "S*")
         };
         assert_eq!(says(None), "S* is the leader. The others wait for its heartbeats.");
         let paused = "S* is paused. Without its heartbeats, the others will elect a new leader.";
@@ -170,8 +170,8 @@ mod tests {
     fn after_all_suggestions_come_the_course_and_sharing() {
         let mut playback = Playback::new(scenarios::first());
         playback.seek(Time::seconds(1));
-        let picture = Picture::of(playback.world());
-        let offer = |tried: Tried| hint(&picture, tried).offer;
+        let cluster = ClusterState::of(playback.world());
+        let offer = |tried: Tried| hint(&cluster, tried).offer;
         let tried = Tried { crash: true, write: true, back: true, course: false };
         assert_eq!(offer(Tried::default()), Some(Try::CrashLeader));
         assert_eq!(offer(tried), Some(Try::Course));

@@ -23,7 +23,7 @@ const BACK: Time = Time::millis(100);
 
 /// Returns the suggestion for the present moment. It stays long enough to be read.
 fn steady(page: Page) -> RwSignal<Hint> {
-    let said = move || page.picture.with(|picture| hint(picture, page.tried.get()));
+    let said = move || page.cluster.with(|cluster| hint(cluster, page.tried.get()));
     let line = RwSignal::new(untrack(said));
     let mut since = 0;
     react(Box::new(move || {

@@ -19,7 +19,7 @@ use crate::scene::geometry::{Point, Ring, draw, tenths};
 use crate::scene::highlight::Fact;
 use crate::scene::painter::fact_of;
 use crate::scene::spacetime::Frame;
-use crate::scene::{Logs, Picture, Shape};
+use crate::scene::{ClusterState, Logs, Shape};
 use crate::state::app_state::{Chosen, Model, Page, Roster};
 use crate::state::keymap;
 use crate::state::keymap::Command;
@@ -49,7 +49,7 @@ pub fn panel(page: Page) -> El {
     let lines = Memo::new(move || {
         page.moment.track();
         page.focus.track();
-        page.picture.track();
+        page.cluster.track();
         page.lens.with_some(|lens| lines(page, lens))
     });
     let line = move |n: usize| html("li").say(move || lines.with(|lines| lines.get(n).cloned().unwrap_or_default()));
@@ -76,7 +76,7 @@ pub fn command(page: Page, command: Command) {
         (Command::Lens, Some(_)) => None,
         (Command::Quorum, _) => Some(Lens::Quorum(Vec::new())),
         (Command::Knowledge, _) => {
-            let leader = || page.picture.with_untracked(|picture| picture.leader);
+            let leader = || page.cluster.with_untracked(|cluster| cluster.leader);
             let first = || page.roster.with_untracked(|(servers, _)| servers.first().copied());
             chosen.or_else(leader).or_else(first).map(Lens::Knowledge)
         }
@@ -136,7 +136,13 @@ enum Shade {
 
 /// Marks the pictures that were painted just now. `anew` is true if more than positions can have changed. `diagram`
 /// is the frame of the space-time diagram, if it is visible.
-pub fn paint(model: &mut Model, page: Page, (picture, logs): (&Picture, &Logs), diagram: Option<&Frame>, anew: bool) {
+pub fn paint(
+    model: &mut Model,
+    page: Page,
+    (picture, logs): (&ClusterState, &Logs),
+    diagram: Option<&Frame>,
+    anew: bool,
+) {
     let lens = page.lens.get_untracked();
     let leads = matches!(&lens, Some(Lens::Knowledge(id)) if picture.leader == Some(*id));
     let name = lens.as_ref().map_or("", |lens| if leads { "Knowledge leads" } else { words::name(lens) });

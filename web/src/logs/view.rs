@@ -123,7 +123,7 @@ fn matrix(page: Page) -> El {
         .each(rows, row)
         .child(svg("path").class("frontier").follow("d", frontier).attr("aria-hidden", "true"))
         // With a leader, each row shows the next entry that the leader sends.
-        .when(move || logs.with(|logs| logs.last == 0) && page.picture.with(|picture| picture.leader.is_none()), empty)
+        .when(move || logs.with(|logs| logs.last == 0) && page.cluster.with(|cluster| cluster.leader.is_none()), empty)
 }
 
 /// Returns the lower edge of the last row.

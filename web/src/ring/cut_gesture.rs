@@ -118,7 +118,7 @@ pub fn forget(page: Page) -> bool {
 }
 
 fn cut(page: Page, cutting: &Cutting) {
-    let whole = page.picture.with_untracked(|picture| picture.cuts.is_empty());
+    let whole = page.cluster.with_untracked(|cluster| cluster.cuts.is_empty());
     match cutting {
         Cutting::Nothing => {}
         // A partition also heals the links inside its groups.

@@ -72,8 +72,8 @@ impl Basis {
     fn of(page: Page, chosen: Chosen) -> Option<Basis> {
         page.moment.track();
         match chosen {
-            Chosen::Server(id) => page.picture.with(|picture| {
-                let &ServerScene { condition, role, voting_role, pace, .. } = picture.server(id)?;
+            Chosen::Server(id) => page.cluster.with(|cluster| {
+                let &ServerScene { condition, role, voting_role, pace, .. } = cluster.server(id)?;
                 let leads = role == RoleName::Leader;
                 Some(Basis::Server { condition, leads, voting_role, pace, disk: disk(page, id).0 })
             }),
@@ -129,7 +129,7 @@ fn server_items(page: Page, id: ServerId, more: RwSignal<bool>) -> Vec<El> {
     let who = Who::Server(id);
     let crash = move |words| item(page, words, Command::Crash, move || page.crash_or_restart(id));
     let pause = move |words| item(page, words, Command::Pause, move || page.pause_or_resume(id));
-    let leads = page.picture.with_untracked(|picture| picture.server(id).is_some_and(|s| s.role == RoleName::Leader));
+    let leads = page.cluster.with_untracked(|cluster| cluster.server(id).is_some_and(|s| s.role == RoleName::Leader));
     let open = move || {
         more.set(true);
         browser::enter(".menu");
@@ -157,7 +157,7 @@ fn server_items(page: Page, id: ServerId, more: RwSignal<bool>) -> Vec<El> {
 /// Returns the actions of RaftScope, in its order and with its names.
 fn raftscope_items(page: Page, id: ServerId) -> Vec<El> {
     let up = page.condition(id) == Some(Condition::Up);
-    let leads = page.picture.with_untracked(|picture| picture.server(id).is_some_and(|s| s.role == RoleName::Leader));
+    let leads = page.cluster.with_untracked(|cluster| cluster.server(id).is_some_and(|s| s.role == RoleName::Leader));
     let item = |words, possible: bool, act: Box<dyn Fn()>| {
         closing(page, button_of(words).flag("disabled", move || !possible), act)
     };
@@ -183,7 +183,7 @@ fn ask_why(page: Page, id: ServerId, leads: bool) -> Option<El> {
 /// The rare actions of a server: membership, clock and disk.
 fn rare_items(page: Page, id: ServerId) -> Vec<El> {
     let who = Who::Server(id);
-    let Some(server) = page.picture.with_untracked(|picture| picture.server(id).cloned()) else { return Vec::new() };
+    let Some(server) = page.cluster.with_untracked(|cluster| cluster.server(id).cloned()) else { return Vec::new() };
     let down = server.condition == Condition::Down;
     let change = |change| Action::Reconfigure { change, via: None };
     let voting_role = match server.voting_role {
@@ -215,8 +215,8 @@ fn rare_items(page: Page, id: ServerId) -> Vec<El> {
     if !down {
         items.push(clock_field(page, id, server.pace));
     }
-    page.picture.with_untracked(|picture| {
-        actions.retain(|(_, action)| picture.protocol.refuses(action, &picture.bugs).is_none())
+    page.cluster.with_untracked(|cluster| {
+        actions.retain(|(_, action)| cluster.protocol.refuses(action, &cluster.bugs).is_none())
     });
     for (words, action) in actions {
         items.push(closing(page, button_of(words), Box::new(move || _ = page.act(action.clone()))));

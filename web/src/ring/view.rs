@@ -126,7 +126,7 @@ fn tag(n: usize) -> El {
 
 /// Returns the links as thin lines, with their cuts.
 fn links(page: Page, ring: El) -> El {
-    let cuts = Memo::new(move || page.picture.with(|picture| picture.cuts.clone()));
+    let cuts = Memo::new(move || page.cluster.with(|cluster| cluster.cuts.clone()));
     let whole = move || {
         let cuts = cuts.get();
         let servers = page.roster.get().0;
@@ -151,7 +151,7 @@ fn links(page: Page, ring: El) -> El {
             .filter_map(|cut| Some(cut_view(*cut, place_of(page, cut.from)?, place_of(page, cut.to)?, many)));
         Some(svg("g").attr("aria-hidden", "true").children(signs.flatten()))
     };
-    let streams = Memo::new(move || page.picture.with(|picture| picture.streams.clone()));
+    let streams = Memo::new(move || page.cluster.with(|cluster| cluster.streams.clone()));
     let streams = move || {
         let streams = streams.get();
         let lines = streams.iter().filter_map(|(a, b)| Some(straight(place_of(page, *a)?, place_of(page, *b)?)));
@@ -192,7 +192,7 @@ fn cut_view(cut: Cut, from: Point, to: Point, many: bool) -> [El; 2] {
 // ---- Servers --------------------------------------------------------------------------------
 
 fn server(page: Page, id: ServerId) -> El {
-    let scene = Memo::new(move || page.picture.with(|picture| picture.server(id).cloned()));
+    let scene = Memo::new(move || page.cluster.with(|cluster| cluster.server(id).cloned()));
     let of = move |read: fn(&ServerScene) -> String| move || scene.with_some(read);
     let place = Memo::new(move || place_of(page, id).unwrap_or_default());
     let chosen = Memo::new(move || page.chosen.get() == Some(Chosen::Server(id)));
@@ -417,7 +417,7 @@ fn with_menu(page: Page, element: El, it: Chosen, all: fn(Page) -> Vec<(Chosen, 
 
 fn client(page: Page, id: ClientId) -> El {
     let scene =
-        Memo::new(move || page.picture.with(|picture| picture.clients.iter().find(|client| client.id == id).cloned()));
+        Memo::new(move || page.cluster.with(|cluster| cluster.clients.iter().find(|client| client.id == id).cloned()));
     let of = move |read: fn(&ClientScene) -> Text| move || scene.with_some(read);
     let place = Memo::new(move || {
         let n = page.roster.with(|(_, clients)| clients.iter().position(|client| *client == id)).unwrap_or(0);
@@ -540,7 +540,7 @@ pub fn legend(page: Page) -> El {
         let picture = picture("0 0 14 14").child(path(&format!("body {}", shape.class()), &d));
         html("li").child(picture).text(words)
     };
-    let streams = move || page.picture.with(|picture| !picture.streams.is_empty());
+    let streams = move || page.cluster.with(|cluster| !cluster.streams.is_empty());
     let stream = || {
         let picture = picture("0 0 22 14").class("wide").child(path("stream", "M1 7h20"));
         html("li").child(picture).text("open stream")

@@ -28,7 +28,7 @@ pub fn found(search: RwSignal<String>) -> Memo<bool> {
 /// The button that shows the list, and the list. The list is open if a rule was edited or searched, except during a
 /// course: the list has its solutions.
 pub fn list(page: Page, search: RwSignal<String>) -> El {
-    let edited = Memo::new(move || page.picture.with(|picture| picture.rules.clone()));
+    let edited = Memo::new(move || page.cluster.with(|cluster| cluster.rules.clone()));
     let opened = RwSignal::new(untrack(|| page.study.get().is_none() && edited.with(|edited| !edited.is_empty())));
     let is_open = move || opened.get() || !search.with(String::is_empty);
     let toggle =

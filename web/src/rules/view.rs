@@ -51,8 +51,8 @@ pub const PANEL: Panel = Panel {
 
 /// The list of rules, with the card that starts a search for a violation.
 pub fn panel(page: Page, search_card: El) -> El {
-    let off = Memo::new(move || page.picture.with(|picture| picture.bugs.clone()));
-    let is_paxos = Memo::new(move || page.picture.with(|picture| picture.protocol == Protocol::MultiPaxos));
+    let off = Memo::new(move || page.cluster.with(|cluster| cluster.bugs.clone()));
+    let is_paxos = Memo::new(move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos));
     let search = RwSignal::new(String::new());
     let found = Memo::new(move || {
         let search = search.get();
@@ -95,7 +95,7 @@ pub fn panel(page: Page, search_card: El) -> El {
 
 /// Returns the number of switched-off rules, and the button that switches them on.
 fn state(page: Page, off: Memo<Vec<Bug>>) -> El {
-    let edited = Memo::new(move || page.picture.with(|picture| picture.rules.len()));
+    let edited = Memo::new(move || page.cluster.with(|cluster| cluster.rules.len()));
     let all_on = move || {
         page.edit_rules(Vec::new());
         switch(page, Vec::new());

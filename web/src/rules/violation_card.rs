@@ -22,7 +22,7 @@ use raft_sim_scenario::text::Text;
 
 /// Returns the banner about switched-off rules.
 pub fn rules_off(page: Page) -> impl Fn() -> Option<El> {
-    let off = Memo::new(move || page.picture.with(|picture| (picture.bugs.clone(), picture.rules.clone())));
+    let off = Memo::new(move || page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone())));
     // The text has the paper's rule. A reader who must write this rule does not see it.
     let is_task = Memo::new(move || page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
     move || {
@@ -102,7 +102,7 @@ fn why(page: Page, what: Stall) {
 pub fn violation(page: Page) -> impl Fn() -> Option<El> {
     let facts = Memo::new(move || {
         page.version.track();
-        page.picture.with(|picture| picture.broken.first().and_then(|_| first_violation(page)))
+        page.cluster.with(|cluster| cluster.broken.first().and_then(|_| first_violation(page)))
     });
     move || facts.get().filter(|_| !page.figure.exam).map(|facts| card(page, facts))
 }

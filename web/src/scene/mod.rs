@@ -1,6 +1,6 @@
 //! The picture as plain data: computed from a world, drawn by the page, and tested natively.
 //!
-//! [`Picture`] has the parts that change with an event. Components compare it and redraw the differences. [`Motion`]
+//! [`ClusterState`] has the parts that change with an event. Components compare it and redraw the differences. [`Motion`]
 //! has the parts that change with every frame, and the painter writes it directly to the elements.
 
 pub mod links;
@@ -35,9 +35,9 @@ use raft_sim_scenario::{MessageKind, Protocol};
 use self::geometry::logs::Grid;
 use self::geometry::{MessagePath, Point, Ring, Stamp};
 
-/// The parts of the picture that change with an event.
+/// The servers, clients and links, as far as they change with an event.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Picture {
+pub struct ClusterState {
     /// The protocol of the servers.
     pub protocol: Protocol,
     /// The servers, in order.
@@ -468,16 +468,16 @@ pub fn tint(term: Term) -> u64 {
     if term.0 == 0 { 0 } else { (term.0 - 1) % 6 + 1 }
 }
 
-impl Picture {
+impl ClusterState {
     /// Returns the picture of a world.
-    pub fn of(world: &World) -> Picture {
+    pub fn of(world: &World) -> ClusterState {
         let leader = world.leader();
         let newest = leader.and_then(|id| world.server(id)).map(Server::term);
         let members = members(world, leader);
         let role = |id| members.map_or(VotingRole::Voter, |members| VotingRole::of(id, members));
         let servers = world.servers().iter().map(|server| server_scene(server, world, newest, role(server.id)));
         let joint = members.filter(|members| members.is_joint());
-        Picture {
+        ClusterState {
             protocol: world.protocol(),
             servers: servers.collect(),
             clients: world.clients().iter().map(client_scene).collect(),

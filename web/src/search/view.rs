@@ -51,7 +51,7 @@ pub fn card(page: Page) -> El {
     let budget = RwSignal::new(String::from(BUDGET));
     let seconds = RwSignal::new(TIMES[1]);
     let anywhere =
-        RwSignal::new(page.picture.with_untracked(|picture| !picture.bugs.is_empty() || !picture.rules.is_empty()));
+        RwSignal::new(page.cluster.with_untracked(|cluster| !cluster.bugs.is_empty() || !cluster.rules.is_empty()));
     let wrong = Memo::new(move || budget.with(|text| wrong_budget(text)));
     let here = untrack(|| !anywhere.get());
     let from = html("select")

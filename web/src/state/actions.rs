@@ -71,7 +71,7 @@ impl Page {
         if condition == Condition::Down {
             self.act(Action::Restart(Who::Server(id)));
         } else {
-            let led = self.picture.with_untracked(|picture| picture.leader == Some(id));
+            let led = self.cluster.with_untracked(|cluster| cluster.leader == Some(id));
             if self.act(Action::Crash(Who::Server(id))) && led {
                 self.tried.update(|tried| tried.crash = true);
             }
@@ -131,7 +131,7 @@ impl Page {
     /// Returns the first client that does not wait for an answer.
     fn idle_client(&self) -> Option<ClientId> {
         let idle = |client: &&ClientScene| client.state != Ask::Waiting;
-        self.picture.with_untracked(|picture| picture.clients.iter().find(idle).map(|client| client.id))
+        self.cluster.with_untracked(|cluster| cluster.clients.iter().find(idle).map(|client| client.id))
     }
 
     /// Runs the same scenario without these rules, up to the present moment or to the first violation.

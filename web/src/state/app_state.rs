@@ -34,7 +34,7 @@ use crate::dom::{browser, scheduler};
 use crate::scene::geometry::Ring;
 use crate::scene::highlight::{Focus, Highlight};
 use crate::scene::painter::Painter;
-use crate::scene::{Logs, Motion, Picture};
+use crate::scene::{ClusterState, Logs, Motion};
 
 /// The id of the element that describes the ring in words.
 pub const RING_SUMMARY: &str = "ring-summary";
@@ -230,8 +230,8 @@ pub type Roster = (Vec<ServerId>, Vec<ClientId>);
 pub struct Page {
     pub(crate) hooks: Hooks,
     pub(crate) model: StoredValue<Model, LocalStorage>,
-    /// The parts of the picture that change with an event.
-    pub picture: RwSignal<Picture>,
+    /// The servers, clients and links, as far as they change with an event.
+    pub cluster: RwSignal<ClusterState>,
     /// The visible part of the logs.
     pub logs: RwSignal<Logs>,
     /// The servers and clients of the run. They change only with another run.
@@ -319,7 +319,7 @@ impl Page {
         Page {
             hooks,
             model: StoredValue::new_local(model),
-            picture: RwSignal::default(),
+            cluster: RwSignal::default(),
             logs: RwSignal::default(),
             roster: RwSignal::default(),
             ring: RwSignal::default(),

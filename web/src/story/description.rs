@@ -5,20 +5,25 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
-use crate::scene::{Logs, Picture, ServerScene, partition};
+use crate::scene::{ClusterState, Logs, ServerScene, partition};
 use crate::text::common;
 
 /// Describes the ring: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
 /// separate, because each is translated separately.
-pub fn summary(picture: &Picture, logs: &Logs, now: Time, flights: impl Iterator<Item = MessageKind>) -> Vec<Text> {
+pub fn summary(
+    cluster: &ClusterState,
+    logs: &Logs,
+    now: Time,
+    flights: impl Iterator<Item = MessageKind>,
+) -> Vec<Text> {
     let mut says = vec![text!("Time: {moment}.", moment = common::moment(now))];
-    let leader = picture.leader.and_then(|id| picture.server(id));
+    let leader = cluster.leader.and_then(|id| cluster.server(id));
     says.push(match leader {
         Some(leader) => text!("{server} is the leader of term {term}.", server = leader.id, term = leader.term),
-        None => text!("There is no leader. The highest term is {term}.", term = newest_term(picture)),
+        None => text!("There is no leader. The highest term is {term}.", term = newest_term(cluster)),
     });
     let of = |is: &dyn Fn(&ServerScene) -> bool| {
-        picture.servers.iter().filter(|server| is(server)).map(|server| server.id).collect::<Vec<_>>()
+        cluster.servers.iter().filter(|server| is(server)).map(|server| server.id).collect::<Vec<_>>()
     };
     let stands = |s: &ServerScene| s.condition == Condition::Up && s.role == RoleName::Candidate;
     for (head, those) in [
@@ -30,8 +35,8 @@ pub fn summary(picture: &Picture, logs: &Logs, now: Time, flights: impl Iterator
             says.push(text!("{state}: {who}.", state = head, who = common::list(&those)));
         }
     }
-    let sides = sides(picture);
-    match (sides.len(), picture.cuts.len()) {
+    let sides = sides(cluster);
+    match (sides.len(), cluster.cuts.len()) {
         (0 | 1, 0) => {}
         (0 | 1, 1) => says.push("One link is cut.".into()),
         (0 | 1, n) => says.push(text!("{n} links are cut.", n)),
@@ -48,14 +53,14 @@ pub fn summary(picture: &Picture, logs: &Logs, now: Time, flights: impl Iterator
     says
 }
 
-fn newest_term(picture: &Picture) -> u64 {
-    picture.servers.iter().map(|server| server.term.0).max().unwrap_or_default()
+fn newest_term(cluster: &ClusterState) -> u64 {
+    cluster.servers.iter().map(|server| server.term.0).max().unwrap_or_default()
 }
 
 /// Returns the groups of servers between which all links are cut in both directions.
-fn sides(picture: &Picture) -> Vec<Vec<ServerId>> {
-    let cuts = picture.cuts.iter().filter(|cut| cut.both).flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]);
-    let servers: Vec<ServerId> = picture.servers.iter().map(|server| server.id).collect();
+fn sides(cluster: &ClusterState) -> Vec<Vec<ServerId>> {
+    let cuts = cluster.cuts.iter().filter(|cut| cut.both).flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]);
+    let servers: Vec<ServerId> = cluster.servers.iter().map(|server| server.id).collect();
     let mut sides = partition::sides(&cuts.collect::<Vec<_>>(), &servers);
     sides.sort_unstable();
     sides
@@ -91,7 +96,7 @@ mod tests {
         playback.seek(to);
         let world = playback.world();
         summary(
-            &Picture::of(world),
+            &ClusterState::of(world),
             &Logs::of(world, 8, None),
             world.now(),
             world.flights().iter().map(|flight| flight.kind()),

@@ -18,7 +18,7 @@ pub fn described(page: Page) -> El {
             (world.now(), world.flights().iter().map(|flight| flight.kind()).collect::<Vec<_>>())
         });
         let sentences =
-            page.picture.with(|picture| page.logs.with(|logs| summary(picture, logs, now, kinds.into_iter())));
+            page.cluster.with(|cluster| page.logs.with(|logs| summary(cluster, logs, now, kinds.into_iter())));
         Some(sentences.iter().fold(html("span"), |all, sentence| all.text(sentence).verbatim(" ")))
     };
     html("p").class("unseen").attr("id", RING_SUMMARY).slot(says)

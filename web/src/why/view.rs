@@ -303,7 +303,7 @@ fn moved(page: Page, panel: El) -> El {
     // The buttons are built again only after a change, so they stay while time runs.
     let away = Memo::new(move || {
         page.moment.track();
-        page.picture.track();
+        page.cluster.track();
         asked().with(|why| {
             let Why { reply, way } = why.as_ref()?;
             let (is_of, version) = page.read(|playback| (reply.is_of(playback), playback.version()));
