@@ -9,8 +9,8 @@ import { button, leader, pause, until } from "./lib/play.mjs";
 const openPage = pages({ before, after });
 
 const paper = (page) => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-const LIGHT = "rgb(251, 250, 247)";
-const DARK = "rgb(21, 23, 28)";
+const LIGHT = "rgb(245, 244, 240)";
+const DARK = "rgb(16, 18, 23)";
 const WHITE = "rgb(255, 255, 255)";
 
 const choose = async (page, theme) => {
