@@ -9,11 +9,12 @@ use crate::run::{Outcome, cargo, command, command_line, output_of, root, run, ta
 use crate::{archive, browser, dist, files, licences, node, one_file};
 
 /// The crates that others can use, each after the crates that it needs.
-pub const CRATES: [&str; 12] = [
+pub const CRATES: [&str; 13] = [
     "raft-core",
     "raft-paxos",
     "raft-sim-scenario",
     "raft-sim-engine",
+    "raft-sim-picture",
     "raft-sim-explain",
     "raft-sim-explore",
     "raft-sim-suite",

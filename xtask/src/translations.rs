@@ -13,10 +13,11 @@ use crate::run::{Outcome, root};
 const TABLES: &str = "www/lang";
 
 /// The folders with texts of the page, and the script that shows its first card.
-const SOURCES: [&str; 13] = [
+const SOURCES: [&str; 14] = [
     "web/src",
     "core/scenario/src",
     "core/engine/src",
+    "core/picture/src",
     "core/explain/src",
     "core/explore/src",
     "core/suite/src",
@@ -30,8 +31,8 @@ const SOURCES: [&str; 13] = [
 ];
 
 /// The folders and names of modules in which each sentence is a text of the page.
-const SENTENCES: [(&str, &str); 3] =
-    [("web/src/", "text.rs"), ("web/src/", "common.rs"), ("explain/src/narration/", ".rs")];
+const SENTENCES: [(&str, &str); 4] =
+    [("picture/src/", "text.rs"), ("web/src/", "text.rs"), ("web/src/", "common.rs"), ("explain/src/narration/", ".rs")];
 
 /// The code before a text of the page.
 const BEFORE: [&str; 22] = [

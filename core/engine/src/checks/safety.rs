@@ -237,6 +237,13 @@ impl Checker {
         self.committed_at(index).map(|committed| &committed.entry)
     }
 
+    /// Returns the content of an entry that a leader has created, even if no server has the entry any more.
+    #[doc(hidden)]
+    pub fn created_payload(&self, at: Position) -> Option<&Payload> {
+        let all = self.created.at(usize::try_from(at.index.0).ok()?.checked_sub(1)?)?;
+        all.iter().find(|created| created.term == at.term).map(|created| &created.payload)
+    }
+
     /// Records the new leader of a term.
     #[doc(hidden)]
     pub fn elected(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {

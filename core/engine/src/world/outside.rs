@@ -116,6 +116,12 @@ impl World {
         self.up().filter_map(|id| self.program(id)).all(|program| program.supports.contains(&feature))
     }
 
+    /// Returns true if a program runs on a server and does not report its log.
+    #[doc(hidden)]
+    pub fn hides_log(&self, id: ServerId) -> bool {
+        self.program(id).is_some_and(|program| program.report.log.is_none())
+    }
+
     /// Returns the running servers, in ascending order.
     pub fn up(&self) -> impl Iterator<Item = ServerId> + '_ {
         self.servers.iter().filter(|server| server.condition() == Condition::Up).map(|server| server.id)

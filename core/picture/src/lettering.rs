@@ -1,0 +1,101 @@
+//! The width of texts, without a font.
+//!
+//! The widths are those of DejaVu Sans, which is wider than the other fonts that the picture names.
+
+use alloc::string::String;
+
+/// The widths of the characters from the space to `~`, in hundredths of the size.
+const REGULAR: [u8; 95] = [
+    32, 41, 46, 84, 64, 96, 78, 28, 40, 40, 50, 84, 32, 37, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 34, 34, 84,
+    84, 84, 54, 100, 69, 69, 70, 78, 64, 58, 78, 76, 30, 30, 66, 56, 87, 75, 79, 61, 79, 70, 64, 62, 74, 69, 99, 69,
+    62, 69, 40, 34, 40, 84, 50, 50, 62, 64, 55, 64, 62, 36, 64, 64, 28, 28, 58, 28, 98, 64, 62, 64, 64, 42, 53, 40, 64,
+    60, 82, 60, 60, 53, 64, 34, 64, 84,
+];
+
+/// The same for bold type.
+const BOLD: [u8; 95] = [
+    35, 46, 53, 84, 70, 101, 88, 31, 46, 46, 53, 84, 38, 42, 38, 37, 70, 70, 70, 70, 70, 70, 70, 70, 70, 70, 40, 40,
+    84, 84, 84, 59, 100, 78, 77, 74, 84, 69, 69, 83, 84, 38, 38, 78, 64, 100, 84, 86, 74, 86, 78, 73, 69, 82, 78, 111,
+    78, 73, 73, 46, 37, 46, 84, 50, 50, 68, 72, 60, 72, 68, 44, 72, 72, 35, 35, 67, 35, 105, 72, 69, 72, 72, 50, 60,
+    48, 72, 66, 93, 65, 66, 59, 72, 37, 72, 84,
+];
+
+/// The size and weight of a text.
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Font {
+    /// The size in pixels.
+    pub size: f64,
+    /// True for bold type.
+    pub is_bold: bool,
+}
+
+impl Font {
+    /// Returns regular type of a size.
+    pub const fn regular(size: f64) -> Font {
+        Font { size, is_bold: false }
+    }
+
+    /// Returns bold type of a size.
+    pub const fn bold(size: f64) -> Font {
+        Font { size, is_bold: true }
+    }
+
+    /// Returns the height of a line.
+    pub fn height(self) -> f64 {
+        self.size * 1.2
+    }
+
+    /// Returns an upper limit for the width of a text.
+    pub fn width(self, text: &str) -> f64 {
+        let widths = if self.is_bold { &BOLD } else { &REGULAR };
+        let width = |letter: char| match letter {
+            ' '..='~' => u32::from(widths[letter as usize - 32]),
+            '·' => 38,
+            '–' => 50,
+            '→' => 90,
+            '…' | '\u{3000}'..='\u{ffef}' => 100,
+            '\u{1f000}'.. => 130,
+            _ => 110,
+        };
+        f64::from(text.chars().map(width).sum::<u32>()) * self.size / 100.0
+    }
+
+    /// Returns a text that fits into a width: a longer one ends with `…`, and is empty if no letter fits.
+    pub fn fit(self, mut text: String, width: f64) -> String {
+        if self.width(&text) <= width {
+            return text;
+        }
+        // No letter is narrower than a quarter of the size.
+        let most = (width * 4.0 / self.size) as usize;
+        text.truncate(text.char_indices().nth(most).map_or(text.len(), |(at, _)| at));
+        while self.width(&text) + self.size > width && text.pop().is_some() {}
+        if !text.is_empty() {
+            text.push('…');
+        }
+        text
+    }
+
+    /// Returns the largest font down to a size in which a text fits into a width.
+    pub(crate) fn shrunk(mut self, text: &str, width: f64, smallest: f64) -> Font {
+        while self.size > smallest && self.width(text) > width {
+            self.size = (self.size - 1.0).max(smallest);
+        }
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_that_is_too_long_says_so() {
+        let font = Font::regular(10.0);
+        for (text, width, fitted) in
+            [("x=1", 21.0, "x=1"), ("x=12345", 32.0, "x=1…"), ("领导者", 25.0, "领…"), ("x=1", 12.0, "")]
+        {
+            assert_eq!(font.fit(text.into(), width), fitted);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! The picture of a cluster as plain data. The page, its figures and all exports draw this data.
+//!
+//! [`picture`] turns a [`Moment`] and a [`View`] into a [`Picture`]: a tree of shapes and texts, in pixels.
+//!
+//! ```
+//! use raft_sim_engine::world::run::Run;
+//! use raft_sim_picture::{Arrangement, Moment, View, picture};
+//!
+//! let scenario = raft_sim_scenario::parse("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms write x=7\nat 1s mark end\n");
+//! let (run, _) = Run::played(scenario.expect("a scenario").scenario, 10_000);
+//! let drawn = picture(&Moment::of(run.world(), &[]), &View::new(1_000.0, 400.0, Arrangement::Rows));
+//! let values = drawn.labels().into_iter().filter(|(label, _)| label.name == "value");
+//! assert_eq!(values.map(|(label, _)| label.words.as_str()).collect::<Vec<_>>(), ["x=7"; 3]);
+//! ```
+//!
+//! - [`moment`]: what there is to show; [`view`]: the size, the arrangement and the parts.
+//! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
+//! - [`marks`]: the result; [`svg`]: its elements and attributes.
+//! - [`mentions`]: the things that a sentence names.
+//!
+//! # Rules of the picture
+//!
+//! - **Every server owns a row**, in the order of the names. The ring is the same rows, pushed right and left in turn.
+//!   Only sites and partitions change the order, and an election changes no position.
+//! - **A colour is a term**, and whatever has this colour also prints the term. Red is a fault or its harm, always with
+//!   a sign or a word.
+//! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to
+//!   be committed. Facts of the cluster stand under the logs. "Committed" never follows from a count of copies.
+//! - **Text does not shrink** below 13 px, or 12 px on a phone. A text without room is cut or left out, and rows
+//!   without room make the picture higher than the view.
+//!
+//! Unlike the simulator, this crate computes with floating-point numbers. Programs should depend on `raft-sim`, whose
+//! paths stay the same in each version.
+#![no_std]
+
+extern crate alloc;
+#[macro_use]
+extern crate raft_sim_scenario;
+
+pub mod moment;
+pub mod view;
+pub mod seating;
+mod parts;
+pub mod marks;
+pub mod svg;
+pub mod mentions;
+pub mod geometry;
+pub mod lettering;
+pub mod text;
+
+pub use marks::Picture;
+pub use moment::Moment;
+pub use parts::{Layer, draw, samples};
+pub use seating::Seating;
+pub use view::{Arrangement, View};
+
+/// Returns the picture of a moment, with the servers at rest.
+pub fn picture(moment: &Moment<'_>, view: &View<'_>) -> Picture {
+    draw(moment, view, Seating::of(moment, view), true)
+}

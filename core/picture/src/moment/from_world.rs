@@ -1,0 +1,202 @@
+//! The moment of a simulated world.
+
+use alloc::string::ToString;
+use alloc::vec::Vec;
+
+use raft_core::{Index, Membership, Message, Note, Payload, RoleName, ServerId, State, Time, View};
+use raft_sim_engine::checks::safety::Conflict;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::client::{Client, Verdict};
+use raft_sim_engine::world::clock_and_disk_faults::Pace;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::kv_store::Request;
+use raft_sim_engine::world::network::{Flight, Parcel, Reply};
+use raft_sim_engine::world::node_host::Server;
+
+use super::{ClientState, Load, MessageState, Moment, Replaced, ServerState};
+
+/// The number of latest records in which a client's last request is looked for.
+const RECENT: usize = 4_000;
+
+/// The number of heartbeats for which a replaced entry is visible.
+const REPLACED_STAYS: u64 = 2;
+
+impl<'a> Moment<'a> {
+    /// Returns the present moment of a world. `records` are its latest events, which show what was replaced a moment
+    /// ago, and whom a client has asked.
+    pub fn of(world: &'a World, records: &[Record]) -> Moment<'a> {
+        let records = &records[records.len().saturating_sub(RECENT)..];
+        let leader = world.leader().and_then(|id| world.server(id)).and_then(Server::view);
+        let mut moment = Moment {
+            protocol: world.protocol(),
+            servers: world.servers().iter().map(|server| server_state(world, server, leader.as_ref())).collect(),
+            clients: Vec::new(),
+            messages: world.flights().into_iter().map(|flight| message_state(world, flight, leader.as_ref())).collect(),
+            cuts: world.network().cuts.iter().copied().collect(),
+            streams: leader.as_ref().map(|leader| streams(world, leader)).unwrap_or_default(),
+            sites: &[],
+            key: key(world),
+            members: members(world),
+            rules: Some(&world.in_force().rules),
+            history: Some(world.checker()),
+        };
+        moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
+        moment.add_replaced(world, records);
+        moment
+    }
+
+    fn add_replaced(&mut self, world: &'a World, records: &[Record]) {
+        let (now, settings) = (world.now(), world.settings().all());
+        let stays = Time(settings.heartbeat.0 * REPLACED_STAYS);
+        for record in records.iter().rev().take_while(|record| now.since(record.at) < stays) {
+            let What::Decided(id, Note::Truncates { from, last, .. }) = record.what else { continue };
+            let Some(server) = self.servers.iter_mut().find(|server| server.id == id) else { continue };
+            // A faulty server removes entries that its leader sends again.
+            if server.replaced.is_none() && server.log.is_some_and(|log| !log.holds(from)) {
+                server.replaced = Some(Replaced {
+                    at: from,
+                    payload: world.checker().created_payload(from),
+                    count: (last.0 + 1).saturating_sub(from.index.0),
+                    fallen: share(now.since(record.at), settings.latency.end),
+                });
+            }
+        }
+    }
+}
+
+/// Returns the share of a whole time that has passed, at most 1.
+fn share(part: Time, whole: Time) -> f64 {
+    (part.0 as f64 / whole.0.max(1) as f64).min(1.0)
+}
+
+/// Returns the configuration of the leader. Without a leader, it is that of the running server with the latest log.
+pub fn members(world: &World) -> Option<&Membership> {
+    let ahead = || world.servers().iter().filter_map(Server::view).max_by_key(|view| view.last);
+    Some(world.leader().and_then(|id| world.server(id)).and_then(Server::view).or_else(ahead)?.members)
+}
+
+/// Returns the key of the latest request. Before the first one, it is the first key of any server.
+fn key(world: &World) -> &str {
+    let latest = world.clients().iter().filter_map(Client::last_call).max_by_key(|call| call.invoked);
+    let stored = || world.servers().iter().filter_map(|server| Some(server.store()?.iter().next()?.0)).min();
+    latest.map(|call| &**call.operation.key()).or_else(stored).unwrap_or("x")
+}
+
+fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'_>>) -> ServerState<'a> {
+    let view = server.view();
+    let longest = world.settings().all().election_timeout.end;
+    let campaigns = |view: &&View<'_>| matches!(view.role, RoleName::Candidate | RoleName::PreCandidate);
+    let progress = leader.and_then(|leader| leader.followers.iter().find(|progress| progress.server == server.id));
+    ServerState {
+        role: view.as_ref().map_or(RoleName::Follower, |view| view.role),
+        condition: server.condition(),
+        term: server.term(),
+        store: server.store(),
+        timer: server.election_timer().map(|(_, due)| share(due.since(world.now()), longest)),
+        votes: view.as_ref().filter(campaigns).map(|view| {
+            let has_voted: &dyn Fn(ServerId) -> bool = &|id| view.votes.contains(&id);
+            view.members.tally(&world.in_force().rules, has_voted)
+        }),
+        members: view.as_ref().map(|view| view.members),
+        pace: (server.pace() != Pace::TRUE).then(|| server.pace().to_string()),
+        log: Some(server.log()).filter(|log| log.last_index() > Index(0) || !world.hides_log(server.id)),
+        has_snapshot: true,
+        commit: server.commit(),
+        durable: view.as_ref().map_or(Index(u64::MAX), |view| view.durable),
+        progress: progress.map(|progress| (progress.next, progress.matched)),
+        ..ServerState::new(server.id)
+    }
+}
+
+/// Returns the streams that both ends consider open.
+fn streams(world: &World, leader: &View<'_>) -> Vec<(ServerId, ServerId)> {
+    let follows = |id: ServerId| {
+        let end = world.server(id).and_then(Server::view);
+        end.is_some_and(|end| end.leader == Some(leader.id) && end.stream.is_some())
+    };
+    let open = leader.followers.iter().filter(|to| matches!(to.state, State::Stream { .. }) && follows(to.server));
+    open.map(|progress| (leader.id, progress.server)).collect()
+}
+
+fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record]) -> ClientState<'a> {
+    let call = client.last_call();
+    let result = call.and_then(|call| call.result.as_ref());
+    let asked_earlier = || {
+        records.iter().rev().find_map(|record| match record.what {
+            What::Asks { client: asker, server, .. } if asker == client.id => Some(server),
+            _ => None,
+        })
+    };
+    let is_wronged = call.zip(result).is_some_and(|(call, (ended, verdict))| {
+        let violations = moment.history.map_or(&[][..], |history| history.violations());
+        let is_stale = violations.iter().any(|violation| {
+            (call.invoked..=*ended).contains(&violation.at)
+                && matches!(violation.clash, Conflict::StaleRead { client: reader, .. } if reader == client.id)
+        });
+        let is_its = |payload: &Payload| {
+            let Payload::Command(command) = payload else { return false };
+            Request::decode(command).is_some_and(|it| it.client == Some(client.id) && it.serial == call.serial)
+        };
+        let is_lost = || moment.lost().any(|(_, entry)| is_its(&entry.payload));
+        matches!(verdict, Verdict::Ok(_)) && if call.operation.is_read() { is_stale } else { is_lost() }
+    });
+    ClientState {
+        id: client.id,
+        operation: call.map(|call| &call.operation),
+        verdict: result.map(|(_, verdict)| verdict),
+        asked: client.waits_for().map(|attempt| attempt.asked).or_else(|| call.and_then(|_| asked_earlier())),
+        is_paused: client.is_paused(),
+        is_wronged,
+    }
+}
+
+fn message_state<'a>(world: &World, flight: &'a Flight, leader: Option<&View<'_>>) -> MessageState<'a> {
+    let mut state = MessageState::new(flight.id, flight.kind(), flight.from, flight.to);
+    let (passed, whole) = (flight.held.unwrap_or(world.now()).since(flight.sent), flight.ends().since(flight.sent));
+    if whole > Time::ZERO {
+        state.share = share(passed, whole);
+    }
+    (state.is_held, state.is_lost) = (flight.held.is_some(), flight.lost.is_some());
+    match &flight.parcel {
+        Parcel::Raft(envelope) => {
+            state.term = envelope.term;
+            describe(&mut state, &envelope.message, leader);
+        }
+        Parcel::Request { operation, .. } => match flight.parcel.of_program() {
+            Some(body) => {
+                state.body = Some(body);
+                state.term = flight.from.server().and_then(|id| world.server(id)).map(Server::term).unwrap_or_default();
+            }
+            None => state.load = Load::Operation(operation),
+        },
+        Parcel::Answer { reply, .. } => state.agrees = Some(matches!(reply, Reply::Outcome(_))),
+    }
+    if let Some(vote) = &flight.vote {
+        state.load = Load::Entries(vote.first, &vote.entries);
+    }
+    state
+}
+
+/// Adds what a message between servers says.
+fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, leader: Option<&View<'_>>) {
+    match message {
+        Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
+            state.load = Load::Entries(previous.index.next(), entries);
+            state.is_routine = entries.is_empty();
+        }
+        Message::InstallSnapshot { last, .. } => state.load = Load::Snapshot(last.index),
+        Message::RequestVoteReply { refused } | Message::PreVoteReply { refused, .. } => {
+            state.agrees = Some(refused.is_none());
+        }
+        Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
+            let followers = leader.filter(|leader| state.to.server() == Some(leader.id)).map(|it| it.followers);
+            let known = followers.into_iter().flatten().find(|progress| state.from.server() == Some(progress.server));
+            state.agrees = Some(true);
+            state.is_routine = known.is_none_or(|progress| progress.matched >= *matched);
+        }
+        Message::AppendRefused { .. } | Message::StreamReset { .. } => state.agrees = Some(false),
+        Message::ReadIndexReply { index, .. } => state.agrees = Some(index.is_some()),
+        Message::PieceAccepted { .. } => state.agrees = Some(true),
+        _ => {}
+    }
+}

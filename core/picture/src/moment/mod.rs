@@ -1,0 +1,279 @@
+//! A moment of a cluster: everything that a picture can show, without any position.
+//!
+//! [`Moment::of`] reads it from a simulated world. A reader of other implementations' logs starts with the defaults,
+//! and fills in what it knows.
+
+mod from_world;
+mod standing;
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Index, Log, Membership, Payload, Position, RoleName, ServerId, Tally, Term};
+use raft_sim_engine::checks::safety::Checker;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
+use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::rule::RuleTable;
+use raft_sim_scenario::{MessageKind, Protocol, Site};
+
+pub use from_world::members;
+pub(crate) use standing::Standing;
+
+/// A moment of a cluster.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Moment<'a> {
+    /// The protocol of the servers.
+    pub protocol: Protocol,
+    /// The servers, in the order of their names.
+    pub servers: Vec<ServerState<'a>>,
+    /// The clients, in the order of their names.
+    pub clients: Vec<ClientState<'a>>,
+    /// The messages in flight, in the order of sending.
+    pub messages: Vec<MessageState<'a>>,
+    /// The cut links, each from its sender to its receiver.
+    pub cuts: Vec<(ServerId, ServerId)>,
+    /// The open streams of entries, from leader to follower.
+    pub streams: Vec<(ServerId, ServerId)>,
+    /// The sites of the servers. A world does not know them, so they come from its scenario.
+    pub sites: &'a [Site],
+    /// The key whose value the servers show first.
+    pub key: &'a str,
+    /// The configuration of the cluster, if it is known.
+    pub members: Option<&'a Membership>,
+    /// The rules of the run; `None` for those of the paper.
+    pub rules: Option<&'a RuleTable>,
+    /// The history of the run, which knows the committed entries. Without it, the picture states no such fact.
+    pub history: Option<&'a Checker>,
+}
+
+/// A server at a moment.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ServerState<'a> {
+    /// Its id.
+    pub id: ServerId,
+    /// Its name, if that is not its id.
+    pub name: Option<&'a str>,
+    /// Its role; a server that is down is a follower.
+    pub role: RoleName,
+    /// Its condition: up, paused or down.
+    pub condition: Condition,
+    /// Its term.
+    pub term: Term,
+    /// Its state machine, if it is known.
+    pub store: Option<&'a Store>,
+    /// The remaining time of its election timer, as a share of the longest timeout.
+    pub timer: Option<f64>,
+    /// The votes that it has counted as a candidate.
+    pub votes: Option<Tally>,
+    /// Its own configuration, if it is known.
+    pub members: Option<&'a Membership>,
+    /// The speed of its clock, unless that is 1.
+    pub pace: Option<String>,
+    /// Its log; `None` if it reports none.
+    pub log: Option<&'a Log>,
+    /// True if a snapshot has the entries before the start of `log`, and false if they are unknown.
+    pub has_snapshot: bool,
+    /// The last index that it knows to be committed.
+    pub commit: Index,
+    /// The last index that is on its disk.
+    pub durable: Index,
+    /// The `nextIndex` and `matchIndex` that the leader with the highest term has for it.
+    pub progress: Option<(Index, Index)>,
+    /// The entries that it has removed a moment ago.
+    pub replaced: Option<Replaced<'a>>,
+}
+
+impl ServerState<'_> {
+    /// Creates a running follower about which nothing else is known.
+    pub fn new(id: ServerId) -> ServerState<'static> {
+        ServerState {
+            id,
+            name: None,
+            role: RoleName::Follower,
+            condition: Condition::Up,
+            term: Term(0),
+            store: None,
+            timer: None,
+            votes: None,
+            members: None,
+            pace: None,
+            log: None,
+            has_snapshot: false,
+            commit: Index(0),
+            durable: Index(u64::MAX),
+            progress: None,
+            replaced: None,
+        }
+    }
+
+    /// Returns true if it is the leader of its term, running or paused.
+    pub(crate) fn leads(&self) -> bool {
+        self.role == RoleName::Leader && self.condition != Condition::Down
+    }
+
+    /// Returns the last position of its log.
+    pub(crate) fn last(&self) -> Position {
+        self.log.map(Log::last).unwrap_or_default()
+    }
+
+    /// Returns the entry at an index.
+    pub(crate) fn entry(&self, index: u64) -> Option<&Entry> {
+        self.log?.entry(Index(index))
+    }
+}
+
+/// Entries that a server has removed from its log.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Replaced<'a> {
+    /// The first of them.
+    pub at: Position,
+    /// Its content, if it is known.
+    pub payload: Option<&'a Payload>,
+    /// Their number.
+    pub count: u64,
+    /// The share of their fall that has passed.
+    pub fallen: f64,
+}
+
+/// A client at a moment.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct ClientState<'a> {
+    /// Its id.
+    pub id: ClientId,
+    /// Its latest operation.
+    pub operation: Option<&'a Operation>,
+    /// The result of this operation; `None` while the client waits.
+    pub verdict: Option<&'a Verdict>,
+    /// The server that it has asked last, if that is known.
+    pub asked: Option<ServerId>,
+    /// True if it is paused.
+    pub is_paused: bool,
+    /// True if its result broke a promise: the read is stale, or no server has the saved write any more.
+    pub is_wronged: bool,
+}
+
+/// A message in flight.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct MessageState<'a> {
+    /// Its number.
+    pub id: u64,
+    /// Its kind.
+    pub kind: MessageKind,
+    /// Its JSON, if a program has sent it. The picture calls it by the type in this text.
+    pub body: Option<&'a str>,
+    /// The sender.
+    pub from: Place,
+    /// The receiver.
+    pub to: Place,
+    /// The sender's term; 0 for a client's messages.
+    pub term: Term,
+    /// The share of its flight that has passed.
+    pub share: f64,
+    /// Its content.
+    pub load: Load<'a>,
+    /// For a reply, true if it says yes.
+    pub agrees: Option<bool>,
+    /// True for a heartbeat, and for a reply that tells nothing new.
+    pub is_routine: bool,
+    /// True if it is held.
+    pub is_held: bool,
+    /// True if it will be lost.
+    pub is_lost: bool,
+}
+
+impl MessageState<'_> {
+    /// Creates an empty message that is halfway.
+    pub fn new(id: u64, kind: MessageKind, from: Place, to: Place) -> MessageState<'static> {
+        MessageState {
+            id,
+            kind,
+            body: None,
+            from,
+            to,
+            term: Term(0),
+            share: 0.5,
+            load: Load::Nothing,
+            agrees: None,
+            is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
+            is_held: false,
+            is_lost: false,
+        }
+    }
+
+    /// Returns true for a reply, which is hollow.
+    pub(crate) fn is_reply(&self) -> bool {
+        request_of(self.kind) != self.kind
+    }
+}
+
+/// Returns the kind of request that a kind of reply answers, and any other kind itself.
+pub(crate) fn request_of(kind: MessageKind) -> MessageKind {
+    match kind {
+        MessageKind::PreVoteReply => MessageKind::PreVote,
+        MessageKind::VoteReply => MessageKind::Vote,
+        MessageKind::AppendReply => MessageKind::Append,
+        MessageKind::HeartbeatReply => MessageKind::Heartbeat,
+        MessageKind::SnapshotReply => MessageKind::Snapshot,
+        MessageKind::ReadIndexReply => MessageKind::ReadIndex,
+        MessageKind::StreamAck => MessageKind::Stream,
+        MessageKind::Answer => MessageKind::Request,
+        request => request,
+    }
+}
+
+/// The content of a message.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Load<'a> {
+    /// Nothing that the picture shows.
+    Nothing,
+    /// Entries, and the index of the first one.
+    Entries(Index, &'a [Entry]),
+    /// A snapshot, and its last index.
+    Snapshot(Index),
+    /// A client's operation.
+    Operation(&'a Operation),
+}
+
+impl<'a> Moment<'a> {
+    /// Returns a server.
+    pub fn server(&self, id: ServerId) -> Option<&ServerState<'a>> {
+        self.servers.iter().find(|server| server.id == id)
+    }
+
+    /// Returns the leader with the highest term.
+    pub(crate) fn leader(&self) -> Option<&ServerState<'a>> {
+        self.servers.iter().filter(|server| server.leads()).max_by_key(|server| server.term)
+    }
+
+    /// Returns the end of the longest log.
+    pub(crate) fn last_index(&self) -> u64 {
+        self.servers.iter().map(|server| server.last().index.0).max().unwrap_or(0)
+    }
+}
+
+/// Returns the groups of servers that can reach each other, directly or through other servers. The groups and their
+/// servers keep the order of `servers`.
+pub fn sides(cuts: &[(ServerId, ServerId)], servers: &[ServerId]) -> Vec<Vec<ServerId>> {
+    let is_open = |a: ServerId, b: ServerId| !(cuts.contains(&(a, b)) && cuts.contains(&(b, a)));
+    let mut left = servers.to_vec();
+    let mut sides = Vec::new();
+    while !left.is_empty() {
+        let mut side = Vec::from([left.remove(0)]);
+        let mut next = 0;
+        while let Some(&server) = side.get(next) {
+            side.extend(left.iter().filter(|other| is_open(server, **other)));
+            left.retain(|other| !side.contains(other));
+            next += 1;
+        }
+        sides.push(servers.iter().copied().filter(|server| side.contains(server)).collect());
+    }
+    sides
+}

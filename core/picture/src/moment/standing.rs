@@ -1,0 +1,86 @@
+//! The facts of the cluster about an entry: its copies, and whether it is committed.
+
+use raft_core::{Entry, Index, Membership, Position, ServerId, Tally, Term};
+use raft_sim_scenario::Protocol;
+use raft_sim_scenario::rule::RuleTable;
+
+use super::{Moment, ServerState};
+
+/// The state of an entry in the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Standing {
+    /// Too few voters store it.
+    Few,
+    /// Enough voters store it, but a server without it can still win an election, as in Figure 8 (c).
+    Replaceable,
+    /// Enough voters store it, and no server has committed it yet. The logs do not show whether it is committed in the
+    /// sense of the paper, because they do not show in which term each server stored it.
+    OnMajority,
+    /// A server has committed it.
+    Committed,
+}
+
+/// The number of latest committed entries among which a lost one is looked for.
+const SEARCHED: u64 = 64;
+
+impl Moment<'_> {
+    /// Counts the voters that agree on something, by the rules of the run.
+    pub(crate) fn tally(&self, members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> Tally {
+        members.tally(self.rules.unwrap_or(&RuleTable::PAPER), agrees)
+    }
+
+    /// Returns true if two entries at one index are the same. In Multi-Paxos, an entry gets a new term from each leader.
+    fn is_same(&self, one: &Entry, other: &Entry) -> bool {
+        one.payload == other.payload
+            && (one.term == other.term || self.protocol == Protocol::MultiPaxos && one.term.min(other.term) > Term(0))
+    }
+
+    /// Returns true if a server has committed this entry.
+    pub(crate) fn is_committed(&self, index: Index, entry: &Entry) -> bool {
+        let committed = self.history.and_then(|history| history.committed_entry(index));
+        committed.is_some_and(|committed| self.is_same(committed, entry))
+    }
+
+    /// Returns true if a server has an entry in its log, or as a committed one in its snapshot.
+    pub(crate) fn has(&self, server: &ServerState<'_>, index: Index, entry: &Entry) -> bool {
+        match server.entry(index.0) {
+            Some(own) => self.is_same(own, entry),
+            None => server.log.is_some_and(|log| log.base().index >= index) && self.is_committed(index, entry),
+        }
+    }
+
+    /// Returns the number of voters that have an entry on their disks, and its state.
+    pub(crate) fn standing(&self, members: &Membership, index: Index, entry: &Entry) -> (Tally, Standing) {
+        let stores = |id| self.server(id).is_some_and(|one| one.durable >= index && self.has(one, index, entry));
+        let copies = self.tally(members, &stores);
+        let can_win = |rival: &ServerState<'_>| {
+            let votes = |id| self.server(id).is_some_and(|voter| voter.last() <= rival.last());
+            members.votes(rival.id) && !self.has(rival, index, entry) && self.tally(members, &votes).agreed
+        };
+        let standing = match () {
+            () if self.is_committed(index, entry) => Standing::Committed,
+            () if !copies.agreed => Standing::Few,
+            () if self.protocol == Protocol::Raft && self.servers.iter().any(can_win) => Standing::Replaceable,
+            () => Standing::OnMajority,
+        };
+        (copies, standing)
+    }
+
+    /// Returns true if no server has the committed entry at an index any more.
+    pub(crate) fn is_lost(&self, index: Index) -> bool {
+        let Some(entry) = self.history.and_then(|history| history.committed_entry(index)) else { return false };
+        self.servers.iter().all(|server| server.log.is_some() && !self.has(server, index, entry))
+    }
+
+    /// Returns the latest committed entries that no server has any more, the first one first.
+    pub(crate) fn lost(&self) -> impl Iterator<Item = (Position, &Entry)> {
+        let last = self.history.map_or(0, |history| history.committed().0);
+        // By Log Matching, a log with the last committed entry has all others. Only a violation breaks this.
+        let is_whole = self.history.is_none_or(|history| history.violations().is_empty()) && !self.is_lost(Index(last));
+        let first = if is_whole { last } else { last.saturating_sub(SEARCHED) };
+        (first + 1..last + 1).map(Index).filter(|index| self.is_lost(*index)).filter_map(|index| {
+            let entry = self.history?.committed_entry(index)?;
+            Some((Position { term: entry.term, index }, entry))
+        })
+    }
+}

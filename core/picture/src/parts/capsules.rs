@@ -1,0 +1,191 @@
+//! The shapes of messages. A request is filled and a reply is hollow. A capsule has words, and a token has only a sign.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
+
+use super::glyphs::{ASK, NO, YES};
+use super::{Line, Sheet};
+use crate::geometry::{Point, Rect, draw};
+use crate::lettering::Font;
+use crate::marks::{Colour, Label, Mark, Pen, Shape};
+use crate::moment::{Load, MessageState};
+use crate::text;
+
+/// The greatest number of entries that a capsule shows one by one.
+const LISTED: usize = 3;
+
+/// The amount that a capsule says, the most first.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Detail {
+    /// Its name and its load.
+    Name,
+    /// Its load.
+    Load,
+    /// Its load in a few letters.
+    Brief,
+}
+
+/// A message with words. Its marks start at its left edge, around the height 0.
+pub struct Capsule {
+    pub marks: Vec<Mark>,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Capsule {
+    /// Returns the capsule of a message; `None` if it has no words at this detail.
+    pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>, detail: Detail, colour: Colour) -> Option<Capsule> {
+        let is_large = sheet.seating.word_size >= 15.0 && detail != Detail::Brief;
+        let (height, size) = if is_large { (32.0, 14.0) } else { (22.0, sheet.view.smallest()) };
+        let (font, is_hollow) = (Font::bold(size), message.is_reply());
+        let ink = if is_hollow { colour } else { Colour::On };
+        let label = |name, words, room, colour| Label::new(name, Point::default(), font.fit(words, room), font, colour);
+        let mut line = Line::default();
+        line.make_room(0.0, if detail == Detail::Brief { 3.0 } else { height / 5.0 });
+        let start = line.width;
+        if detail == Detail::Name {
+            if let Some(agrees) = message.agrees {
+                let at = line.make_room(2.0, 12.0);
+                line.marks.push(if agrees { YES } else { NO }.lined(at, ink, 2.0));
+            }
+            let words = sheet.view.say(text::message(message));
+            if !words.is_empty() {
+                add_centred(&mut line, 4.0, label("kind", words, 150.0, ink));
+            }
+        }
+        for (words, own) in load(message, detail) {
+            let words = sheet.view.say(words);
+            match own.filter(|_| detail != Detail::Brief) {
+                Some(own) => {
+                    let label = label("cmd", words, 84.0, own);
+                    let (gap, wide) = (if line.width > start { 5.0 } else { 2.0 }, font.width(&label.words) + 10.0);
+                    let chip = Rect::around(line.make_room(gap, wide), wide, if is_large { 22.0 } else { 17.0 });
+                    line.marks.push(Shape::plate(chip, 4.0).filled(Colour::Card).into());
+                    line.marks.push(Label { at: chip.centre(), ..label }.into());
+                }
+                None => add_centred(
+                    &mut line,
+                    3.0,
+                    label("cmd", words, if detail == Detail::Brief { 52.0 } else { 110.0 }, ink),
+                ),
+            }
+        }
+        if line.width == start {
+            return None;
+        }
+        let width = line.width + start + 3.0;
+        let plate = Shape::plate(Rect::new(0.0, -height / 2.0, width, height / 2.0), height / 2.0).named("face");
+        let (fill, rim) = if is_hollow { (Colour::Card, colour) } else { (colour, Colour::Card) };
+        line.marks.insert(0, plate.filled(fill).lined(Pen::new(rim, 2.0)).into());
+        Some(Capsule { marks: line.marks, width, height })
+    }
+}
+
+/// Adds a text by its middle, so that a narrow font leaves equal margins.
+fn add_centred(line: &mut Line, gap: f64, label: Label) {
+    let at = line.make_room(gap, label.font.width(&label.words));
+    line.marks.push(Label { at, ..label }.into());
+}
+
+/// Returns the pieces of a message's load. An entry has the colour of its own term.
+fn load(message: &MessageState<'_>, detail: Detail) -> Vec<(Text, Option<Colour>)> {
+    let one = |words| Vec::from([(words, None)]);
+    match message.load {
+        Load::Nothing | Load::Entries(_, []) => Vec::new(),
+        Load::Entries(first, entries) => {
+            let (last, most) = (first.0 + entries.len() as u64 - 1, if detail == Detail::Brief { 1 } else { LISTED });
+            let listed = entries.iter().take(most).map(|entry| (text::caption(entry), Some(Colour::of(entry.term))));
+            let listed: Vec<_> = listed.filter(|(caption, _)| !caption.is_empty()).collect();
+            match detail {
+                _ if listed.len() == entries.len() => listed,
+                Detail::Load if first.0 < last => one(text::entries(first.0, last)),
+                _ => one(Text::verbatim(text::range(first.0, last))),
+            }
+        }
+        Load::Snapshot(last) if detail == Detail::Load => one(text::snapshot(last)),
+        Load::Snapshot(last) => one(Text::verbatim(text::range(1, last.0))),
+        Load::Operation(operation) => one(Text::verbatim(operation)),
+    }
+}
+
+/// A message without words.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Token {
+    /// A heartbeat, or any request in a crowd.
+    Dot,
+    /// A reply without news, or any reply in a crowd.
+    HollowDot,
+    /// A request for a vote.
+    Ask,
+    /// Another request.
+    Parcel,
+    Yes,
+    No,
+}
+
+impl Token {
+    pub fn of(message: &MessageState<'_>, is_crowd: bool) -> Token {
+        let is_plain = is_crowd || message.is_routine;
+        match (message.is_reply(), message.agrees) {
+            (true, Some(false)) => Token::No,
+            (true, Some(true)) if !is_plain => Token::Yes,
+            (true, _) => Token::HollowDot,
+            _ if is_plain => Token::Dot,
+            _ if matches!(message.kind, MessageKind::Vote | MessageKind::PreVote) => Token::Ask,
+            _ => Token::Parcel,
+        }
+    }
+
+    pub fn diameter(self) -> f64 {
+        if matches!(self, Token::Dot | Token::HollowDot) { 10.0 } else { 20.0 }
+    }
+}
+
+/// All tokens of one kind and colour. They share their paths, so a thousand messages need only a few elements.
+pub struct TokenPaths {
+    pub token: Token,
+    pub colour: Colour,
+    /// A line without length for each token, whose round ends are a disc.
+    discs: String,
+    signs: String,
+}
+
+impl TokenPaths {
+    pub fn new(token: Token, colour: Colour) -> TokenPaths {
+        TokenPaths { token, colour, discs: String::new(), signs: String::new() }
+    }
+
+    /// Returns the marks of a single token.
+    pub fn one(token: Token, at: Point, colour: Colour) -> Vec<Mark> {
+        let (mut paths, mut marks) = (TokenPaths::new(token, colour), Vec::new());
+        paths.add(at);
+        paths.finish(&mut marks);
+        marks
+    }
+
+    pub fn add(&mut self, at: Point) {
+        draw(&mut self.discs, &[("M", at.x), (" ", at.y)], "h.01");
+        match self.token {
+            Token::Dot | Token::HollowDot => {}
+            Token::Ask => ASK.trace(&mut self.signs, at),
+            Token::Parcel => draw(&mut self.signs, &[("M", at.x - 3.5), (" ", at.y - 3.0)], "h7v6h-7z"),
+            Token::Yes => YES.trace(&mut self.signs, at),
+            Token::No => NO.trace(&mut self.signs, at),
+        }
+    }
+
+    pub fn finish(self, marks: &mut Vec<Mark>) {
+        let (diameter, is_hollow) =
+            (self.token.diameter(), !matches!(self.token, Token::Dot | Token::Ask | Token::Parcel));
+        let inside = is_hollow.then(|| Shape::path(self.discs.clone()).lined(Pen::new(Colour::Card, diameter - 4.0)));
+        marks.push(Shape::path(self.discs).named("token").lined(Pen::new(self.colour, diameter)).into());
+        marks.extend(inside.map(Mark::from));
+        if !self.signs.is_empty() {
+            let pen = Pen::new(if is_hollow { self.colour } else { Colour::On }, 1.9);
+            marks.push(Shape::path(self.signs).lined(pen).into());
+        }
+    }
+}

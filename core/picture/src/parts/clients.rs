@@ -1,0 +1,99 @@
+//! The clients: a card with the latest operation and with what the client has heard.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::kv_store::Outcome;
+use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::text::Text;
+
+use super::glyphs::{ASK, Glyph, NO, PAUSE, PERSON, WAIT, YES};
+use super::{Layer, Sheet};
+use crate::geometry::{Point, Rect, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::moment::ClientState;
+use crate::text;
+
+pub fn draw(sheet: &mut Sheet<'_>) {
+    let (moment, seating) = (sheet.moment, sheet.seating);
+    for (id, area) in &seating.clients {
+        let Some(client) = moment.clients.iter().find(|client| client.id == *id) else { continue };
+        let marks = card(sheet, client, area.width(), area.height());
+        sheet.solid.push(*area);
+        sheet.add(Layer::Clients, Group::new(Subject::Client(*id), point(area.left, area.centre().y), marks).into());
+        let route = client.asked.and_then(|server| seating.route(Place::Client(*id), Place::Server(server), false));
+        // A line from above the servers would cross the picture and its walls, so such a card names the server.
+        let has_line = seating.has_client_column && (client.verdict.is_none() || seating.ring == 0.0);
+        if let Some(route) = route.filter(|_| has_line) {
+            let pen = match client.verdict {
+                None => Pen::new(Colour::Edge, 1.5).dashed(1.0, 5.0),
+                Some(_) => Pen::new(Colour::Line, 1.5),
+            };
+            let mut path = String::new();
+            route.trace(&mut path);
+            sheet.add(Layer::Links, Shape::path(path).named("client-link").lined(pen).into());
+        }
+    }
+}
+
+/// Returns the sign for the state of a client's operation.
+fn sign(client: &ClientState<'_>) -> Option<Glyph> {
+    client.operation?;
+    Some(match client.verdict {
+        _ if client.is_paused => PAUSE,
+        _ if client.is_wronged => NO,
+        None => WAIT,
+        Some(Verdict::Unknown | Verdict::Expired | Verdict::Ok(Outcome::Expired)) => ASK,
+        Some(Verdict::Failed | Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken)) => NO,
+        Some(Verdict::Ok(_)) => YES,
+    })
+}
+
+/// Returns the marks of a card whose left edge has its middle at the origin.
+fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) -> Vec<Mark> {
+    let (view, is_tall) = (sheet.view, height > 40.0);
+    let is_lit = client.operation.is_some() && sheet.is_lit(&|mention| mention.names_client(client));
+    let (ground, ink) = match () {
+        () if client.is_wronged => (Colour::FaultTint, Colour::Fault),
+        () if is_lit => (Colour::Faint, Colour::Ink),
+        () => (Colour::Faint, Colour::Soft),
+    };
+    let (left, right, size) = if is_tall { (36.0, width - 8.0, 14.0) } else { (27.0, width - 8.0, view.smallest()) };
+    let (upper, lower) = if is_tall { (-11.0, 11.0) } else { (0.0, 0.0) };
+    let label =
+        |name, at: Point, words, font| Mark::from(Label::new(name, at, words, font, ink).anchored(Anchor::Start));
+    let name = client.id.to_string();
+    let after_name = left + Font::bold(size).width(&name) + 5.0;
+    let sign = sign(client).or(client.is_paused.then_some(PAUSE));
+    let before = if sign.is_some() { 16.0 } else { 0.0 };
+
+    // In one line, the answer takes its room first.
+    let heard = view.say(text::heard(client));
+    let room = right - before - if is_tall { left } else { after_name };
+    let font = Font { size: if is_tall { 17.0 } else { size }, is_bold: client.operation.is_some() };
+    let font = font.shrunk(&heard, room, view.smallest());
+    let heard = font.fit(heard, room);
+    let heard_at = point(if is_tall { left + before } else { right - font.width(&heard) }, lower);
+    let room = if is_tall { right } else { heard_at.x - before - 5.0 } - after_name;
+    let asked = client.operation.and_then(|operation| {
+        let server = client.asked.filter(|_| !sheet.seating.has_client_column);
+        let choices = [text::operation(operation), Text::verbatim(operation)].map(|words| view.say(words));
+        let with_server = server.map(|server| choices.clone().map(|words| alloc::format!("{words} → {server}")));
+        let mut all = with_server.into_iter().flatten().chain(choices.clone());
+        all.find(|words| Font::regular(size).width(words) <= room).or(choices.into_iter().next_back())
+    });
+    let asked = Font::regular(size).fit(asked.unwrap_or_default(), room);
+
+    let plate = Shape::plate(Rect::new(0.0, -height / 2.0, width, height / 2.0), if is_tall { 14.0 } else { 10.0 });
+    let mut marks = Vec::from([
+        plate.named("face").filled(ground).into(),
+        PERSON.filled(point(left / 2.0 + 1.0, 0.0), ink),
+        label("name", point(left, upper), name, Font::bold(size)),
+        label("ask", point(after_name, upper), asked, Font::regular(size)),
+        label("heard", heard_at, heard, font),
+    ]);
+    marks.extend(sign.map(|sign| sign.lined(heard_at.plus(-10.0, 0.0), ink, 1.7)));
+    marks
+}

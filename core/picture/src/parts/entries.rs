@@ -1,0 +1,105 @@
+//! One entry of a log. It is dashed while it is only stored, and filled once its server knows that it is committed.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_core::{Position, Term};
+use raft_sim_scenario::text::Text;
+
+use super::Sheet;
+use super::columns::Grid;
+use crate::geometry::{Point, Rect, bounded, path, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
+use crate::moment::Replaced;
+use crate::text;
+
+/// Returns the shape of an entry. A pale entry keeps its kind of line, so it is no third state.
+pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
+    let (strong, tint) = (Colour::Term(colour), Colour::Tint(colour));
+    let is_large = area.height() >= 40.0;
+    let plate = Shape::plate(area.grown(-0.75), (area.height().min(area.width()) / 5.0).min(8.0)).named("face");
+    let pen = Pen::new(strong, if is_lit && is_large { 2.0 } else { 1.3 }).pale(!is_lit);
+    match state {
+        EntryState::Committed => plate.filled(if is_lit { strong } else { tint }).lined(pen),
+        EntryState::Stored if is_large => plate.filled(Colour::Card).lined(pen.dashed(4.0, 5.0)),
+        EntryState::Stored => plate.filled(Colour::Card).lined(pen.dashed(2.5, 3.5)),
+        EntryState::Unsaved => plate.filled(Colour::Card).lined(pen.dashed(0.1, 5.0)),
+        EntryState::InSnapshot => plate.filled(Colour::Tint(0)).lined(Pen::new(Colour::Edge, 1.0)),
+    }
+}
+
+/// Returns an entry at a position. `caption` is its content, if the columns show that.
+pub fn entry(sheet: &Sheet<'_>, grid: &Grid, at: Position, caption: Text, state: EntryState, is_lit: bool) -> Group {
+    let ink = match (is_lit, state) {
+        (true, EntryState::Committed) => Colour::On,
+        (false, _) if !sheet.mentions.is_empty() => Colour::Soft,
+        _ => Colour::of(at.term),
+    };
+    let area = Rect::around(Point::default(), grid.width, grid.height);
+    let mut marks = Vec::with_capacity(3);
+    marks.push(plate(area, crate::marks::hue(at.term), state, is_lit).into());
+    let (room, small) = (grid.width - 5.0, Font::regular(sheet.view.smallest()));
+    let number = |room| small.fit(at.term.0.to_string(), room);
+    if !grid.shows_content() || caption.is_empty() {
+        let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(grid.width - 2.0));
+        marks.push(Label::new("num", Point::default(), term, small, ink).into());
+    } else if grid.height >= 34.0 {
+        let largest = if caption == text::NO_OP { 15.0 } else { bounded(grid.height * 0.37, 14.0, 19.0) };
+        let apart = bounded(grid.height * 0.2, 8.2, 10.5);
+        marks.push(content(sheet, caption, point(0.0, -apart), largest, room, ink, is_lit).into());
+        let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(room));
+        marks.push(Label::new("num", point(0.0, apart + 0.5), term, small, ink).into());
+    } else {
+        let term =
+            Label::new("num", point(room / 2.0 - 2.0, 0.0), number(room / 2.0), small, ink).anchored(Anchor::End);
+        let beside = small.width(&term.words) + 7.0;
+        marks.push(content(sheet, caption, point(-beside / 2.0, 0.0), small.size, room - beside, ink, true).into());
+        marks.push(term.into());
+    }
+    Group::new(Subject::Entry(at, state), point(grid.middle(at.index.0), 0.0), marks)
+}
+
+/// Returns `term 3` if it fits into a width.
+pub fn term_words(sheet: &Sheet<'_>, term: Term, room: f64) -> Option<String> {
+    let words = (room >= 36.0).then(|| sheet.view.say(text::term(term)))?;
+    (Font::regular(sheet.view.smallest()).width(&words) <= room).then_some(words)
+}
+
+/// Returns the content of an entry, as large and as bold as its room allows.
+fn content(sheet: &Sheet<'_>, caption: Text, at: Point, size: f64, room: f64, ink: Colour, is_lit: bool) -> Label {
+    let is_bold = is_lit && caption != text::NO_OP;
+    let words = sheet.view.say(caption);
+    let mut font = Font { size, is_bold }.shrunk(&words, room - 4.0, sheet.view.smallest());
+    font.is_bold &= font.width(&words) <= room;
+    Label::new("cmd", at, font.fit(words, room), font, ink)
+}
+
+/// Returns an entry that falls out of its log, struck out. `left` is the end of this log.
+pub fn replaced(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -> Option<Mark> {
+    let (pitch, small) = (sheet.seating.pitch, Font::regular(sheet.view.smallest()));
+    let width = (grid.right - left - 4.0).min(grid.width.max(84.0));
+    if width < 18.0 {
+        return None;
+    }
+    let (room, area) = (width - 6.0, Rect::around(Point::default(), width, grid.height));
+    let plate = Shape::plate(area, 6.0).named("face").filled(Colour::FaultTint).lined(Pen::new(Colour::Fault, 1.5));
+    let word = sheet.view.say(text::replaced(replaced.count));
+    let has_word = grid.height >= 34.0 && small.width(&word) <= room;
+    let y = if has_word { -bounded(grid.height * 0.2, 8.2, 10.5) } else { 0.0 };
+    let caption = replaced.payload.map(text::payload).filter(|caption| !caption.is_empty() && room >= 32.0);
+    let caption = caption.unwrap_or_else(|| replaced.at.term.into());
+    let size = if has_word { bounded(grid.height * 0.37, 14.0, 19.0) } else { small.size };
+    let content = content(sheet, caption, point(0.0, y), size, room, Colour::Fault, true);
+    let struck = content.area().grown(2.0);
+    let stroke = Shape::path(path(&[("M", struck.left), (" ", y), ("H", struck.right)], ""));
+    let mut marks = Vec::from([plate.into(), content.into(), stroke.lined(Pen::new(Colour::Fault, 1.2)).into()]);
+    if has_word {
+        marks.push(Label::new("", point(0.0, 0.5 - y), word, small, Colour::Fault).into());
+    }
+    // It falls as far as the next row allows.
+    let (depth, turn) = (bounded((pitch - grid.height) / 2.0 - 4.0, 0.0, 14.0), bounded(pitch / 8.0 - 2.0, 0.0, 9.0));
+    let at = point(left + 3.0 + width / 2.0, depth * replaced.fallen);
+    let group = Group::new(Subject::Replaced(replaced.at), at, marks);
+    Some(Group { turn: turn * (0.4 + 0.6 * replaced.fallen), ..group }.into())
+}

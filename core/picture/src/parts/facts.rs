@@ -1,0 +1,157 @@
+//! The facts of the cluster, which stand under the logs and never in a server's row: the copies of an entry, and the
+//! entries that are committed.
+
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Index, Payload, Position, Tally, Term};
+use raft_sim_scenario::text::Text;
+
+use super::columns::Grid;
+use super::glyphs::{self, MOST_PIPS};
+use super::{Layer, Line, Sheet};
+use crate::geometry::{Point, Rect, bounded, path, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::moment::{ServerState, Standing};
+use crate::seating::Island;
+use crate::text;
+
+/// The width of a pip.
+const PIP: f64 = 13.0;
+
+/// Counts the copies of one entry under each island.
+pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
+    let (moment, seating) = (sheet.moment, sheet.seating);
+    if !sheet.view.has_facts || moment.history.is_none() {
+        return;
+    }
+    if let Some(((_, entry), island)) = moment.lost().last().zip(seating.islands.last()) {
+        let (font, words) = (Font::bold(sheet.view.smallest()), sheet.view.say(text::lost(text::caption(entry))));
+        let at = point(grid.right, island.rows_bottom + island.foot - 13.0);
+        let label = Label::new("lost", at, font.fit(words, grid.right - 12.0), font, Colour::Fault);
+        sheet.offer(Layer::Facts, label.anchored(Anchor::End));
+    }
+    let mut counted = Vec::new();
+    let led = |has_leader: bool| {
+        seating.islands.iter().filter(move |it| guide(moment, it).is_some_and(ServerState::leads) == has_leader)
+    };
+    for island in led(true).chain(led(false)) {
+        let Some((holder, at, entry)) = worth_counting(sheet, grid, island) else { continue };
+        let Some(members) = holder.members.or(moment.members).filter(|_| !counted.contains(&at)) else { continue };
+        counted.push(at);
+        let (copies, standing) = moment.standing(members, at.index, entry);
+        draw_count(sheet, grid, island, at, Count { caption: text::caption(entry), copies, standing });
+    }
+}
+
+/// Returns the server of an island whose log matters most: its leader, or the one with the latest log.
+fn guide<'m>(moment: &'m crate::Moment<'m>, island: &Island) -> Option<&'m ServerState<'m>> {
+    let servers = island.servers.iter().filter_map(|id| moment.server(*id));
+    servers.max_by_key(|server| (server.leads().then_some(server.term), server.last()))
+}
+
+/// Returns the entry whose copies are counted in an island, with a server that has it: an entry that the sentence
+/// names, or the first one that is not committed, or the latest write.
+fn worth_counting<'s>(
+    sheet: &Sheet<'s>,
+    grid: &Grid,
+    island: &Island,
+) -> Option<(&'s ServerState<'s>, Position, &'s Entry)> {
+    let (moment, guide) = (sheet.moment, guide(sheet.moment, island)?);
+    let mut best = None;
+    let others = island.servers.iter().filter_map(|id| moment.server(*id)).filter(|_| !sheet.mentions.is_empty());
+    for server in [guide].into_iter().chain(others) {
+        for index in grid.columns.first..=grid.last_shown() {
+            let Some(entry) = server.entry(index).filter(|entry| entry.term > Term(0)) else { continue };
+            let at = Position { term: entry.term, index: Index(index) };
+            let is_named = sheet.mentions.iter().any(|mention| mention.names_entry(at, &text::caption(entry)));
+            let (is_open, is_write) = (!moment.is_committed(at.index, entry), entry.payload != Payload::Noop);
+            let is_guide = server.id == guide.id;
+            let rank = (is_named, is_guide, is_open, is_write, if is_open { u64::MAX - index } else { index });
+            let is_worth = is_named || (is_guide && (is_open || (is_write && index == server.last().index.0)));
+            if is_worth && best.is_none_or(|(known, _)| known < rank) {
+                best = Some((rank, (server, at, entry)));
+            }
+        }
+    }
+    best.map(|(_, found)| found)
+}
+
+/// The copies of an entry.
+struct Count {
+    caption: Text,
+    copies: Tally,
+    standing: Standing,
+}
+
+fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count) {
+    let (view, x, size) = (sheet.view, grid.middle(at.index.0), sheet.view.smallest());
+    let word = |name, words, font: Font, colour| Label::new(name, Point::default(), words, font, colour);
+    let mut line = Line::default();
+    let caption = Font::bold(size).fit(view.say(count.caption), 64.0);
+    line.add_text(0.0, word("cmd", caption, Font::bold(size), Colour::of(at.term)));
+    if count.copies.of <= MOST_PIPS {
+        let step = PIP.min(66.0 / count.copies.of as f64);
+        let centre = line.make_room(4.0, glyphs::pips_width(count.copies, step));
+        glyphs::add_pips(&mut line.marks, centre, count.copies, step, Colour::of(at.term));
+    } else {
+        line.add_text(6.0, word("copies", view.say(text::tally(count.copies)), Font::regular(size), Colour::Ink));
+    }
+    let standing = view.say(text::standing(count.standing, count.copies));
+    let standing = word("standing", standing, Font::bold(size), Colour::Ink);
+    let is_in_column = grid.step >= 120.0 && island.foot > 40.0 && line.width <= grid.step;
+    let (left, y) = if is_in_column {
+        line.marks.push(Label { at: point(line.width / 2.0, 21.0), ..standing }.into());
+        (x - line.width / 2.0, island.rows_bottom + 10.0)
+    } else {
+        line.add_text(7.0, standing);
+        let left = bounded(x - line.width / 2.0, 6.0, sheet.seating.width - 8.0 - line.width);
+        (left, island.rows_bottom + island.foot - 13.0)
+    };
+    let area = match is_in_column {
+        true => Rect::around(point(x, y + 11.0), grid.step - 6.0, 38.0),
+        false => Rect::new(left, y - 8.0, left + line.width, y + 8.0),
+    };
+    if !sheet.claim(area) {
+        return;
+    }
+    let top = if island.top == 0.0 { island.rows_top - 23.0 } else { island.rows_top };
+    let bottom = if is_in_column { area.bottom + 3.0 } else { y - 9.0 };
+    let band =
+        Shape::plate(Rect::new(x - grid.step / 2.0, top, x + grid.step / 2.0, bottom), grid.step.min(60.0) / 5.0);
+    sheet.add(Layer::Ground, band.named("counted").filled(Colour::Faint).into());
+    sheet.add(Layer::Facts, Group::new(Subject::Count(at), point(left, y), line.marks).into());
+}
+
+/// Draws the bracket under the entries that are committed in the cluster.
+pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
+    let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
+    let Some(history) = moment.history.filter(|_| view.has_facts) else { return };
+    let last = moment.lost().next().map_or(history.committed(), |(lost, _)| lost.index.previous());
+    let Some(entry) = history.committed_entry(last) else { return };
+    // Of the islands that have these entries, it stands under the one with the most copies.
+    let copies = |island: &&Island| {
+        island.servers.iter().filter_map(|id| moment.server(*id)).filter(|it| moment.has(it, last, entry)).count()
+    };
+    let Some(island) = seating.islands.iter().max_by_key(copies).filter(|island| copies(island) > 0) else { return };
+    let (y, margin) = (island.rows_bottom + 5.0, (grid.step - grid.width) / 2.0);
+    let (left, mut right) = (grid.left + margin, grid.edge(last.0) - margin);
+    // A count in the last column says the same.
+    if grid.shows(last.0) && !sheet.is_free(Rect::around(point(grid.middle(last.0), y), 2.0, 2.0)) {
+        right = grid.edge(last.0 - 1) - margin;
+    }
+    if right <= left || !sheet.is_free(Rect::new(left, y - 1.0, right - 8.0, y)) {
+        return;
+    }
+    let (font, middle) = (Font::regular(view.smallest()), (left + right) / 2.0);
+    let places = [text::IN_CLUSTER, text::COMMITTED].into_iter().flat_map(|words| {
+        let words = view.say(words);
+        let half = font.width(&words) / 2.0;
+        let places = [middle.min(seating.width - 6.0 - half), right - 4.0 - half, left + half];
+        places.map(|x| Label::new("", point(x, y + 11.0), words.clone(), font, Colour::Soft))
+    });
+    let Some(label) = places.into_iter().find(|label| sheet.claim(label.area())) else { return };
+    let bracket = Shape::path(path(&[("M", left), (" ", y - 4.0), ("v4H", right)], "v-4"));
+    let marks: Vec<Mark> = Vec::from([bracket.lined(Pen::new(Colour::Soft, 1.2)).into(), label.into()]);
+    sheet.add(Layer::Facts, Group::new(Subject::Committed(last), Point::default(), marks).into());
+}

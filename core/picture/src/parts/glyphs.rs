@@ -1,0 +1,76 @@
+//! Small signs without letters.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::Tally;
+
+use crate::geometry::{Point, Rect, circle, draw, path};
+use crate::marks::{Colour, Mark, Pen, Shape};
+
+/// A sign of about 12 px, as the steps of a path that starts at its centre.
+#[derive(Clone, Copy)]
+pub struct Glyph(&'static str);
+
+pub const YES: Glyph = Glyph("m-4.5 .5l3 3l6-7");
+pub const NO: Glyph = Glyph("m-3.7-3.7l7.4 7.4m0-7.4l-7.4 7.4");
+pub const LARGE_NO: Glyph = Glyph("m-6-6l12 12m0-12l-12 12");
+pub const ASK: Glyph = Glyph("m-3-2.6c0-3.6 6-3.6 6 0c0 2-3 2-3 4.2m0 3.4h.01");
+pub const PAUSE: Glyph = Glyph("m-2.5-4v8m5-8v8");
+pub const WAIT: Glyph = Glyph("m-4-5.5h8l-8 11h8z");
+pub const MORE: Glyph = Glyph("m-2-4l4 4l-4 4");
+pub const CROWN: Glyph = Glyph("m-6 4.5v-8l3.3 3.2l2.7-4.7l2.7 4.7l3.3-3.2v8z");
+pub const PERSON: Glyph = Glyph("m-7 8.5a7 7 0 0 1 14 0zm3.2-12.7a3.8 3.8 0 1 0 7.6 0a3.8 3.8 0 1 0-7.6 0z");
+
+impl Glyph {
+    /// Adds the sign to a path.
+    pub fn trace(self, path: &mut String, at: Point) {
+        draw(path, &[("M", at.x), (" ", at.y)], self.0);
+    }
+
+    fn shape(self, at: Point) -> Shape {
+        Shape::path(path(&[("M", at.x), (" ", at.y)], self.0))
+    }
+
+    /// Returns the sign as a line.
+    pub fn lined(self, at: Point, colour: Colour, width: f64) -> Mark {
+        self.shape(at).lined(Pen::new(colour, width)).into()
+    }
+
+    /// Returns the sign as an area.
+    pub fn filled(self, at: Point, colour: Colour) -> Mark {
+        self.shape(at).filled(colour).into()
+    }
+}
+
+/// Adds the sign of a fault: a cross in a red disc.
+pub fn add_fault(marks: &mut Vec<Mark>, at: Point) {
+    let disc = Shape::plate(Rect::around(at, 18.0, 18.0), 9.0).named("fault");
+    marks.push(disc.filled(Colour::Fault).lined(Pen::new(Colour::Card, 2.0)).into());
+    marks.push(NO.lined(at, Colour::On, 1.8));
+}
+
+/// The greatest number of voters that have pips.
+pub const MOST_PIPS: usize = 7;
+
+/// Returns the width of the pips of a count, if one pip has this width.
+pub fn pips_width(count: Tally, step: f64) -> f64 {
+    count.of as f64 * step + 4.0
+}
+
+/// Adds one pip for each voter around a centre: those that agree are filled, and a stroke follows the majority.
+pub fn add_pips(marks: &mut Vec<Mark>, centre: Point, count: Tally, step: f64, colour: Colour) {
+    let start = centre.plus(-pips_width(count, step) / 2.0, 0.0);
+    let (mut filled, mut empty) = (String::new(), String::new());
+    for n in 0..count.of {
+        let at = start.plus((n as f64 + 0.5) * step + if n >= count.need { 4.0 } else { 0.0 }, 0.0);
+        circle(if n < count.have { &mut filled } else { &mut empty }, at, step * 0.36);
+    }
+    marks.push(Shape::path(filled).named("pips").filled(colour).lined(Pen::new(colour, 1.2)).into());
+    marks.push(Shape::path(empty).named("missing-pips").filled(Colour::Card).lined(Pen::new(Colour::Edge, 1.2)).into());
+    if count.need < count.of {
+        let top = start.plus(count.need as f64 * step + 2.0, -step * 0.55);
+        let stroke = path(&[("M", top.x), (" ", top.y), ("v", step * 1.1)], "");
+        marks.push(Shape::path(stroke).lined(Pen::new(Colour::Ink, 1.0)).into());
+    }
+}

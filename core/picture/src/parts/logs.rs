@@ -1,0 +1,208 @@
+//! The logs: the headings of the columns, and a row for each server with what this server has and knows.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_core::{Index, Log, Position, Term};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::Protocol;
+use raft_sim_scenario::text::Text;
+
+use super::columns::Grid;
+use super::glyphs::MORE;
+use super::{Layer, Sheet, entries};
+use crate::geometry::{Point, Rect, draw as add_steps, path, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
+use crate::moment::ServerState;
+use crate::text;
+
+/// The greatest number of stripes in the folded part of a log.
+const MOST_STRIPES: usize = 10;
+
+pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
+    let (moment, seating) = (sheet.moment, sheet.seating);
+    for island in &seating.islands {
+        sheet.taken.push(Rect::new(grid.left, island.rows_top + 1.0, grid.right, island.rows_bottom - 1.0));
+    }
+    draw_headings(sheet, grid);
+    for (server, seat) in moment.servers.iter().zip(&seating.servers) {
+        let row = Group::new(Subject::Log(server.id), point(0.0, seat.at.y), row(sheet, grid, server));
+        sheet.add(Layer::Logs, row.into());
+    }
+}
+
+fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
+    let (view, font, columns) = (sheet.view, Font::regular(sheet.view.smallest()), grid.columns);
+    let y = sheet.seating.islands.first().map_or(0.0, |island| island.rows_top) - 12.0;
+    let mut headings = Vec::new();
+    let mut add = |name, x, words: String| headings.push(Label::new(name, point(x, y), words, font, Colour::Soft));
+    if columns.last == 0 && sheet.moment.servers.iter().any(|server| server.log.is_some()) {
+        let words = font.fit(view.say(text::EMPTY_LOG), grid.right - grid.left);
+        add("", grid.left + font.width(&words) / 2.0, words);
+    }
+    let last = columns.last.min(grid.last_shown());
+    let heading = |index: u64| {
+        let note = view.column_notes.iter().find(|(noted, _)| *noted == index);
+        match note {
+            Some((_, note)) if grid.step >= 88.0 => alloc::format!("{index}: {note}"),
+            Some((_, note)) => note.clone(),
+            None if index == 1 && grid.step >= 52.0 => view.say(text::entry(1)),
+            None => index.to_string(),
+        }
+    };
+    // Long numbers stand above every second or third column.
+    let widest = (columns.first..=last).map(|index| font.width(&heading(index))).fold(0.0, f64::max);
+    let every =
+        if columns.first == 1 && view.column_notes.is_empty() { 1 } else { ((widest + 3.0) / grid.step) as u64 + 1 };
+    let mut free = grid.left + grid.fold;
+    for index in (columns.first..=last).filter(|index| (index - columns.first).is_multiple_of(every)) {
+        let words = heading(index);
+        let half = font.width(&words) / 2.0;
+        if grid.middle(index) + half <= sheet.seating.width - 2.0 {
+            free = free.min(grid.middle(index) - half);
+            add("col", grid.middle(index), words);
+        }
+    }
+    let folded = [view.say(text::entries(1, columns.first - 1)), text::range(1, columns.first - 1)];
+    if let Some(words) = folded.into_iter().find(|words| grid.fold > 0.0 && grid.left + font.width(words) + 6.0 <= free)
+    {
+        add("", grid.left + font.width(&words) / 2.0, words);
+    }
+    sheet.taken.push(Rect::new(grid.left - 4.0, y - 8.0, grid.right, y + 8.0));
+    sheet.add(Layer::Facts, Group::part("headings", headings.into_iter().map(Mark::from).collect()).into());
+}
+
+/// Returns the marks of a log, whose middle line is at the height 0.
+fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
+    let (last, font) = (server.last().index.0, Font::regular(sheet.view.smallest()));
+    let half = sheet.seating.pitch / 2.0 - 1.0;
+    let hit = Shape::plate(Rect::new(grid.left - 2.0, -half, grid.right + 2.0, half), 8.0).named("hit");
+    let mut signs = Vec::new();
+    let mut end = grid.edge(last);
+    let words = match server.log {
+        None => Some(Text::from(text::NO_LOG)),
+        Some(_) => (last > 0 && last + 1 < grid.columns.first).then(|| text::ends_at(last)),
+    };
+    if let Some(words) = words.filter(|_| server.replaced.is_none()) {
+        let words = font.fit(sheet.view.say(words), grid.right - end - 8.0);
+        let label = Label::new("end", point(end + 8.0, 0.0), words, font, Colour::Soft).anchored(Anchor::Start);
+        end = label.area().right;
+        signs.push(label.into());
+    }
+    if last > grid.last_shown() {
+        signs.push(MORE.lined(point(end + 5.0, 0.0), Colour::Soft, 1.8));
+    } else if let Some(replaced) = &server.replaced {
+        signs.extend(entries::replaced(sheet, grid, replaced, end));
+    } else {
+        let guide = Shape::path(path(&[("M", (end + 6.0).min(grid.right)), (" 0H", grid.right)], ""));
+        signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
+    }
+    signs.extend(progress(sheet, grid, server));
+    Vec::from([
+        hit.into(),
+        Group::part("fold", server.log.map(|log| fold(sheet, grid, server, log)).unwrap_or_default()).into(),
+        Group::part("cells", cells(sheet, grid, server)).into(),
+        Group::part("signs-of-log", signs).into(),
+    ])
+}
+
+fn state(server: &ServerState<'_>, index: Index, term: Term) -> EntryState {
+    match () {
+        () if term == Term(0) || index > server.durable.max(server.commit) => EntryState::Unsaved,
+        () if index <= server.commit => EntryState::Committed,
+        () => EntryState::Stored,
+    }
+}
+
+fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
+    let needs_caption = grid.shows_content() || !sheet.mentions.is_empty();
+    let cell = |index: u64| {
+        let entry = server.entry(index)?;
+        let at = Position { term: entry.term, index: Index(index) };
+        let caption = if needs_caption { text::caption(entry) } else { Text::default() };
+        let is_lit = match sheet.mentions {
+            // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
+            [] => at.index >= server.commit && server.condition != Condition::Down,
+            mentions => mentions.iter().any(|mention| mention.names_entry(at, &caption)),
+        };
+        Some(entries::entry(sheet, grid, at, caption, state(server, at.index, at.term), is_lit).into())
+    };
+    (grid.columns.first..=grid.last_shown()).filter_map(cell).collect()
+}
+
+/// Returns the snapshot of a log, and its folded entries as one stripe for each term.
+fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> Vec<Mark> {
+    let (view, font, base) = (sheet.view, Font::regular(sheet.view.smallest()), log.base());
+    let half = if grid.fold > 0.0 { (grid.height / 2.0).min(11.0) } else { grid.height / 2.0 };
+    let area = |after: u64, last: u64| {
+        let left = grid.edge(after) + 1.0;
+        Rect::new(left, -half, (grid.edge(last) - 1.0).max(left + 2.0), half)
+    };
+    let fitting = |area: Rect, choices: [String; 2], colour| {
+        let words = choices.into_iter().find(|words| !words.is_empty() && font.width(words) + 5.0 <= area.width());
+        words.map(|words| Mark::from(Label::new("", area.centre(), words, font, colour)))
+    };
+    let mut marks = Vec::new();
+    if base.index > Index(0) {
+        let area = area(0, base.index.0);
+        let mut block = Vec::from([entries::plate(area, 0, EntryState::InSnapshot, false).into()]);
+        if server.has_snapshot {
+            block.extend(fitting(area, [view.say(text::snapshot(base.index)), view.say(text::SNAPSHOT)], Colour::Ink));
+        }
+        let subject =
+            if server.has_snapshot { Subject::Entry(base, EntryState::InSnapshot) } else { Subject::Part("") };
+        marks.push(Group::new(subject, Point::default(), block).into());
+    }
+    let (mut after, end) = (base.index.0, log.last_index().0.min(grid.columns.first - 1));
+    let is_ordered =
+        sheet.moment.protocol == Protocol::Raft && sheet.moment.history.is_none_or(|it| it.violations().is_empty());
+    while after < end {
+        let limit = if after < server.commit.0 { end.min(server.commit.0) } else { end };
+        let term = log.term(Index(after + 1)).filter(|_| is_ordered && marks.len() < MOST_STRIPES);
+        let last = term.map_or(limit, |term| last_of_term(log, term, after + 1, limit));
+        let (area, colour) = (area(after, last), term.map_or(0, hue));
+        marks.push(entries::plate(area, colour, state(server, Index(last), Term(1)), false).into());
+        if let Some(term) = term {
+            let words = entries::term_words(sheet, term, area.width() - 5.0).unwrap_or_default();
+            marks.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
+        }
+        after = last;
+    }
+    marks
+}
+
+/// Returns the last index in a range that has the term of its first one. The terms of the log must not decrease.
+fn last_of_term(log: &Log, term: Term, mut first: u64, mut last: u64) -> u64 {
+    while first < last {
+        let middle = last - (last - first) / 2;
+        if log.term(Index(middle)) == Some(term) { first = middle } else { last = middle - 1 }
+    }
+    first
+}
+
+/// Returns what the leader believes about a log, in the leader's colour: a bracket after `matchIndex`, and an arrowhead
+/// before `nextIndex`.
+fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<Mark> {
+    let (next, matched) = server.progress.filter(|_| sheet.view.has_progress)?;
+    let mut path = String::new();
+    if grid.shows(matched.0) {
+        trace_match(&mut path, point(grid.edge(matched.0), 0.0), grid.height / 2.0);
+    }
+    if grid.shows(next.0) || grid.shows(next.0.saturating_sub(1)) {
+        let x = if grid.shows(next.0) { grid.edge(next.0) - grid.step } else { grid.edge(next.0) };
+        let is_free = next > server.last().index && server.replaced.is_none();
+        trace_next(&mut path, point(x, if is_free { 0.0 } else { -grid.height / 2.0 }));
+    }
+    Some(Shape::path(path).named("next").lined(Pen::new(Colour::of(sheet.moment.leader()?.term), 1.6)).into())
+}
+
+/// Adds the sign for `matchIndex` to a path.
+pub fn trace_match(path: &mut String, at: Point, half: f64) {
+    add_steps(path, &[("M", at.x - 3.0), (" ", at.y - half - 1.0), ("h3v", 2.0 * half + 2.0)], "h-3");
+}
+
+/// Adds the sign for `nextIndex` to a path.
+pub fn trace_next(path: &mut String, at: Point) {
+    add_steps(path, &[("M", at.x + 4.0), (" ", at.y - 3.5)], "l5 3.5l-5 3.5z");
+}

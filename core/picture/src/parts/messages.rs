@@ -1,0 +1,309 @@
+//! The messages on their curves. Each says as much as the free room around it allows, and none covers a server.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::Position;
+use raft_sim_engine::world::network::Place;
+
+use super::capsules::{Capsule, Detail, Token, TokenPaths};
+use super::{Layer, Sheet, glyphs};
+use crate::geometry::{Curve, Point, Rect, bounded, mix, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::mentions::Mention;
+use crate::moment::{Load, MessageState};
+use crate::seating::WALL;
+use crate::text;
+
+/// The number of messages above which single ones cannot be followed, so that they have no words and no trails.
+const CROWD: usize = 48;
+
+/// The number of messages above which only one of those at the same place is drawn.
+const OVERLAPPING: usize = 400;
+
+/// The share of its curve at which a message is lost, unless a wall stops it.
+const LOST_AT: f64 = 0.6;
+
+/// The width of a lane below which messages have no names.
+const NAMED_LANE: f64 = 130.0;
+
+/// Draws the messages, and returns the area of each.
+pub fn draw(sheet: &mut Sheet<'_>) -> Vec<(u64, Rect)> {
+    let (moment, seating) = (sheet.moment, sheet.seating);
+    let is_crowd = moment.messages.len() > CROWD;
+    let has_names =
+        !is_crowd && if seating.ring > 0.5 { seating.oval.width() >= 200.0 } else { seating.lane >= NAMED_LANE };
+    if !has_names {
+        draw_names_above(sheet);
+    }
+    let mut traffic = Traffic { is_crowd, has_names, ..Traffic::default() };
+    let mut areas = Vec::with_capacity(moment.messages.len());
+    // The latest messages take their room first, because a sentence is about them.
+    for message in moment.messages.iter().rev() {
+        areas.extend(traffic.add(sheet, message).map(|area| (message.id, area)));
+    }
+    areas.reverse();
+    traffic.finish(sheet);
+    draw_pointed(sheet, &areas);
+    areas
+}
+
+/// Writes the names of the messages above the lane, where they do not fit on the messages.
+fn draw_names_above(sheet: &mut Sheet<'_>) {
+    let telling = sheet.moment.messages.iter().filter(|it| !it.is_routine && !text::request(it.kind).is_empty());
+    let Some(latest) = telling.clone().rfind(|message| !message.is_reply()).or(telling.clone().next_back()) else {
+        return;
+    };
+    let name = match latest.body {
+        None if latest.is_reply() => text::replies(text::request(latest.kind).into()),
+        _ => text::message(latest),
+    };
+    let (font, top) =
+        (Font::regular(sheet.view.smallest()), sheet.seating.islands.first().map_or(0.0, |it| it.rows_top));
+    let y = if sheet.seating.ring > 0.5 { top + 4.0 } else { top - 12.0 };
+    for words in [text::in_flight(name.clone()), name] {
+        let label = Label::new("in-flight", point(12.0, y), sheet.view.say(words), font, Colour::Soft);
+        if sheet.offer(Layer::Messages, label.anchored(Anchor::Start)) {
+            break;
+        }
+    }
+}
+
+/// The marks of all messages.
+#[derive(Default)]
+struct Traffic {
+    is_crowd: bool,
+    has_names: bool,
+    /// For each colour and for routine or not: the curves behind the messages, and those ahead.
+    trails: Vec<((Colour, bool), String, String)>,
+    tokens: Vec<TokenPaths>,
+    /// The crosses of lost messages, and the lines around held ones.
+    signs: Vec<Mark>,
+    capsules: Vec<Mark>,
+    /// The senders and kinds of the messages that have their name.
+    named: Vec<(Place, raft_sim_scenario::MessageKind)>,
+    /// One bit for each small square of the picture that has a token, if there are very many.
+    squares: Vec<u64>,
+}
+
+impl Traffic {
+    fn add(&mut self, sheet: &mut Sheet<'_>, message: &MessageState<'_>) -> Option<Rect> {
+        let mut route = sheet.seating.route(message.from, message.to, message.is_reply())?;
+        if message.is_lost {
+            route = route.split(wall(sheet, message).map_or(LOST_AT, |y| route.share_at_height(y))).0;
+        }
+        let is_lit = is_lit(sheet, message);
+        let colour = if is_lit { Colour::of(message.term) } else { Colour::Edge };
+        let mut share = message.share;
+        let capsule = if self.is_crowd { None } else { self.add_capsule(sheet, message, route, &mut share, is_lit) };
+        let area = match capsule {
+            Some(area) => area,
+            None => self.add_token(sheet, message, route, &mut share, colour)?,
+        };
+        if self.is_crowd {
+            return Some(area);
+        }
+        self.add_trail(route, share, (colour, message.is_routine || !is_lit), !message.is_lost);
+        let end = Rect::around(route.at(1.0), 18.0, 18.0);
+        if message.is_lost && !sheet.solid.iter().any(|solid| solid.overlaps(end)) {
+            glyphs::add_fault(&mut self.signs, end.centre());
+        }
+        if message.is_held {
+            self.signs.push(around(area, "held", Pen::new(Colour::Ink, 1.4).dashed(2.5, 3.5)));
+        }
+        Some(area)
+    }
+
+    /// Adds the largest capsule that finds free room near the message's place.
+    fn add_capsule(
+        &mut self,
+        sheet: &mut Sheet<'_>,
+        message: &MessageState<'_>,
+        route: Curve,
+        share: &mut f64,
+        is_lit: bool,
+    ) -> Option<Rect> {
+        let is_ring = sheet.seating.ring > 0.5;
+        let is_first = !self.named.contains(&(message.from, message.kind));
+        let has_name = self.has_names
+            && match message.is_routine {
+                true => {
+                    is_first && !message.is_reply() && sheet.view.mentions.iter().any(|it| it.names_message(message))
+                }
+                false => is_lit && (is_ring || is_first),
+            };
+        let details = [(Detail::Name, has_name), (Detail::Load, self.has_names), (Detail::Brief, true)];
+        let colour = if is_lit { Colour::of(message.term) } else { Colour::Soft };
+        for (detail, _) in details.into_iter().filter(|(_, is_allowed)| *is_allowed) {
+            let Some(capsule) = Capsule::of(sheet, message, detail, colour) else { continue };
+            let place = |share: f64| {
+                let at = route.at(share);
+                // In rows, a capsule grows to the left, where no server is.
+                let server = sheet.seating.servers.first().map_or(f64::MAX, |seat| sheet.seating.body(seat).left);
+                let right = if is_ring { sheet.seating.width } else { server } - 3.0;
+                let x = bounded(at.x, 3.0 + capsule.width / 2.0, right - capsule.width / 2.0);
+                Rect::around(point(x, at.y), capsule.width, capsule.height)
+            };
+            let Some(free) = shares(message, *share).find(|share| sheet.is_free(place(*share))) else { continue };
+            let area = place(free);
+            *share = free;
+            sheet.taken.push(area);
+            let at = point(area.left, area.centre().y);
+            self.capsules.push(Group::new(Subject::Message(message.id), at, capsule.marks).into());
+            if detail == Detail::Name {
+                self.named.push((message.from, message.kind));
+            }
+            return Some(area);
+        }
+        None
+    }
+
+    fn add_token(
+        &mut self,
+        sheet: &Sheet<'_>,
+        message: &MessageState<'_>,
+        route: Curve,
+        share: &mut f64,
+        colour: Colour,
+    ) -> Option<Rect> {
+        let token = Token::of(message, self.is_crowd);
+        let place = |share: f64| Rect::around(route.at(share), token.diameter(), token.diameter());
+        let is_in_lane = sheet.seating.ring == 0.0 && message.from.server().and(message.to.server()).is_some();
+        let area = if is_in_lane && self.is_crowd && token.diameter() <= 10.0 {
+            // The lane has no servers, and its curves end a dot's radius before them.
+            place(*share)
+        } else {
+            let is_clear = |area: Rect| !sheet.solid.iter().any(|solid| solid.overlaps(area));
+            let is_alone = |area: Rect| !message.is_held || self.is_crowd || sheet.is_free(area);
+            let found = shares(message, *share).find(|share| is_clear(place(*share)) && is_alone(place(*share)));
+            *share = found.unwrap_or(*share);
+            if found.is_some() { place(*share) } else { beside_solids(sheet, place(*share))? }
+        };
+        if sheet.moment.messages.len() <= OVERLAPPING || self.is_first_at(area.centre(), sheet.seating.width) {
+            let known = self.tokens.iter().position(|paths| (paths.token, paths.colour) == (token, colour));
+            let n = known.unwrap_or_else(|| {
+                self.tokens.push(TokenPaths::new(token, colour));
+                self.tokens.len() - 1
+            });
+            self.tokens[n].add(area.centre());
+        }
+        Some(area)
+    }
+
+    /// Returns true for the first token in a square of 3 px.
+    fn is_first_at(&mut self, at: Point, width: f64) -> bool {
+        let square = (at.y / 3.0) as usize * (width / 3.0) as usize + (at.x / 3.0) as usize;
+        let (word, bit) = (square / 64, 1 << (square % 64));
+        self.squares.resize(self.squares.len().max(word + 1), 0);
+        let is_first = self.squares[word] & bit == 0;
+        self.squares[word] |= bit;
+        is_first
+    }
+
+    fn add_trail(&mut self, route: Curve, share: f64, style: (Colour, bool), has_tip: bool) {
+        let n = self.trails.iter().position(|(known, ..)| *known == style).unwrap_or_else(|| {
+            self.trails.push((style, String::new(), String::new()));
+            self.trails.len() - 1
+        });
+        let (_, behind, ahead) = &mut self.trails[n];
+        // Of a routine message, only the thin line is drawn.
+        let (passed, rest) = route.split(if style.1 { 0.0 } else { share });
+        if !style.1 {
+            passed.trace(behind);
+        }
+        rest.trace(ahead);
+        if has_tip {
+            route.trace_tip(ahead);
+        }
+    }
+
+    fn finish(self, sheet: &mut Sheet<'_>) {
+        let thick = if sheet.seating.is_round { 2.5 } else { 1.8 };
+        let mut trails = Vec::new();
+        for ((colour, _), behind, ahead) in self.trails {
+            trails.push(Shape::path(ahead).named("trail").lined(Pen::new(colour, 1.2).pale(true)).into());
+            trails.push(Shape::path(behind).named("trail").lined(Pen::new(colour, thick)).into());
+        }
+        sheet.add(Layer::Links, Group::part("", trails).into());
+        let mut tokens = Vec::new();
+        self.tokens.into_iter().for_each(|paths| paths.finish(&mut tokens));
+        for (n, marks) in [tokens, self.signs, self.capsules].into_iter().enumerate() {
+            sheet.layers[Layer::Messages as usize].insert(n, Group::part("", marks).into());
+        }
+    }
+}
+
+/// Returns the shares of its curve at which a message can stand, the best one first. It steps away from the server at
+/// either end, and a held message also from other ones.
+fn shares(message: &MessageState<'_>, share: f64) -> impl Iterator<Item = f64> {
+    let (steps, target) = if message.is_held { (12_u8, 0.8) } else { (8, 0.5) };
+    let reach = if message.is_held { 1.0 } else { (0.24 / (share - target).abs().max(0.01)).min(1.0) };
+    (0..=steps).map(move |step| mix(share, target, reach * f64::from(step) / f64::from(steps)))
+}
+
+/// Returns the nearest place beside the server or client that an area covers.
+fn beside_solids(sheet: &Sheet<'_>, area: Rect) -> Option<Rect> {
+    let Some(solid) = sheet.solid.iter().find(|solid| solid.overlaps(area)) else { return Some(area) };
+    let (up, down) = (point(0.0, solid.top - area.bottom), point(0.0, solid.bottom - area.top));
+    let (left, right) = (point(solid.left - area.right, 0.0), point(solid.right - area.left, 0.0));
+    let is_clear = |by: &Point| !sheet.solid.iter().any(|solid| solid.overlaps(area.moved(*by).grown(-0.1)));
+    let nearest = [up, down, left, right].into_iter().filter(is_clear).min_by_key(|by| (by.x + by.y).abs() as u32)?;
+    Some(area.moved(nearest))
+}
+
+/// Returns the height of the first wall on a message's way.
+fn wall(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<f64> {
+    let island = |place: Place| Some(sheet.seating.seat(place.server()?)?.island);
+    let (from, to) = (island(message.from)?, island(message.to)?);
+    let own = sheet.seating.islands.get(from).filter(|_| from != to)?;
+    Some(if from < to { own.bottom + WALL / 2.0 } else { own.top - WALL / 2.0 })
+}
+
+/// Returns true if the sentence names a message, an entry in it, or one of its ends.
+fn is_lit(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
+    sheet.is_lit(&|mention| {
+        let is_end = |place| match place {
+            Place::Server(id) => sheet.moment.server(id).is_some_and(|server| mention.names_server(server)),
+            Place::Client(id) => *mention == Mention::Client(id) || *mention == Mention::Clients,
+        };
+        let carries = match message.load {
+            Load::Entries(first, entries) => entries.iter().zip(first.0..).take(8).any(|(entry, index)| {
+                let at = Position { term: entry.term, index: raft_core::Index(index) };
+                matches!(mention, Mention::Value(_) | Mention::Entries(..))
+                    && mention.names_entry(at, &text::caption(entry))
+            }),
+            _ => false,
+        };
+        mention.names_message(message) || carries || !message.is_routine && (is_end(message.from) || is_end(message.to))
+    })
+}
+
+/// Returns a line around a message.
+fn around(area: Rect, name: &'static str, pen: Pen) -> Mark {
+    Shape::plate(area.grown(3.5), area.height() / 2.0 + 3.5).named(name).lined(pen).into()
+}
+
+/// Draws the lines around the messages that the reader points at, and the notes beside them.
+fn draw_pointed(sheet: &mut Sheet<'_>, areas: &[(u64, Rect)]) {
+    let (view, font) = (sheet.view, Font::regular(sheet.view.smallest()));
+    for (_, area) in areas.iter().filter(|(id, _)| view.circled.contains(id)) {
+        sheet.add(Layer::Messages, around(*area, "lit-flight", Pen::new(Colour::Ink, 2.2)));
+    }
+    for (id, words) in view.message_notes {
+        let Some((_, area)) = areas.iter().find(|(other, _)| other == id) else { continue };
+        let words = font.fit(words.clone(), sheet.seating.width - 24.0);
+        let (width, centre) = (font.width(&words) + 16.0, area.centre());
+        let (across, down) = ((area.width() + width) / 2.0 + 7.0, area.height() / 2.0 + 18.0);
+        let place = |(x, y): (f64, f64)| {
+            let x = bounded(centre.x + x, width / 2.0 + 3.0, sheet.seating.width - width / 2.0 - 3.0);
+            Rect::around(point(x, bounded(centre.y + y, 13.0, sheet.seating.height - 13.0)), width, 22.0)
+        };
+        let places = [(0.0, -down), (0.0, down), (-across, 0.0), (across, 0.0)].map(place);
+        let tag = places.into_iter().find(|tag| sheet.is_free(*tag) && !tag.overlaps(*area)).unwrap_or(places[0]);
+        sheet.taken.push(tag);
+        let plate = Shape::plate(tag, 7.0).filled(Colour::Card).lined(Pen::new(Colour::Edge, 1.0));
+        let marks = Vec::from([plate.into(), Label::new("", tag.centre(), words, font, Colour::Ink).into()]);
+        sheet.add(Layer::Messages, Group::part("tag", marks).into());
+    }
+}

@@ -1,0 +1,175 @@
+//! The drawing of a picture. Each part adds its marks to a [`Sheet`], the most important one first: a text that finds
+//! no free room later is left out.
+
+mod servers;
+mod clients;
+mod columns;
+mod logs;
+mod entries;
+mod facts;
+mod network;
+mod key;
+mod messages;
+mod capsules;
+mod glyphs;
+
+use alloc::vec::Vec;
+
+use crate::geometry::{Point, Rect};
+use crate::marks::{Anchor, Group, Label, Mark, Picture};
+use crate::mentions::{Look, Mention};
+use crate::moment::Moment;
+use crate::seating::Seating;
+use crate::view::{Arrangement, View};
+
+pub use key::samples;
+
+/// A layer of the picture. The order is that of [`Picture::marks`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Layer {
+    /// Islands, walls, sites and the key.
+    Ground,
+    /// The facts of the cluster, and the headings of the columns.
+    Facts,
+    /// The curves of links and messages.
+    Links,
+    /// The servers.
+    Servers,
+    /// The clients.
+    Clients,
+    /// The logs.
+    Logs,
+    /// The messages.
+    Messages,
+}
+
+impl Layer {
+    /// All layers, each with its name.
+    pub const ALL: [(Layer, &str); 7] = [
+        (Layer::Ground, "ground"),
+        (Layer::Facts, "cluster-facts"),
+        (Layer::Links, "links"),
+        (Layer::Servers, "servers"),
+        (Layer::Clients, "clients"),
+        (Layer::Logs, "matrix"),
+        (Layer::Messages, "messages"),
+    ];
+}
+
+/// Returns the picture of a moment with the servers at these places. Without `has_logs`, the layers [`Layer::Facts`]
+/// and [`Layer::Logs`] stay empty, for a caller that keeps them from an earlier picture.
+pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bool) -> Picture {
+    let mut sheet = Sheet::new(moment, view, &seating);
+    let columns = (view.arrangement != Arrangement::Ring).then(|| columns::Grid::of(&sheet));
+    servers::draw(&mut sheet);
+    clients::draw(&mut sheet);
+    network::draw_ground(&mut sheet);
+    if let Some(grid) = columns.as_ref().filter(|_| has_logs) {
+        logs::draw(&mut sheet, grid);
+        facts::draw_counts(&mut sheet, grid);
+    }
+    network::draw_majorities(&mut sheet);
+    if let Some(grid) = columns.as_ref().filter(|_| has_logs) {
+        facts::draw_bracket(&mut sheet, grid);
+    }
+    key::draw(&mut sheet, columns.as_ref());
+    let mut messages = Vec::new();
+    if view.arrangement != Arrangement::Logs {
+        network::draw_links(&mut sheet);
+        messages = messages::draw(&mut sheet);
+    }
+    let layer = |(marks, (layer, name))| {
+        // The logs fade in while the ring closes.
+        let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { 1.0 - seating.ring % 1.0 } else { 1.0 };
+        Mark::from(Group { opacity: opacity * opacity, ..Group::part(name, marks) })
+    };
+    let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer).collect();
+    Picture { marks, messages, columns: columns.map(|grid| grid.columns).unwrap_or_default(), seating }
+}
+
+/// A picture in the making.
+struct Sheet<'s> {
+    moment: &'s Moment<'s>,
+    view: &'s View<'s>,
+    seating: &'s Seating,
+    /// The things that a sentence names; empty if the picture shows none of them.
+    mentions: &'s [Mention],
+    /// The areas of servers, their words and clients, which no message may cover.
+    solid: Vec<Rect>,
+    /// The areas of other texts, which no further text may cover.
+    taken: Vec<Rect>,
+    layers: [Vec<Mark>; Layer::ALL.len()],
+}
+
+impl<'s> Sheet<'s> {
+    fn new(moment: &'s Moment<'s>, view: &'s View<'s>, seating: &'s Seating) -> Sheet<'s> {
+        let is_shown = |mention: &Mention| {
+            moment.servers.iter().any(|server| mention.names_server(server))
+                || moment.clients.iter().any(|client| client.operation.is_some() && mention.names_client(client))
+                || view.arrangement != Arrangement::Ring
+                    && match mention {
+                        Mention::Entries(first, ..) => *first <= moment.last_index(),
+                        _ => matches!(mention.look(moment), Some(Look::Entry(..))),
+                    }
+        };
+        // Messages come and go, and the picture would blink if they alone made the rest pale.
+        let mentions = if view.mentions.iter().any(is_shown) { view.mentions } else { &[] };
+        Sheet { moment, view, seating, mentions, solid: Vec::new(), taken: Vec::new(), layers: Default::default() }
+    }
+
+    fn add(&mut self, layer: Layer, mark: Mark) {
+        self.layers[layer as usize].push(mark);
+    }
+
+    /// Returns true if a sentence names a thing, or if there is no sentence.
+    fn is_lit(&self, names: &dyn Fn(&Mention) -> bool) -> bool {
+        self.mentions.is_empty() || self.mentions.iter().any(names)
+    }
+
+    /// Returns true if an area is inside the picture, and covers no text.
+    fn is_free(&self, area: Rect) -> bool {
+        Rect::new(2.0, 1.0, self.seating.width - 2.0, self.seating.height - 1.0).contains(area)
+            && !self.solid.iter().chain(&self.taken).any(|other| other.overlaps(area))
+    }
+
+    /// Takes an area if it is free.
+    fn claim(&mut self, area: Rect) -> bool {
+        let is_free = self.is_free(area);
+        if is_free {
+            self.taken.push(Rect { left: area.left - 6.0, right: area.right + 6.0, ..area });
+        }
+        is_free
+    }
+
+    /// Adds a text if its area is free, and returns true then.
+    fn offer(&mut self, layer: Layer, label: Label) -> bool {
+        let is_free = !label.words.is_empty() && self.claim(label.area());
+        if is_free {
+            self.add(layer, label.into());
+        }
+        is_free
+    }
+}
+
+/// Marks that follow each other from left to right.
+#[derive(Default)]
+struct Line {
+    marks: Vec<Mark>,
+    width: f64,
+}
+
+impl Line {
+    /// Adds a text after a gap. Its own position does not count.
+    fn add_text(&mut self, gap: f64, mut label: Label) {
+        label.at = Point { x: self.width + gap, y: 0.0 };
+        self.width += gap + label.font.width(&label.words);
+        self.marks.push(label.anchored(Anchor::Start).into());
+    }
+
+    /// Leaves room for a sign after a gap, and returns its centre.
+    fn make_room(&mut self, gap: f64, width: f64) -> Point {
+        self.width += gap + width;
+        Point { x: self.width - width / 2.0, y: 0.0 }
+    }
+}

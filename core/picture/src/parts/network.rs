@@ -1,0 +1,164 @@
+//! The network: islands and the walls between them, sites, and the links that are cut or carry a stream. Other links
+//! are drawn only while a message uses them.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::{RuleSet, Rules, ServerId, Tally};
+use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+
+use super::{Layer, Sheet, glyphs};
+use crate::geometry::{Curve, Point, Rect, draw, path, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
+use crate::seating::WALL;
+use crate::text;
+
+/// The greatest number of cut links that have a name.
+const NAMED_CUTS: usize = 3;
+
+pub fn draw_ground(sheet: &mut Sheet<'_>) {
+    let seating = sheet.seating;
+    for island in &seating.islands {
+        let card = Shape::plate(Rect::new(0.0, island.top, seating.width, island.bottom), 16.0);
+        sheet.add(Layer::Ground, card.named("island").filled(Colour::Card).into());
+        if island.bottom < seating.height {
+            let mut zigzag = path(&[("M8 ", island.bottom + WALL / 2.0 - 4.0)], "l");
+            (0..((seating.width - 16.0) / 24.0) as usize).for_each(|_| zigzag.push_str(" 12 8 12-8"));
+            sheet.add(Layer::Ground, Shape::path(zigzag).named("wall").lined(Pen::new(Colour::Fault, 2.5)).into());
+            sheet.taken.push(Rect::new(0.0, island.bottom + 4.0, seating.width, island.bottom + WALL - 4.0));
+        }
+    }
+    if !sheet.moment.sites.is_empty() {
+        draw_sites(sheet);
+    } else if seating.ring > 0.0 && seating.islands.len() == 1 && seating.servers.len() > 2 {
+        let (oval, (across, down)) = (seating.oval, (seating.oval.width() / 2.0, seating.oval.height() / 2.0));
+        let mut ellipse = path(&[("M", oval.left), (" ", oval.top + down)], "");
+        for side in [2.0, -2.0] {
+            draw(&mut ellipse, &[("a", across), (" ", down), (" 0 1 0 ", side * across)], " 0");
+        }
+        sheet.add(Layer::Ground, Shape::path(ellipse).filled(Colour::Faint).into());
+    }
+}
+
+/// Draws a band behind the rows of each site, in each island.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
+fn draw_sites(sheet: &mut Sheet<'_>) {
+    let (moment, seating, font) = (sheet.moment, sheet.seating, Font::bold(sheet.view.smallest()));
+    let left = seating.clients.first().filter(|_| seating.has_client_column).map_or(5.0, |(_, card)| card.right + 4.0);
+    let right = if seating.ring > 0.0 { seating.width - 5.0 } else { seating.logs.0 - 2.0 };
+    for (site, island) in moment.sites.iter().flat_map(|site| (0..seating.islands.len()).map(move |n| (site, n))) {
+        let seats = seating.servers.iter().filter(|seat| seat.island == island && site.servers.contains(&seat.id));
+        let (top, bottom) =
+            seats.fold((f64::MAX, 0.0), |(top, bottom), seat| (seat.at.y.min(top), seat.at.y.max(bottom)));
+        if top > bottom {
+            continue;
+        }
+        let band = Rect::new(left, top - seating.pitch / 2.0 + 1.5, right, bottom + seating.pitch / 2.0 - 1.5);
+        sheet.add(Layer::Ground, Shape::plate(band, 12.0).named("site").filled(Colour::Faint).into());
+        let lowest = band.bottom - 10.0;
+        let corners = [(left + 6.0, Anchor::Start), (right - 6.0, Anchor::End)];
+        let places = [110.0, 36.0].into_iter().flat_map(|room| {
+            corners
+                .into_iter()
+                .flat_map(move |(x, anchor)| [band.top + 10.0, lowest].map(|y| (point(x, y), anchor, room)))
+        });
+        for (at, anchor, room) in places {
+            let name = Label::new("site-name", at, font.fit(site.name.clone(), room), font, Colour::Soft);
+            if sheet.offer(Layer::Ground, name.anchored(anchor)) {
+                break;
+            }
+        }
+    }
+}
+
+/// Writes under each island how many of the voters run in it.
+pub fn draw_majorities(sheet: &mut Sheet<'_>) {
+    let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
+    let Some(members) = moment.members.filter(|_| seating.islands.len() > 1) else { return };
+    for island in &seating.islands {
+        let Some(first) = island.servers.first().and_then(|id| seating.seat(*id)) else { continue };
+        let runs = |id: &&ServerId| {
+            island.servers.contains(id) && moment.server(**id).is_some_and(|server| server.condition == Condition::Up)
+        };
+        let count = |voters: &[ServerId]| {
+            let (have, need) = (voters.iter().filter(runs).count(), Rules::PAPER.majority(voters.len()));
+            Tally { have, need, of: voters.len(), agreed: have >= need }
+        };
+        // In joint consensus, the set that lacks a majority decides.
+        let old = Some(count(&members.outgoing)).filter(|old| old.of > 0 && !old.agreed);
+        let count = old.unwrap_or_else(|| count(&members.voters));
+        let is_large = island.foot > 40.0 && seating.word_size >= 15.0;
+        let font = Font::bold(if is_large { 17.0 } else { view.smallest() });
+        let under = if seating.ring > 0.5 { 14.0 } else { first.at.x - seating.half.x };
+        let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(14.0) };
+        let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
+        let choices = [text::majority(count), text::tally(count)].into_iter().flat_map(|words: Text| {
+            let words = view.say(words);
+            let before_logs = (seating.logs.0 - 8.0 - font.width(&words)).min(under).max(10.0);
+            [before_logs, 10.0]
+                .map(|x| Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start))
+        });
+        if let Some(label) = choices.into_iter().find(|label| sheet.claim(label.area())) {
+            let group = Group::new(Subject::Majority(first.id), Point::default(), Vec::from([label.into()]));
+            sheet.add(Layer::Ground, group.into());
+        }
+    }
+}
+
+pub fn draw_links(sheet: &mut Sheet<'_>) {
+    let (moment, seating) = (sheet.moment, sheet.seating);
+    let between = |from, to| seating.route(Place::Server(from), Place::Server(to), false);
+    if let Some(leader) = moment.leader().filter(|_| !moment.streams.is_empty()) {
+        let streams = traced(&mut moment.streams.iter().filter_map(|(from, to)| between(*from, *to)));
+        sheet.add(Layer::Links, streams.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 7.0)).into());
+    }
+    if !sheet.view.links.is_empty() {
+        let links = traced(&mut sheet.view.links.iter().filter_map(|(from, to)| seating.route(*from, *to, false)));
+        sheet.add(Layer::Links, links.named("lit-ways").lined(Pen::new(Colour::Ink, 2.0).dashed(1.0, 5.0)).into());
+    }
+    let island = |id| seating.seat(id).map(|seat| seat.island);
+    let cuts = moment.cuts.iter().map(|(from, to)| (*from, *to, moment.cuts.contains(&(*to, *from))));
+    let cuts: Vec<_> = cuts.filter(|(from, to, both)| island(*from) == island(*to) && (from < to || !both)).collect();
+    for (from, to, both) in &cuts {
+        if let Some(route) = between(*from, *to) {
+            let name = (cuts.len() <= NAMED_CUTS).then(|| text::cut(*from, *to, *both));
+            draw_cut(sheet, route, *both, name);
+        }
+    }
+}
+
+fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {
+    let mut path = String::new();
+    curves.for_each(|curve| curve.trace(&mut path));
+    Shape::path(path)
+}
+
+/// Draws a cut link as two loose ends with a cross between them. If only one direction is cut, it has an arrowhead.
+fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>) {
+    let is_clear = |share: &f64| !sheet.solid.iter().any(|it| it.overlaps(Rect::around(route.at(*share), 18.0, 18.0)));
+    let share = [0.5, 0.38, 0.62, 0.26, 0.74].into_iter().find(is_clear);
+    let middle = share.unwrap_or(0.5);
+    let ends = traced(&mut [route.split(middle - 0.07).0, route.split(middle + 0.07).1].into_iter());
+    let mut marks = Vec::from([ends.named("cut").lined(Pen::new(Colour::Fault, 1.6).dashed(1.0, 5.0)).into()]);
+    if !both {
+        let mut tip = String::new();
+        route.trace_tip(&mut tip);
+        marks.push(Shape::path(tip).named("one-way").lined(Pen::new(Colour::Fault, 2.2)).into());
+    }
+    let at = route.at(middle);
+    if share.is_some() {
+        glyphs::add_fault(&mut marks, at);
+    }
+    sheet.add(Layer::Links, Group::part("", marks).into());
+    if let Some(name) = name {
+        let (words, font) = (sheet.view.say(name), Font::regular(sheet.view.smallest()));
+        let label =
+            |x, anchor| Label::new("cut-name", at.plus(x, 0.0), words.clone(), font, Colour::Fault).anchored(anchor);
+        let _ = sheet.offer(Layer::Messages, label(-13.0, Anchor::End))
+            || sheet.seating.ring > 0.0 && sheet.offer(Layer::Messages, label(13.0, Anchor::Start));
+    }
+}

@@ -1,0 +1,220 @@
+//! The servers: a body with the name and the applied value, a rim that is the election timer, and words beside it.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_core::{RoleName, Tally};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+
+use super::glyphs::{self, CROWN, Glyph, LARGE_NO, MOST_PIPS, NO, PAUSE};
+use super::{Layer, Sheet};
+use crate::geometry::{Point, Rect, draw as add_steps, path, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::moment::ServerState;
+use crate::seating::Seat;
+use crate::text;
+
+pub fn draw(sheet: &mut Sheet<'_>) {
+    let (moment, seating) = (sheet.moment, sheet.seating);
+    for (server, seat) in moment.servers.iter().zip(&seating.servers) {
+        let is_lit = sheet.is_lit(&|mention| mention.names_server(server));
+        let place = server.members.or(moment.members).and_then(|members| text::seat(server.id, members));
+        let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
+        add_name_and_value(&mut marks, sheet, server, is_lit);
+        sheet.solid.push(seating.body(seat));
+        add_words(&mut marks, sheet, seat, words(sheet, server, place, is_lit));
+        sheet.add(Layer::Servers, Group::new(Subject::Server(server.id), seat.at, marks).into());
+    }
+}
+
+/// Returns the shapes of a server around the origin. `half` is half of its size.
+pub fn body(server: &ServerState<'_>, half: Point, is_voteless: bool, is_lit: bool) -> Vec<Mark> {
+    let (colour, tint) = (Colour::of(server.term), Colour::tint_of(server.term));
+    let thick = if half.y > 30.0 { 4.5 } else { 2.5 + half.y / 30.0 };
+    let area = Rect::around(Point::default(), 2.0 * half.x, 2.0 * half.y);
+    let (fill, pen) = match (server.condition, server.role) {
+        (Condition::Down, _) => (Colour::FaultTint, Pen::new(Colour::Fault, 1.5).dashed(4.0, 5.0)),
+        (_, RoleName::Leader) if is_lit => (colour, Pen::new(colour, thick)),
+        (_, RoleName::Leader) => (tint, Pen::new(colour, thick).pale(true)),
+        (_, RoleName::Candidate | RoleName::PreCandidate) => (tint, Pen::new(tint, thick)),
+        _ if is_voteless => (Colour::Card, Pen::new(Colour::Edge, 2.0).dashed(0.1, 5.0)),
+        _ => (Colour::Card, Pen::new(tint, thick)),
+    };
+    let (straight, radius) = (half.x - half.y, half.y - thick / 2.0);
+    let mut marks = Vec::from([
+        // Without colours, this is only the target of a pointer, and the place for a line around a selected server.
+        Shape::plate(area.grown(3.0), half.y + 3.0).named("pick").into(),
+        Shape::plate(area.grown(-thick / 2.0), radius).named("face").filled(fill).lined(pen).into(),
+    ]);
+    let has_timer = server.condition != Condition::Down && !server.leads() && !is_voteless;
+    if let Some(left) = server.timer.filter(|left| has_timer && *left > 0.0) {
+        let mut rim = path(&[("M0 ", -radius), ("h", straight)], "");
+        for (down, back) in [(2.0 * radius, -2.0 * straight), (-2.0 * radius, straight)] {
+            add_steps(&mut rim, &[("a", radius), (" ", radius), (" 0 0 1 0 ", down), ("h", back)], "");
+        }
+        let length = 4.0 * straight + core::f64::consts::TAU * radius;
+        let pen = Pen::new(if server.condition == Condition::Paused { Colour::Edge } else { colour }, thick);
+        marks.push(Shape::path(rim).named("timer").lined(pen.dashed(left * length, 2.0 * length).pale(!is_lit)).into());
+    }
+    marks
+}
+
+fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) {
+    let (half, smallest, is_round) = (sheet.seating.half, sheet.view.smallest(), sheet.seating.is_round);
+    let is_down = server.condition == Condition::Down;
+    let ink = match () {
+        () if server.leads() && is_lit => Colour::On,
+        () if is_lit && !is_down => Colour::Ink,
+        () => Colour::Soft,
+    };
+    let (name_size, value_size) = match half.y {
+        _ if !is_round => (smallest, smallest),
+        42.0.. => (16.0, 24.0),
+        31.0.. => (14.0, 20.0),
+        _ => (smallest, 16.0),
+    };
+    let has_value = is_down || server.store.is_some();
+    let name = server.name.map_or_else(|| server.id.to_string(), String::from);
+    let name_room = match (is_round, has_value) {
+        (true, true) => half.x * 1.5,
+        (false, true) if !is_down => half.x * 0.8,
+        (false, true) => 2.0 * half.x - 34.0,
+        (_, false) => 2.0 * half.x - 12.0,
+    };
+    let font = Font::bold(name_size).shrunk(&name, name_room, smallest);
+    let name = font.fit(name, name_room);
+    let (left, name_width) = (-half.x + 9.0, font.width(&name));
+    let (name_at, value_at, room) = match (is_round, has_value) {
+        (_, false) => (Point::default(), Point::default(), 0.0),
+        (true, true) => (point(0.0, -half.y * 0.38), point(0.0, half.y * 0.24), half.x * 1.72 - 3.0),
+        (false, true) => {
+            let room = 2.0 * half.x - 18.0 - name_width;
+            (point(left + name_width / 2.0, 0.0), point(half.x - 6.0 - room / 2.0, 0.0), room)
+        }
+    };
+    marks.push(Label::new("name", name_at, name, font, ink).into());
+    if is_down {
+        let cross = if is_round { LARGE_NO } else { NO };
+        marks.push(cross.lined(value_at.plus(0.0, if is_round { 2.0 } else { 0.0 }), Colour::Fault, 2.6));
+    } else if has_value {
+        let (value, is_set) = values(sheet, server, &|text| Font::regular(smallest).width(text) <= room);
+        let font = Font { size: if is_set { value_size } else { value_size.min(16.0) }, is_bold: is_set && is_round };
+        let mut font = font.shrunk(&value, room, smallest);
+        font.is_bold &= font.width(&value) <= room;
+        marks.push(Label::new("value", value_at, font.fit(value, room), font, ink).into());
+    }
+}
+
+/// Returns the values of a server, and true if the moment's key has one. If the values of all keys do not fit, `…`
+/// stands for the others.
+fn values(sheet: &Sheet<'_>, server: &ServerState<'_>, fits: &dyn Fn(&str) -> bool) -> (String, bool) {
+    let (key, store) = (sheet.moment.key, server.store);
+    let value = store.and_then(|store| store.value(key));
+    let mut shown = sheet.view.say(text::value(key, value));
+    let mut others = store.into_iter().flat_map(|store| store.iter()).filter(|(other, _)| *other != key);
+    if let Some((other, its)) = others.next() {
+        let pair = if other < key { [other, "=", its, " ", &shown] } else { [&shown, " ", other, "=", its] };
+        let longer = [pair.concat(), [&shown, " …"].concat()];
+        let skipped = usize::from(others.next().is_some() || value.is_none());
+        shown = longer.into_iter().skip(skipped).find(|text| fits(text)).unwrap_or(shown);
+    }
+    (shown, value.is_some())
+}
+
+/// A line beside a server.
+enum Words {
+    Text { name: &'static str, words: String, colour: Colour, is_bold: bool, sign: Option<Glyph> },
+    Votes(Tally, Colour),
+}
+
+/// Returns the lines beside a server, from the top. Where the room is short, the least important ones go.
+fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str>, is_lit: bool) -> Vec<Words> {
+    let (view, colour) = (sheet.view, if is_lit { Colour::of(server.term) } else { Colour::Soft });
+    let plain = |name, words, colour| Words::Text { name, words, colour, is_bold: false, sign: None };
+    let is_fault = server.condition != Condition::Up;
+    let is_follower = server.role == RoleName::Follower && !is_fault;
+    let role = Words::Text {
+        name: "role",
+        words: view.say(text::role(server.role, server.condition)),
+        colour: match () {
+            () if is_fault => Colour::Fault,
+            () if is_lit && !is_follower => Colour::Ink,
+            () => Colour::Soft,
+        },
+        is_bold: !is_follower,
+        sign: match server.condition {
+            Condition::Paused => Some(PAUSE),
+            _ => server.leads().then_some(CROWN),
+        },
+    };
+    let note = view.server_notes.iter().find(|(id, _)| *id == server.id).map(|(_, note)| note.clone());
+    let votes = server.votes.map(|votes| match votes.of {
+        ..=MOST_PIPS => Words::Votes(votes, Colour::of(server.term)),
+        _ => plain("votes", view.say(text::tally(votes)), Colour::Ink),
+    });
+    let more = [
+        note.map(|note| plain("note", note, Colour::Ink)),
+        votes,
+        place.map(|place| plain("seat", view.say(place), Colour::Ink)),
+        server.pace.clone().map(|pace| plain("pace", view.say(Text::verbatim(pace)), Colour::Fault)),
+    ];
+    let mut lines = Vec::from([role, plain("term", view.say(text::term(server.term)), colour)]);
+    lines.extend(more.into_iter().flatten());
+    let room = ((sheet.seating.words.y / line_height(sheet)) as usize).max(2);
+    if is_follower && (lines.len() > room || !sheet.seating.is_round && sheet.seating.pitch < 44.0) {
+        lines.remove(0);
+    } else if lines.len() > room && matches!(lines[2], Words::Votes(..) | Words::Text { name: "note", .. }) {
+        // Pips and the tint already say that it is a candidate.
+        lines.remove(if server.votes.is_some() && !is_fault { 0 } else { 1 });
+    }
+    lines.truncate(room);
+    lines
+}
+
+fn line_height(sheet: &Sheet<'_>) -> f64 {
+    sheet.seating.word_size * 1.23
+}
+
+fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut lines: Vec<Words>) {
+    let (seating, side, step) = (sheet.seating, seat.side, line_height(sheet));
+    let is_one_line = seating.words.y < 32.0;
+    if is_one_line {
+        // The terms form a column.
+        let term = lines.iter().position(|line| matches!(line, Words::Text { name: "term", .. }));
+        lines.swap(0, term.unwrap_or(0));
+    }
+    let (near, count) = (seating.half.x + seating.word_gap(), lines.len() as f64);
+    for (n, line) in lines.into_iter().enumerate() {
+        let (start, y, room) = match (is_one_line, n) {
+            (true, 0) => (near, 0.0, 58.0),
+            (true, _) => (near + 62.0, 0.0, seating.words.x - 62.0),
+            (false, _) => (near, (n as f64 - (count - 1.0) / 2.0) * step, seating.words.x),
+        };
+        let width = match line {
+            Words::Votes(votes, colour) => {
+                let pip = ((room - 4.0) / votes.of as f64).min(seating.word_size);
+                let width = glyphs::pips_width(votes, pip);
+                glyphs::add_pips(marks, point(side * (start + width / 2.0), y), votes, pip, colour);
+                width
+            }
+            Words::Text { name, words, colour, is_bold, sign } => {
+                let before = if sign.is_some() { 17.0 } else { 0.0 };
+                let font =
+                    Font { size: seating.word_size, is_bold }.shrunk(&words, room - before, sheet.view.smallest());
+                let sign_at = point(side * (start + 6.5), y);
+                marks.extend(sign.map(|sign| match colour {
+                    Colour::Fault => sign.lined(sign_at, colour, 2.0),
+                    _ => sign.filled(sign_at, colour),
+                }));
+                let label =
+                    Label::new(name, point(side * (start + before), y), font.fit(words, room - before), font, colour);
+                let width = before + font.width(&label.words);
+                marks.push(label.anchored(if side > 0.0 { Anchor::Start } else { Anchor::End }).into());
+                width
+            }
+        };
+        sheet.solid.push(Rect::around(seat.at.plus(side * (start + width / 2.0), y), width, step));
+    }
+}

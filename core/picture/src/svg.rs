@@ -1,0 +1,163 @@
+//! The SVG elements of marks. The page creates these elements, and an export writes them as text.
+
+use crate::geometry::{Point, draw, path, tenths, translate};
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Shape};
+
+/// The attributes of the element around all marks, which these inherit.
+pub const INHERITED: [(&str, &str); 4] =
+    [("fill", "none"), ("stroke-linecap", "round"), ("stroke-linejoin", "round"), ("text-anchor", "middle")];
+
+/// A function that returns the value of a colour.
+pub type Palette = fn(Colour) -> &'static str;
+
+/// Returns the name of a mark's element.
+pub fn tag(mark: &Mark) -> &'static str {
+    match mark {
+        Mark::Group(_) => "g",
+        Mark::Shape(Shape { outline: Outline::Box(..), .. }) => "rect",
+        Mark::Shape(_) => "path",
+        Mark::Label(_) => "text",
+    }
+}
+
+/// Calls a function for each attribute of a mark's element. With the mark `before` of the same [`tag`], it does so only
+/// for attributes that can differ, and an empty value removes one.
+pub fn attributes(mark: &Mark, before: Option<&Mark>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
+    let set: &mut dyn FnMut(&'static str, &str) = &mut |name, value| {
+        if before.is_some() || !value.is_empty() {
+            set(name, value);
+        }
+    };
+    match (mark, before) {
+        (Mark::Group(group), Some(Mark::Group(before))) => of_group(group, Some(before), set),
+        (Mark::Group(group), _) => of_group(group, None, set),
+        (Mark::Shape(shape), Some(Mark::Shape(before))) => of_shape(shape, Some(before), palette, set),
+        (Mark::Shape(shape), _) => of_shape(shape, None, palette, set),
+        (Mark::Label(label), Some(Mark::Label(before))) => of_label(label, Some(before), palette, set),
+        (Mark::Label(label), _) => of_label(label, None, palette, set),
+    }
+}
+
+/// Evaluates to true if there is no earlier mark, or one of these fields differs.
+macro_rules! differs {
+    ($now:ident, $before:ident, $($field:ident),+) => {
+        $before.is_none_or(|before| $(before.$field != $now.$field)||+)
+    };
+}
+
+fn of_group(group: &Group, before: Option<&Group>, set: &mut dyn FnMut(&'static str, &str)) {
+    if differs!(group, before, at, turn) {
+        let mut transform = translate(group.at);
+        if group.turn != 0.0 {
+            draw(&mut transform, &[("rotate(", group.turn)], ")");
+        }
+        set("transform", if group.at == Point::default() { "" } else { &transform });
+    }
+    if differs!(group, before, opacity) {
+        let opacity = tenths(group.opacity);
+        set("opacity", if group.opacity < 1.0 { &opacity } else { "" });
+    }
+}
+
+fn of_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
+    if differs!(shape, before, name) {
+        set("class", shape.name);
+    }
+    if differs!(shape, before, outline) {
+        match &shape.outline {
+            Outline::Path(path) => set("d", path),
+            Outline::Box(area, radius) => {
+                let numbers = [area.left, area.top, area.width().max(0.0), area.height().max(0.0), *radius];
+                for (name, number) in ["x", "y", "width", "height", "rx"].into_iter().zip(numbers) {
+                    set(name, &tenths(number));
+                }
+            }
+        }
+    }
+    if differs!(shape, before, fill) {
+        set("fill", shape.fill.map_or("", palette));
+    }
+    let Some(pen) = shape.pen else {
+        return if differs!(shape, before, pen) {
+            set("stroke", "")
+        };
+    };
+    let before = before.and_then(|before| before.pen);
+    if differs!(pen, before, colour) {
+        set("stroke", palette(pen.colour));
+    }
+    if differs!(pen, before, width) {
+        set("stroke-width", &tenths(pen.width));
+    }
+    if differs!(pen, before, dashes) {
+        set("stroke-dasharray", &pen.dashes.map(|(dash, gap)| path(&[("", dash), (" ", gap)], "")).unwrap_or_default());
+    }
+    if differs!(pen, before, is_pale) {
+        set("stroke-opacity", if pen.is_pale { ".45" } else { "" });
+    }
+}
+
+fn of_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
+    if differs!(label, before, name) {
+        set("class", label.name);
+    }
+    if differs!(label, before, at, font) {
+        set("x", &tenths(label.at.x));
+        // Programs that convert SVG ignore `dominant-baseline`.
+        set("y", &tenths(label.at.y + label.font.size * 0.35));
+        set("font-size", &tenths(label.font.size));
+        set("font-weight", if label.font.is_bold { "bold" } else { "" });
+    }
+    if differs!(label, before, anchor) {
+        let anchor = match label.anchor {
+            Anchor::Start => "start",
+            Anchor::Middle => "",
+            Anchor::End => "end",
+        };
+        set("text-anchor", anchor);
+    }
+    if differs!(label, before, colour) {
+        set("fill", palette(label.colour));
+    }
+}
+
+/// Returns the custom property of the page that has a colour.
+pub fn themed(colour: Colour) -> &'static str {
+    values(colour).0
+}
+
+/// Returns the value of a colour in the light theme.
+pub fn light(colour: Colour) -> &'static str {
+    values(colour).1
+}
+
+/// Returns the custom property of a colour, and its light value. Readers with any kind of colour blindness can tell the
+/// colours of two terms in a row apart.
+#[inline(always)]
+fn values(colour: Colour) -> (&'static str, &'static str) {
+    match colour {
+        Colour::Card => ("var(--card)", "#ffffff"),
+        Colour::Faint => ("var(--faint)", "#f4f3ef"),
+        Colour::Line => ("var(--line)", "#dddbd4"),
+        Colour::Edge => ("var(--edge)", "#8b8e95"),
+        Colour::Soft => ("var(--soft)", "#585d68"),
+        Colour::Ink => ("var(--ink)", "#1a1c21"),
+        Colour::On => ("var(--on)", "#ffffff"),
+        Colour::Fault => ("var(--danger)", "#ba2a1c"),
+        Colour::FaultTint => ("var(--danger-fill)", "#fdeeeb"),
+        Colour::Term(1) => ("var(--term1)", "#1c5fc9"),
+        Colour::Term(2) => ("var(--term2)", "#942579"),
+        Colour::Term(3) => ("var(--term3)", "#2b7020"),
+        Colour::Term(4) => ("var(--term4)", "#6a2fb8"),
+        Colour::Term(5) => ("var(--term5)", "#006b78"),
+        Colour::Term(6) => ("var(--term6)", "#8f5600"),
+        Colour::Term(_) => ("var(--term0)", "#585d68"),
+        Colour::Tint(1) => ("var(--t1)", "#e2ecfb"),
+        Colour::Tint(2) => ("var(--t2)", "#f9e4f1"),
+        Colour::Tint(3) => ("var(--t3)", "#e0f2da"),
+        Colour::Tint(4) => ("var(--t4)", "#ece5fa"),
+        Colour::Tint(5) => ("var(--t5)", "#d9f0f3"),
+        Colour::Tint(6) => ("var(--t6)", "#faedd2"),
+        Colour::Tint(_) => ("var(--t0)", "#ecebe7"),
+    }
+}

@@ -1,0 +1,233 @@
+//! The words in the picture.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+
+use raft_core::{Entry, Index, Membership, Payload, RoleName, ServerId, Tally, Term};
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::kv_store::{self, Operation, Outcome};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::programs::contract;
+use raft_sim_scenario::text::Text;
+
+use crate::moment::{ClientState, MessageState, Standing, request_of};
+
+pub(crate) const COMMITTED: &str = "committed";
+pub(crate) const IN_CLUSTER: &str = "committed in the cluster";
+pub(crate) const EMPTY_LOG: &str = "log: empty";
+pub(crate) const NO_LOG: &str = "log: not reported";
+pub(crate) const SNAPSHOT: &str = "snapshot";
+pub(crate) const REPLACED: &str = "replaced";
+pub(crate) const NO_OP: &str = "no-op";
+pub(crate) const HEARTBEAT: &str = "heartbeat";
+
+// The key.
+pub(crate) const STORED: &str = "stored";
+pub(crate) const UNSAVED: &str = "not on disk yet";
+pub(crate) const KNOWN: &str = "this server knows it is committed";
+pub(crate) const KNOWN_SHORT: &str = "known as committed";
+pub(crate) const NUMBER_IS_TERM: &str = "the number in an entry is its term";
+pub(crate) const REPLY: &str = "reply";
+pub(crate) const TIMER: &str = "election timer";
+pub(crate) const STREAM: &str = "open stream";
+
+/// Returns the word for a server's role, or for its fault.
+pub fn role(role: RoleName, condition: Condition) -> &'static str {
+    match (condition, role) {
+        (Condition::Down, _) => "crashed",
+        (Condition::Paused, _) => "paused",
+        (Condition::Up, RoleName::Leader) => "leader",
+        (Condition::Up, RoleName::PreCandidate) => "pre-vote",
+        (Condition::Up, RoleName::Candidate) => "candidate",
+        (Condition::Up, RoleName::Follower) => "follower",
+    }
+}
+
+/// Returns the words for a server's place in a configuration, unless it is an ordinary voter (§6).
+pub fn seat(id: ServerId, members: &Membership) -> Option<&'static str> {
+    match (members.voters.contains(&id), members.outgoing.contains(&id)) {
+        (true, true) => Some("old + new"),
+        (true, false) if members.is_joint() => Some("new"),
+        (true, false) => None,
+        (false, true) => Some("old"),
+        (false, false) if members.listens(id) => Some("learner"),
+        (false, false) => Some("outside"),
+    }
+}
+
+pub(crate) fn term(term: Term) -> Text {
+    text!("term {term}", term)
+}
+
+/// Returns the value of a key, as a server or client shows it.
+pub fn value(key: &str, value: Option<&str>) -> Text {
+    match value {
+        Some(value) => Text::verbatim([key, "=", value].concat()),
+        None => text!("no {key}", key = Text::verbatim(key)),
+    }
+}
+
+/// Returns the text of an entry's content; it is empty if the content is unknown.
+pub fn payload(payload: &Payload) -> Text {
+    match payload {
+        Payload::Noop => NO_OP.into(),
+        Payload::Membership(members) if members.is_joint() => "old + new".into(),
+        Payload::Membership(members) => text!("{n} voters", n = members.voters.len()),
+        Payload::Command(_) => match kv_store::caption(payload) {
+            unknown if unknown == "?" => Text::default(),
+            caption => Text::verbatim(caption),
+        },
+    }
+}
+
+/// Returns the text of an entry. In Multi-Paxos, a log has term 0 where its server has accepted nothing yet.
+pub fn caption(entry: &Entry) -> Text {
+    if entry.term == Term(0) && entry.payload == Payload::Noop { "hole".into() } else { payload(&entry.payload) }
+}
+
+pub(crate) fn entry(index: u64) -> Text {
+    text!("entry {index}", index)
+}
+
+/// Returns a range of indexes.
+pub(crate) fn range(first: u64, last: u64) -> String {
+    if first == last { first.to_string() } else { format!("{first}–{last}") }
+}
+
+pub(crate) fn entries(first: u64, last: u64) -> Text {
+    text!("entries {range}", range = Text::verbatim(range(first, last)))
+}
+
+pub(crate) fn snapshot(last: Index) -> Text {
+    text!("snapshot 1–{last}", last)
+}
+
+/// Returns the words for the end of a log that no column shows.
+pub fn ends_at(last: u64) -> Text {
+    text!("ends at {last}", last)
+}
+
+pub(crate) fn replaced(count: u64) -> Text {
+    if count > 1 { text!("and {n} more", n = count - 1) } else { REPLACED.into() }
+}
+
+pub(crate) fn tally(tally: Tally) -> Text {
+    text!("{have} of {all}", have = tally.have, all = tally.of)
+}
+
+/// Returns the size of a group of a partition, and whether it can decide.
+pub(crate) fn majority(count: Tally) -> Text {
+    let have = tally(count);
+    if count.agreed { text!("{have} · a majority", have) } else { text!("{have} · no majority", have) }
+}
+
+pub(crate) fn standing(standing: Standing, copies: Tally) -> Text {
+    match standing {
+        Standing::Few if copies.need == 1 => "needs 1 copy".into(),
+        Standing::Few => text!("needs {n} copies", n = copies.need),
+        Standing::Replaceable => "not committed".into(),
+        Standing::OnMajority => "on a majority".into(),
+        Standing::Committed => COMMITTED.into(),
+    }
+}
+
+pub(crate) fn lost(entry: Text) -> Text {
+    text!("{entry} was committed, and is lost", entry)
+}
+
+pub(crate) fn progress(leader: ServerId) -> Text {
+    text!("{leader}'s matchIndex, nextIndex", leader)
+}
+
+pub(crate) fn cut(from: ServerId, to: ServerId, both: bool) -> Text {
+    if both { text!("{a}–{b} cut", a = from, b = to) } else { text!("cut from {from} to {to}", from, to) }
+}
+
+/// Returns the name of a kind of request, or of the request that a kind of reply answers.
+pub(crate) fn request(kind: MessageKind) -> &'static str {
+    match request_of(kind) {
+        MessageKind::PreVote => "PreVote",
+        MessageKind::Vote => "RequestVote",
+        MessageKind::Append | MessageKind::Stream => "AppendEntries",
+        MessageKind::Heartbeat => HEARTBEAT,
+        MessageKind::Snapshot => "InstallSnapshot",
+        MessageKind::ReadIndex => "ReadIndex",
+        MessageKind::TimeoutNow => "TimeoutNow",
+        MessageKind::StreamOpen => "open stream",
+        _ => "",
+    }
+}
+
+/// Returns the words on a message, beside its load.
+pub(crate) fn message(message: &MessageState<'_>) -> Text {
+    if let Some(body) = message.body {
+        return Text::verbatim(contract::kind(body));
+    }
+    Text::from(match (message.kind, message.agrees) {
+        (MessageKind::VoteReply, Some(true)) => "vote",
+        (MessageKind::PreVoteReply, Some(true)) => "pre-vote",
+        (MessageKind::VoteReply | MessageKind::PreVoteReply, Some(false)) => "no vote",
+        (MessageKind::AppendReply | MessageKind::StreamAck, Some(true)) => STORED,
+        (MessageKind::Answer, Some(true)) => "answer",
+        (MessageKind::Answer | MessageKind::ReadIndexReply, Some(false)) => "not the leader",
+        (_, Some(false)) => "rejected",
+        _ if message.is_reply() => REPLY,
+        _ if message.is_routine => HEARTBEAT,
+        (kind, _) => request(kind),
+    })
+}
+
+pub(crate) fn in_flight(names: Text) -> Text {
+    text!("in flight: {names}", names)
+}
+
+pub(crate) fn replies(request: Text) -> Text {
+    text!("{request} replies", request)
+}
+
+/// Returns the words for a client's operation.
+pub fn operation(operation: &Operation) -> Text {
+    match operation {
+        Operation::Set { .. } | Operation::SetWith { .. } => text!("writes {value}", value = Text::verbatim(operation)),
+        Operation::Get { key } => text!("reads {key}", key = Text::verbatim(key)),
+        other => Text::verbatim(other),
+    }
+}
+
+/// Returns the words for what a client has heard.
+pub fn heard(client: &ClientState<'_>) -> Text {
+    let Some(operation) = client.operation else { return "no request".into() };
+    let found = |found: &Option<Arc<str>>| value(operation.key(), found.as_deref());
+    match client.verdict {
+        None => "waiting".into(),
+        Some(Verdict::Ok(Outcome::Value(read))) if client.is_wronged => text!("stale: {value}", value = found(read)),
+        Some(Verdict::Ok(Outcome::Value(read))) => text!("hears {value}", value = found(read)),
+        Some(Verdict::Ok(Outcome::Mismatch(other))) => text!("refused: {value}", value = found(other)),
+        Some(Verdict::Ok(Outcome::OldToken)) => "refused".into(),
+        Some(Verdict::Ok(Outcome::Expired) | Verdict::Expired) => "expired".into(),
+        Some(Verdict::Ok(_)) if client.is_wronged => "saved, but lost".into(),
+        Some(Verdict::Ok(_)) => "saved".into(),
+        Some(Verdict::Failed) => "failed".into(),
+        Some(Verdict::Unknown) => "no answer".into(),
+    }
+}
+
+/// The meanings of the samples in a legend.
+pub(crate) const SAMPLES: [&str; 14] = [
+    "follower, with the value that it has applied: its rim is its election timer, and its colour its term",
+    "candidate: it asks for votes",
+    "leader of its term",
+    "learner, or a server outside the cluster: it has no vote",
+    "crashed server: its disk keeps its log",
+    "votes or copies, one for each voter: the stroke follows the majority",
+    "entry that is not on disk yet",
+    "entry that is stored",
+    "entry that this server knows to be committed",
+    "heartbeat, and a reply without news",
+    "request without room for its name: RequestVote, and one that carries data",
+    "replies that say yes and no; a dashed line surrounds a held message",
+    "cut link, or the place where a message is lost",
+    "partition: no message crosses this wall",
+];

@@ -1,0 +1,98 @@
+//! The choices about a picture: its size, its arrangement, its parts, and what it stresses.
+
+use alloc::string::String;
+
+use raft_core::ServerId;
+use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::text::Text;
+
+use crate::mentions::Mention;
+
+/// An arrangement of the servers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Arrangement {
+    /// The servers on a ring, with clients and messages, and without logs.
+    #[default]
+    Ring,
+    /// The whole picture: a row for each server, with clients, messages and logs.
+    Rows,
+    /// The rows without clients and messages.
+    Logs,
+}
+
+/// The choices about a picture.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct View<'a> {
+    /// The width. The picture is at least [`View::NARROWEST`] wide.
+    pub width: f64,
+    /// The height. The picture is higher if its rows need more.
+    pub height: f64,
+    /// The arrangement.
+    pub arrangement: Arrangement,
+    /// True on a phone, where the smallest text has 12 px and not 13.
+    pub is_phone: bool,
+    /// True if a line explains the signs, where there is room for it.
+    pub has_key: bool,
+    /// True if the picture counts the copies of an entry and says what is committed in the cluster. A question about
+    /// these facts hides them.
+    pub has_facts: bool,
+    /// True if the logs show the leader's `nextIndex` and `matchIndex`.
+    pub has_progress: bool,
+    /// True if clients are visible before their first request.
+    pub has_idle_clients: bool,
+    /// The first index that gets a column; `None` for the latest entries.
+    pub first_column: Option<u64>,
+    /// The things that a sentence names. They keep their colour, and the rest turns pale.
+    pub mentions: &'a [Mention],
+    /// Words beside servers.
+    pub server_notes: &'a [(ServerId, String)],
+    /// Words above columns of the logs, by their index.
+    pub column_notes: &'a [(u64, String)],
+    /// Words beside messages, by their number.
+    pub message_notes: &'a [(u64, String)],
+    /// Messages with a line around them, by their number.
+    pub circled: &'a [u64],
+    /// Links that are drawn although nothing is on them.
+    pub links: &'a [(Place, Place)],
+    /// Returns a text in the reader's language.
+    pub translate: fn(Text) -> String,
+}
+
+impl View<'_> {
+    /// The width below which the picture does not shrink.
+    pub const NARROWEST: f64 = 280.0;
+
+    /// Creates an English view with a key and the facts of the cluster.
+    pub fn new(width: f64, height: f64, arrangement: Arrangement) -> View<'static> {
+        View {
+            width,
+            height,
+            arrangement,
+            is_phone: false,
+            has_key: true,
+            has_facts: true,
+            has_progress: false,
+            has_idle_clients: false,
+            first_column: None,
+            mentions: &[],
+            server_notes: &[],
+            column_notes: &[],
+            message_notes: &[],
+            circled: &[],
+            links: &[],
+            translate: String::from,
+        }
+    }
+
+    /// Returns the size of the smallest text.
+    pub fn smallest(&self) -> f64 {
+        if self.is_phone { 12.0 } else { 13.0 }
+    }
+
+    /// Returns a text in the reader's language.
+    pub(crate) fn say(&self, text: impl Into<Text>) -> String {
+        (self.translate)(text.into())
+    }
+}
