@@ -15,6 +15,10 @@ pub mod geometry;
 pub(crate) mod log_row;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod painter;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod canvas;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod still;
 
 use raft_sim_scenario::text::Text;
 use std::collections::HashSet;
@@ -34,6 +38,12 @@ use raft_sim_scenario::{MessageKind, Protocol};
 
 use self::geometry::logs::Grid;
 use self::geometry::{MessagePath, Point, Ring, Stamp};
+
+/// Returns a text of the picture in the reader's language.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn translated(text: Text) -> String {
+    crate::text::language::Say::said(text)
+}
 
 /// The servers, clients and links, as far as they change with an event.
 #[derive(Clone, PartialEq, Debug, Default)]
