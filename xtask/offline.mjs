@@ -31,7 +31,7 @@ async function icons() {
     const page = await browser.newPage({ viewport: { width: size, height: size }, colorScheme: "light" });
     const inner = Math.round(size * share);
     const picture = svg.replace("<svg ", `<svg width="${inner}" height="${inner}" `);
-    await page.setContent(`<body style="margin:0;height:100vh;display:grid;place-items:center;background:#fbfaf7">${picture}`);
+    await page.setContent(`<body style="margin:0;height:100vh;display:grid;place-items:center;background:#f5f4f0">${picture}`);
     await page.screenshot({ path: join(folder, file) });
     await page.close();
   }
@@ -48,8 +48,8 @@ function manifest() {
       start_url: "./",
       scope: "./",
       display: "standalone",
-      background_color: "#fbfaf7",
-      theme_color: "#ffffff",
+      background_color: "#f5f4f0",
+      theme_color: "#f5f4f0",
       icons: ICONS.map(({ file, size, purpose }) => ({ src: file, sizes: `${size}x${size}`, type: "image/png", purpose })),
     },
     null,

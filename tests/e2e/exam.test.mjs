@@ -26,7 +26,7 @@ async function type(page, name, text) {
 
 test("an instructor saves the same files as the command line writes, and plays a proof", async (t) => {
   const page = await openPage(t, { layout: "start" });
-  await button(page, /^Teach Raft/).click();
+  await button(page, /^Teach/).click();
   await button(page, "Make exam questions …").click();
   await type(page, "Questions", "500");
   await page.getByText("Questions: “500” is not a whole number from 1 to 100.").waitFor();

@@ -78,7 +78,7 @@ test("a message lights up as its sign, its arrow, its entries and its lines, fro
   assert.deepEqual((await lit(page)).flights, 1);
   // One that has arrived: its arrow in the diagram, its way across the ring.
   const box = await page.locator("#st").boundingBox();
-  const at = await page.locator("#st-at-k-append-reply, #st-at-k-vote-reply").first().evaluate((path) => /M([\d.]+) ([\d.]+)/.exec(path.getAttribute("d") ?? "")?.slice(1).map(Number));
+  const at = await page.locator("#st .spot.hue1").first().evaluate((path) => /M([\d.]+) ([\d.]+)/.exec(path.getAttribute("d") ?? "")?.slice(1).map(Number));
   await page.mouse.move(box.x + at[0] - 4, box.y + at[1] + 3);
   const there = await lit(page);
   assert.ok(there.arrows === 1 || there.marks >= 1, JSON.stringify(there));

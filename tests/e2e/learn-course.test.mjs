@@ -133,6 +133,27 @@ test("a reader who continues without an answer reads the right one, by button an
   }
 });
 
+test("a lesson has the whole width for its picture, one filled button, and a way back to each text", async (t) => {
+  const page = await openPage(t, { hash: "#lesson=leader-crash" });
+  const picture = await page.locator(".ring-box").boundingBox();
+  assert.ok(picture.width >= 1200 && picture.height >= 550, JSON.stringify(picture));
+  assert.ok(await button(page, "← Back").isDisabled());
+  await hurry(page);
+  const texts = new Map();
+  while (texts.size < 3) {
+    await page.locator("#lesson-go-on").click();
+    const { t: at } = await until(page, "a text", ({ playing }) => !playing, 60_000);
+    if (!texts.has(at)) texts.set(at, await page.locator("#stop-says").innerText());
+    assert.ok((await page.locator("button.primary").count()) <= 1);
+    assert.deepEqual(await page.locator(".ring-box").boundingBox(), picture, "the picture stays where it is");
+  }
+  for (const [at, text] of [...texts].reverse().slice(1)) {
+    await button(page, "← Back").click();
+    await until(page, "the text before", (now) => now.t === at && !now.playing);
+    assert.equal(await page.locator("#stop-says").innerText(), text);
+  }
+});
+
 test("a lesson has an address, and the way back leads to the one before", async (t) => {
   // An old link with a number opens the lesson that it opened before.
   const page = await openPage(t, { hash: "#lesson=4" });

@@ -4,58 +4,175 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, command, leader, until } from "./lib/play.mjs";
+import { button, command, leader, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 
 const TIME = { timeout: 60_000 };
 
-/** What can be pressed or filled in, the servers aside, and the words on the page. */
+const PHONE = { width: 390, height: 844 };
+
+/**
+ * Counts the controls and the words of the page, those of the picture included. A control is whatever a pointer can
+ * press, so each server counts, although Tab stops at only one. A word has a letter or a digit.
+ */
 const seen = (page) =>
   page.evaluate(() => {
-    const controls = [...document.querySelectorAll("button, a[href], input, select, textarea, summary")];
-    const isThere = (element) => element.checkVisibility({ visibilityProperty: true });
-    return { controls: controls.filter(isThere).length, words: document.body.innerText.split(/\s+/).filter(Boolean).length };
+    const isThere = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".unseen");
+    const all = "button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex='0']";
+    const controls = [...document.querySelectorAll(all)].filter(isThere);
+    const texts = controls.map((control) => control.placeholder ?? "");
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) if (isThere(walker.currentNode.parentElement)) texts.push(walker.currentNode.data);
+    const words = texts.join(" ").split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
+    return { controls: controls.length, stops: controls.filter((control) => control.tabIndex >= 0).length, words: words.length };
   });
 
-test("a first visit shows a large ring, one sentence and few controls", async (t) => {
+const sentence = (page) => page.getByRole("main").locator(".says");
+const says = (page, words) => sentence(page).filter({ hasText: words }).waitFor(TIME);
+const filled = (page) => page.locator("button.primary");
+
+test("a first visit says what Raft is for, in at most 100 words and with at most 15 controls", async (t) => {
   const page = await openPage(t, { layout: "start" });
-  await page.waitForTimeout(3_000);
-  const { controls, words } = await seen(page);
-  assert.ok(controls <= 15, `${controls} controls`);
-  assert.ok(words <= 100, `${words} words`);
-  const ring = await page.locator(".ring").boundingBox();
-  assert.ok(ring.height >= 400, `the ring has ${ring.height} of 800 px`);
-  await page.getByRole("main").getByText(/^S\d is the leader\. The others wait for its heartbeats\.$/).waitFor(TIME);
+  await page.getByRole("heading", { name: "Raft keeps your data when servers fail." }).waitFor();
+  const most = { controls: 0, stops: 0, words: 0 };
+  // The election has the most words.
+  for (let isOver = false; !isOver; await page.waitForTimeout(100)) {
+    for (const [what, count] of Object.entries(await seen(page))) most[what] = Math.max(most[what], count);
+    isOver = /every write goes through it/.test(await sentence(page).innerText());
+  }
+  t.diagnostic(JSON.stringify(most));
+  assert.ok(most.controls <= 15 && most.words <= 100, JSON.stringify(most));
+  const picture = await page.locator(".ring-box").boundingBox();
+  assert.ok(picture.width >= 700 && picture.height >= 520, JSON.stringify(picture));
+  assert.deepEqual(await filled(page).allInnerTexts(), ["Write x=2"]);
   await axe(page);
 });
 
-test("from the first sentence to a committed write, and to all tools", { timeout: 240_000 }, async (t) => {
+test("one button leads through a write, a crash and a wall, and the run stays with all tools", { timeout: 300_000 }, async (t) => {
   const page = await openPage(t, { layout: "start" });
-  const cluster = page.getByRole("main");
-  const says = (words) => cluster.getByText(words).waitFor(TIME);
-  const offers = (name) => cluster.getByRole("button", { name, exact: true }).click(TIME);
-  const first = leader(await until(page, "a leader", leader));
-  await offers("Crash the leader");
-  await says(/wants to lead and asks the others for their votes\.$/);
-  const second = leader(await until(page, "another one", (now) => leader(now)?.term > first.term, 60_000));
-  assert.equal(await page.getByRole("region", { name: "Logs" }).count(), 0, "nobody has written anything");
-  await says(`${second.id} is the new leader. Clients can write again.`);
-  await offers("Write x=1");
-  await page.getByRole("region", { name: "Logs" }).waitFor();
-  await says("The write is committed. You can go back in time at any moment.");
-  const { t: written } = await command(page, "get-state").then(({ value }) => value);
-  await offers("Watch it again");
-  await until(page, "the past", ({ t }) => t < written);
+  // The button cannot be pressed until its deed is due, and keeps the focus meanwhile.
+  const deed = async (name) => {
+    await filled(page).filter({ hasText: name }).and(page.locator("[aria-disabled=false]")).waitFor(TIME);
+    await page.keyboard.press("Enter");
+  };
+  const commits = async () => (await state(page)).servers.map(({ commit }) => commit);
+  await says(page, /^S\d leads: every write goes through it\.$/);
+  const first = leader(await state(page));
+  await filled(page).focus();
+  await deed("Write x=2");
+  await says(page, `${first.id} has stored x=2. C1 waits for copies on a majority.`);
+  assert.ok(Math.max(...(await commits())) === 2, "x=2 is entry 3");
+  await says(page, `C1 hears “saved”. Does x=2 survive a crash of ${first.id}?`);
+  assert.ok(Math.max(...(await commits())) === 3);
+  await deed("Crash the leader");
+  await says(page, new RegExp(`^${first.id} has crashed\\. S\\d asks for votes\\.$`));
+  await says(page, /still has x=2\.$/);
+  const second = leader(await state(page));
+  assert.equal(await sentence(page).innerText(), `${first.id} is down, but the leader ${second.id} still has x=2.`);
+  await deed(`Restart ${first.id}`);
+  await says(page, /draw a line through the cluster\.$/);
+  await deed("Build a wall");
+  await says(page, `${second.id} reaches no majority, so it cannot commit a new write.`);
+  await says(page, /both lead, but only the newer one reaches a majority\.$/);
+  assert.equal((await state(page)).servers.filter(({ role }) => role === "leader").length, 2);
+  await deed("Repair the network");
+  await filled(page).filter({ hasText: "Start the course" }).waitFor(TIME);
   await command(page, "pause");
+  await axe(page);
   const { t: moment } = await until(page, "it pauses", ({ playing }) => !playing);
   await button(page, /^All tools/).click();
   await page.getByRole("tab", { name: "Story" }).last().waitFor();
-  assert.equal((await command(page, "get-state")).value.t, moment, "the run is the same");
+  assert.equal((await state(page)).t, moment, "the run is the same");
   await page.reload();
   await page.getByRole("tab", { name: "Story" }).last().waitFor();
   await button(page, "Fewer tools").click();
-  await button(page, /^Learn Raft/).waitFor();
+  await button(page, /^Learn/).waitFor();
+});
+
+test("a reader who wants less motion starts the run with the same button", async (t) => {
+  const page = await openPage(t, { layout: "start", reducedMotion: "reduce" });
+  await filled(page).filter({ hasText: "Continue" }).click();
+  await until(page, "a leader", leader, 60_000);
+});
+
+test("Play shows the exercises themselves, and Teach the tools for a class", async (t) => {
+  const page = await openPage(t, { layout: "start" });
+  const exercise = page.getByRole("dialog").getByRole("button", { name: /^Exercise:/ }).first();
+  await button(page, /^Teach/).click();
+  await button(page, /^Make exam questions/).waitFor();
+  assert.equal(await exercise.isVisible(), false);
+  await page.keyboard.press("Escape");
+  await page.getByRole("navigation").getByRole("button", { name: /^Play/ }).click();
+  await exercise.click();
+  await page.getByRole("main").getByText("Your task").waitFor();
+});
+
+/** Returns the parts that are outside the window, cut, or under another element. */
+const hidden = (page, parts) =>
+  page.evaluate((parts) => {
+    const servers = [...document.querySelectorAll("main [role=button]")].filter(({ ariaLabel }) => /^S\d /.test(ariaLabel));
+    const notices = [...document.querySelectorAll(".notice")].map((notice) => notice.getBoundingClientRect());
+    const isHidden = (element) => {
+      const { left, top, right, bottom } = element.getBoundingClientRect();
+      const isCovered = notices.some((box) => box.left < right && left < box.right && box.top < bottom && top < box.bottom);
+      const isCut = element.matches(".says, .talk-text") && element.scrollHeight > element.clientHeight + 1;
+      return isCovered || isCut || left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
+    };
+    const all = [...servers, ...parts.map((part) => document.querySelector(part))];
+    return servers.length === 5 ? all.filter(isHidden).map((element) => element.ariaLabel ?? element.className) : ["five servers"];
+  }, parts);
+
+describe("a phone shows five servers with their logs, the sentence and the button without scrolling", () => {
+  const check = async (page, parts) => {
+    const { width, height } = await page.locator(".ring-box").boundingBox();
+    assert.ok(width >= 374 && height >= 440, `${width}×${height}`);
+    await page.locator(".ring-box").getByText("x=1").first().waitFor();
+    assert.deepEqual(await hidden(page, [".ring-box", ...parts]), []);
+    assert.equal(await page.evaluate(() => scrollY), 0);
+  };
+  for (const query of ["", "?lang=zh-Hans"]) {
+    test(`on the start${query}`, async (t) => {
+      const page = await openPage(t, { layout: "start", viewport: PHONE, touch: true, query });
+      await filled(page).tap(TIME);
+      await says(page, /x=2.*S\d|S\d.*x=2/);
+      await check(page, [".says", "button.primary"]);
+    });
+    test(`at each text of a lesson${query}`, { timeout: 180_000 }, async (t) => {
+      const page = await openPage(t, { viewport: PHONE, touch: true, query, hash: "#lesson=minority-leader-and-heal" });
+      await command(page, "speed", { value: 2 });
+      let checked = 0;
+      while ((await page.locator("#lesson-main").count()) === 0) {
+        await page.locator("#lesson-go-on").tap();
+        const { servers } = await until(page, "a text", ({ playing }) => !playing, 60_000);
+        // A question with long answers scrolls.
+        const text = (await page.locator(".answers").count()) > 0 ? "#stop-says" : ".talk-text";
+        if (servers.every(({ log }) => log.length > 1)) checked += 1, await check(page, [text, ".talk-buttons"]);
+      }
+      assert.ok(checked >= 4, `${checked} texts`);
+    });
+  }
+});
+
+describe("a notice covers neither a server nor the sentence", () => {
+  const last = (page) => page.addInitScript(() => (localStorage["raft-playground.last"] = "#text=raft%201%0A&at=1s"));
+  for (const layout of ["start", "tools"]) {
+    for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
+      test(`${layout}, ${viewport.width}×${viewport.height}`, async (t) => {
+        const page = await openPage(t, { layout, viewport, prepare: last });
+        await page.getByText("Continue where you left off?").waitFor();
+        await page.waitForTimeout(300);
+        assert.deepEqual(await hidden(page, [".says"]), []);
+      });
+    }
+  }
+  test("in a lesson", async (t) => {
+    const page = await openPage(t, { hash: "#lesson=first-election" });
+    await page.keyboard.press("c");
+    await page.getByText("This action is not possible now.").waitFor();
+    await page.waitForTimeout(300);
+    assert.deepEqual(await hidden(page, [".talk-text", ".talk-buttons"]), []);
+  });
 });
 
 test("a key for a tool shows the tools", async (t) => {

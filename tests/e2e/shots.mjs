@@ -91,10 +91,8 @@ const STATES = {
     layout: "start",
     act: async (page) => {
       await elected(page);
-      await button(page, "Crash the leader").click();
-      await until(page, "another leader", (now) => leader(now)?.term > 1);
       await button(page, /^Write x=/).click();
-      await page.waitForTimeout(1_500);
+      await page.getByText(/^S\d has stored x=2/).waitFor({ timeout: 60_000 });
     },
   },
   lesson: { screens: BOTH, layout: "start", hash: "#lesson=write-and-commit" },

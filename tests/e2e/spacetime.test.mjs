@@ -56,10 +56,33 @@ test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the pa
 
 test("what is not shown is not painted: the diagram on a phone", async (t) => {
   const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms", viewport: { width: 390, height: 844 }, touch: true });
-  const arrows = () => page.locator("#st-k-heartbeat").getAttribute("d");
+  const arrows = () => page.locator("#st .of-plain.hue1").getAttribute("d");
   assert.equal((await arrows()) ?? "", "");
   await page.getByRole("tab", { name: "Time" }).tap();
-  await page.waitForFunction(() => document.getElementById("st-k-heartbeat").getAttribute("d")?.length > 0);
+  await page.waitForFunction(() => document.querySelector("#st .of-plain.hue1").getAttribute("d")?.length > 0);
+});
+
+test("a colour is a term, in the diagram and on the time bar, and only a fault is red", async (t) => {
+  const page = await openPage(t, { hash: CRASH });
+  await diagram(page).getByText("no leader, 186 ms").waitFor();
+  const seen = await page.evaluate(() => {
+    const probe = document.body.appendChild(document.createElement("i"));
+    const names = ["term1", "term2", "term3", "danger", "soft", "ink", "line", "edge", "card"];
+    const name = (colour) => names.find((name) => ((probe.style.color = `var(--${name})`), getComputedStyle(probe).color === colour));
+    const drawn = (selector) => [...document.querySelectorAll(selector)].filter((path) => path.getAttribute("d"));
+    const strokes = (selector) => drawn(selector).map((path) => name(getComputedStyle(path).stroke));
+    const bands = [...document.querySelectorAll("#scrub .band-name")].map((text) => [text.textContent, name(getComputedStyle(text).fill)]);
+    const coloured = drawn(".time path").filter((path) => getComputedStyle(path).stroke !== "none");
+    return {
+      leaders: strokes("#st .leads-line"),
+      votes: strokes("#st .of-vote"),
+      bands: bands.filter(([words]) => words).map(([words, colour]) => `${words.slice(0, 2)} ${colour}`).sort(),
+      red: coloured.filter((path) => name(getComputedStyle(path).stroke) === "danger").map((path) => path.getAttribute("class")).sort(),
+      others: coloured.filter((path) => !name(getComputedStyle(path).stroke)).length,
+    };
+  });
+  const terms = ["term1", "term2"];
+  assert.deepEqual(seen, { leaders: terms, votes: terms, bands: ["T1 term1", "T2 term2"], red: ["crashed", "lost", "mark-crash"], others: 0 });
 });
 
 test("the space-time diagram follows the moment, leads to another one, and can be hidden", async (t) => {

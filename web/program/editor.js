@@ -18,16 +18,16 @@ const look = EditorView.theme({
   ".cm-cursor": { borderLeftColor: "var(--ink)" },
   ".cm-content": { caretColor: "var(--ink)" },
   ".cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground": {
-    backgroundColor: "color-mix(in srgb, var(--follower) 32%, transparent)",
+    backgroundColor: "color-mix(in srgb, var(--edge) 36%, transparent)",
   },
   "&.cm-focused .cm-matchingBracket": { backgroundColor: "transparent", outline: "1px solid var(--edge)" },
 });
 
 const colours = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: "var(--follower-ink)" },
-  { tag: [tags.string, tags.regexp], color: "var(--append)" },
-  { tag: [tags.number, tags.bool, tags.null], color: "var(--candidate-ink)" },
-  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: "var(--leader-ink)" },
+  { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: "var(--term1)" },
+  { tag: [tags.string, tags.regexp], color: "var(--term3)" },
+  { tag: [tags.number, tags.bool, tags.null], color: "var(--term6)" },
+  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: "var(--term4)" },
   { tag: tags.comment, color: "var(--soft)" },
 ]);
 

@@ -67,7 +67,7 @@ export async function pause(page) {
 
 /** So many events forward. */
 export async function step(page, events) {
-  for (let n = 0; n < events; n += 1) await button(page, "Step forward").click();
+  for (let n = 0; n < events; n += 1) await page.keyboard.press("ArrowRight");
   return state(page);
 }
 

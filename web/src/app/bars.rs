@@ -18,8 +18,8 @@ pub fn time_bar(page: Page) -> El {
         .class("time")
         .attr("aria-label", "Time")
         .when(move || page.diagram.get(), move || spacetime::view::space_time(page, hidden))
-        .when(move || !page.embed && (!page.diagram.get() || hidden.get()), move || spacetime::view::opener(page))
         .child(scrubber::scrub(page))
+        .when(move || !page.embed && (!page.diagram.get() || hidden.get()), move || spacetime::view::opener(page))
         .child(speed)
 }
 

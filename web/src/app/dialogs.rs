@@ -19,6 +19,7 @@ use crate::learn::{about_simulation_text, about_simulation_view, library_text, l
 use crate::saved::text as says_kept;
 use crate::scene::Shape;
 use crate::scene::geometry::Point;
+use crate::scene::spacetime::Stroke;
 use crate::spacetime::event_marks::Kind;
 use crate::state::app_state::{Dialog, Page};
 use crate::state::keymap::keys;
@@ -201,7 +202,11 @@ fn help(page: Page) -> DialogContent {
         kind.press(&mut d, 15.0, 15.0);
         item(picture("0 0 30 30").child(path("line", "M1 15h28")).child(path(kind.class(), &d)), kind.words())
     };
-    let marks = html("ul").class("signs space-time-signs").children(Kind::ALL.map(mark));
+    let arrow = |stroke: Stroke| {
+        html("li").child(picture("0 0 30 30").child(path(stroke.class(), "M4 26L26 4"))).text(stroke.words())
+    };
+    let marks =
+        html("ul").class("signs space-time-signs").children(Stroke::ALL.map(arrow)).children(Kind::ALL.map(mark));
     let keys = keys(page.figure.raftscope).map(|key| {
         let shown = key.shown.iter().fold(html("dt"), |dt, shown| dt.child(html("kbd").text(shown)).text(" "));
         html("div").child(shown).child(html("dd").text(key.words))

@@ -2,11 +2,11 @@
 
 use super::text as says;
 use crate::dom::element::{El, html, svg};
-use crate::dom::icons::{picture, stroke};
+use crate::dom::icons::{down_icon, picture};
 use crate::dom::signal::Memo;
 use crate::dom::widgets::text_button;
-use crate::learn::library_text;
 use crate::learn::question_view::search_field;
+use crate::learn::{lesson_view, library_text, question_text};
 use crate::state::app_state::{Dialog, Page};
 use crate::state::layout::Layout;
 use crate::text::common;
@@ -24,38 +24,33 @@ pub fn header(page: Page, layout: Layout) -> El {
         .class("top")
         .child(brand())
         .maybe(tools.then(|| chooser(page, opens("chooser", Dialog::Scenarios))))
+        .maybe((layout == Layout::Lesson).then(|| lesson_view::head(page)))
         .child(html("span").class("space"))
         .slot(move || broken.with(|broken| (tools || !broken.is_empty()).then(|| promises(page, broken))))
-        .child(search_field(page, "question"))
+        .child(search_field(page, "question", question_text::ASK))
         .maybe(tools.then(fewer))
         .child(
-            opens("quiet", Dialog::Help)
+            opens("quiet help", Dialog::Help)
                 .attr("aria-label", "Help: legend and keys")
-                .child(html("span").class("help-word").text("Help "))
-                .child(html("span").class("ref").text("?")),
+                .child(html("span").text("Help")),
         )
-        .child(opens("primary", Dialog::Share).text("Share"))
+        .child(opens("quiet share", Dialog::Share).text("Share"))
 }
 
 /// The name of the open scenario. It opens the library.
 fn chooser(page: Page, button: El) -> El {
     let title = move || page.title_or(common::UNTITLED);
-    button.child(html("small").text(library_text::TITLE)).text(" ").child(html("b").say(title)).child(arrow())
+    button
+        .child(html("small").class("unseen").text(library_text::TITLE))
+        .text(" ")
+        .child(html("b").say(title))
+        .child(down_icon())
 }
 
 fn brand() -> El {
-    let circle =
-        |class: &str, x: &str, y: &str, r: &str| svg("circle").class(class).attr("cx", x).attr("cy", y).attr("r", r);
-    let sign = picture("0 0 24 24")
-        .child(circle("a", "12", "5", "3.6"))
-        .child(circle("b", "5", "18", "3.2"))
-        .child(circle("b", "19", "18", "3.2"));
+    let circle = |x: &str, y: &str| svg("circle").attr("cx", x).attr("cy", y).attr("r", "3.6");
+    let sign = picture("0 0 24 24").children([circle("12", "5.5"), circle("5", "18"), circle("19", "18")]);
     html("h1").class("brand").attr("aria-label", common::NAME).child(sign).child(html("b").text(common::NAME))
-}
-
-fn arrow() -> El {
-    let line = stroke("M1 1l4 4 4-4", "1.5");
-    picture("0 0 10 6").attr("width", "10").attr("height", "6").child(line)
 }
 
 /// The safety indicator. It becomes a banner when a safety property is violated.

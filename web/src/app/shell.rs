@@ -158,6 +158,7 @@ fn side_tab(page: Page, tab: Tab, words: &str) -> El {
 fn notices(page: Page) -> El {
     let live = html("p").class("unseen").attr("role", "status").attr("aria-live", "polite");
     html("section")
+        .class("notices")
         .attr("aria-label", "Notices")
         .slot(move || saved::view::offered().get().map(|offer| saved::view::card(page, offer)))
         .slot(move || page.notice.get().map(|notice| notice_card(page, &notice)))

@@ -1,50 +1,79 @@
-//! The calm start: the ring, one sentence about it, playback, one suggestion, and the ways on.
+//! The calm start: what Raft is for, the picture with one sentence and one deed, and the ways on.
 //!
-//! The logs and the scrub bar appear beside and under the ring when there is something in them. Their room is kept
-//! free, so the ring does not move.
+//! The time line appears after the reader's first action. Its room is kept free, so the picture does not move.
+
+use leptos::prelude::*;
 
 use super::stage::ring_area;
 use super::text as says;
 use crate::dom::element::{El, html};
 use crate::learn::library::Door;
-use crate::learn::{course_view, library_view, next_step_view};
-use crate::logs::view::logs_panel;
+use crate::learn::next_step_view::{self, DeedButton, Sentence};
+use crate::learn::{course_view, library_view};
 use crate::state::app_state::Page;
 use crate::state::layout::Layout;
-use crate::text::common;
+use crate::text::language::Say;
 use crate::timeline::{scrubber, transport};
-use crate::why;
 
 /// Adds the parts of the calm start below the header.
 pub fn start(page: Page, app: El) -> El {
-    let written = move || page.tried.get().write;
-    let acted = move || page.tried.get().any();
-    let time = move || html("div").class("time-line").child(scrubber::scrub(page));
-    let [sentence, offer] = next_step_view::parts(page);
-    let stage = html("main")
-        .class("stage")
-        .attr("aria-label", "The cluster")
-        .child(ring_area(page))
-        .child(html("div").class("line-room").when(acted, time))
-        .child(sentence)
-        .child(transport::steps(page, offer));
-    app.child(stage).when(written, move || logs(page)).child(doors(page))
+    app.child(El::of(view! { <Purpose /> }))
+        .child(El::of(view! { <Demonstration page /> }))
+        .child(El::of(view! { <WaysOn page /> }))
 }
 
-/// The logs beside the ring.
-pub fn logs(page: Page) -> El {
-    html("aside").class("side").attr("aria-label", "Logs").child(logs_panel(page, why::view::entry_button))
+/// What Raft is for.
+#[component]
+fn Purpose() -> impl IntoView {
+    view! {
+        <section class="purpose" aria-labelledby="purpose">
+            <h2 id="purpose">{says::PURPOSE.said()}</h2>
+            <p>{says::PURPOSE_ABOUT.said()}</p>
+        </section>
+    }
 }
 
-/// The ways on: the course, the search for a problem, and all tools.
-fn doors(page: Page) -> El {
-    let door = |words: &str, about: &str, open: Box<dyn Fn()>| {
-        html("button").class("way-on").click(open).child(html("b").text(words)).child(html("span").text(about))
-    };
-    html("nav").class("ways-on").attr("aria-label", "Ways on").children([
-        door(says::LEARN, says::LEARN_ABOUT, Box::new(move || course_view::resume(page))),
-        door(says::TEACH, says::TEACH_ABOUT, Box::new(move || library_view::enter(page, Door::Exercises))),
-        door(says::PROBLEM, says::PROBLEM_ABOUT, Box::new(move || library_view::enter(page, Door::Problems))),
-        door(common::ALL_TOOLS, says::TOOLS_ABOUT, Box::new(move || page.choose_layout(Layout::Tools))),
-    ])
+/// The picture, its sentence, and the next deed.
+#[component]
+fn Demonstration(page: Page) -> impl IntoView {
+    let hint = next_step_view::present(page);
+    let time_line =
+        move || html("div").children([transport::back(page), scrubber::scrub(page), transport::forward(page)]);
+    let time_line = html("div").class("time-line").when(move || page.tried.get().any(), time_line);
+    view! {
+        <main class="stage" aria-label=says::CLUSTER.said()>
+            {ring_area(page).view()}
+            <Sentence page hint />
+            <div class="transport">{transport::play(page).view()} <DeedButton page hint is_main=true /></div>
+            {time_line.view()}
+        </main>
+    }
+}
+
+/// The ways on: the course, the exercises, the tools for a class, the search for a problem, and all tools.
+#[component]
+fn WaysOn(page: Page) -> impl IntoView {
+    view! {
+        <nav class="ways-on" aria-label=says::WAYS_ON.said()>
+            <WayOn page words=says::LEARN open=course_view::resume />
+            <WayOn page words=says::PLAY open=library_view::enter_to_play />
+            <WayOn page words=says::TEACH open=|page| library_view::enter(page, Door::Exercises) />
+            <WayOn page words=says::PROBLEM open=|page| library_view::enter(page, Door::Problems) />
+            <WayOn page words=says::TOOLS open=|page| page.choose_layout(Layout::Tools) />
+        </nav>
+    }
+}
+
+/// A way on, with its name and where it leads.
+#[component]
+fn WayOn(page: Page, words: &'static str, open: fn(Page)) -> impl IntoView {
+    // Both parts are one text, because "Play" alone has the translation of the button that starts the run.
+    let words = words.said();
+    let (name, about) = words.split_once([':', '：']).unwrap_or((&words, ""));
+    view! {
+        <button class="way-on" on:click=move |_| open(page)>
+            <b>{name.to_owned()}</b>
+            <span>{about.to_owned()}</span>
+        </button>
+    }
 }

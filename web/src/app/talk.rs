@@ -1,39 +1,26 @@
-//! The layout of lessons and presentations: the ring, the logs, and under both one strip that says one thing at a time.
+//! The layout of lessons and presentations: the picture, and under it one strip that says one thing at a time.
 
 use super::presentation;
 use super::stage::ring_area;
-use super::start::logs;
 use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;
 use crate::dom::widgets::close_button;
 use crate::learn::{answer_view, lesson_view, own_cluster_view, quiz_view};
 use crate::state::app_state::Page;
 use crate::state::layout::Layout;
-use crate::state::scenarios;
 use crate::timeline::transport;
 
-/// Adds the pictures and the strip to the page.
+/// Adds the picture and the strip to the page.
 pub fn talk(page: Page, app: El) -> El {
-    let stage = html("main").class("stage").attr("aria-label", "The cluster").child(ring_area(page));
     let is_answer = page.layout.get_untracked() == Layout::Answer;
     let is_lesson = move || page.study.get().is_some_and(|study| study.lesson.is_some());
-    // The arrow for nextIndex would only disturb before a lesson explains it.
-    let has_next = move || {
-        let scenario = page.study.get().and_then(|study| scenarios::find(study.name));
-        scenario.is_some_and(|scenario| scenario.text.contains("nextIndex"))
-    };
-    app.child(stage)
-        .child(logs(page).flag("data-next", has_next).when(move || is_answer, move || own_cluster(page)))
-        .when(is_lesson, move || lesson_view::strip(page))
-        .when(
-            move || !is_lesson(),
-            move || if is_answer { answer_view::strip(page, transport::steps) } else { speech(page) },
-        )
-}
-
-/// The form for the numbers of the reader's own cluster, if the run of an answer has a fix.
-fn own_cluster(page: Page) -> El {
-    html("div").slot(move || own_cluster_view::card(page, page.study.get()?))
+    // The run of an answer can have a fix, and a form for the numbers of the reader's own cluster.
+    let own_cluster = move || own_cluster_view::card(page, page.study.get().filter(|_| is_answer)?);
+    let stage = html("main").class("stage").attr("aria-label", "The cluster").slot(own_cluster);
+    app.child(stage.child(ring_area(page))).when(is_lesson, move || lesson_view::strip(page)).when(
+        move || !is_lesson(),
+        move || if is_answer { answer_view::strip(page, transport::steps) } else { speech(page) },
+    )
 }
 
 /// The strip of a presentation: a text or question of the scenario, otherwise the last thing that happened.

@@ -1,19 +1,23 @@
 //! The texts of the header, the calm start and presentation mode.
 
-/// The way to the course, and its description.
-pub const LEARN: &str = "Learn Raft";
-/// The description of the course.
-pub const LEARN_ABOUT: &str = "Ten short lessons with questions.";
-/// The way to the exercises, and their description.
-pub const TEACH: &str = "Teach Raft";
-/// The description of the exercises.
-pub const TEACH_ABOUT: &str = "Exercises and figures for your class.";
+/// What Raft is for.
+pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
+/// What the picture shows of this.
+pub const PURPOSE_ABOUT: &str = "Five servers agree on the value of x. Any two may crash, and x is safe.";
+/// The name of the part with the picture.
+pub const CLUSTER: &str = "The cluster";
+/// The name of the list of ways on.
+pub const WAYS_ON: &str = "Ways on";
+/// The way to the course. A way has its name before a colon, and then where it leads.
+pub const LEARN: &str = "Learn: Eleven short lessons";
+/// The way to the exercises.
+pub const PLAY: &str = "Play: Break a cluster";
+/// The way to the tools for a class.
+pub const TEACH: &str = "Teach: Figures and exercises";
 /// The way to the search for a problem.
-pub const PROBLEM: &str = "My cluster has a problem";
-/// The description of that search.
-pub const PROBLEM_ABOUT: &str = "Find a run that shows it.";
-/// The description of the tools.
-pub const TOOLS_ABOUT: &str = "Logs, story, faults, rules, code.";
+pub const PROBLEM: &str = "My cluster has a problem: Find its cause";
+/// The way to all tools.
+pub const TOOLS: &str = "All tools: Faults, rules, code";
 /// The way back from all tools to the calm start.
 pub const FEWER: &str = "Fewer tools";
 

@@ -9,6 +9,7 @@ use super::text as say;
 use crate::dom::element::{El, html};
 use crate::dom::signal::RwSignal;
 use crate::dom::widgets::{checkbox, number, option, row, text_button};
+use crate::scene::partition::minority;
 use crate::state::app_state::Page;
 use crate::state::popover::Popover;
 use crate::state::settings::range_fields;
@@ -92,7 +93,7 @@ fn write_field(text: RwSignal<String>, wrong: RwSignal<bool>) -> El {
 pub fn partition_card(page: Page) -> El {
     let servers = page.roster.get_untracked().0;
     // The servers of group B.
-    let group_b = RwSignal::new(minority(page, &servers));
+    let group_b = RwSignal::new(minority(page.cluster.with_untracked(|cluster| cluster.leader), &servers));
     let all = StoredValue::new(servers.clone());
     let side = move |is_b: bool| -> Vec<ServerId> {
         group_b.with(|group_b| all.get_value().into_iter().filter(|id| group_b.contains(id) == is_b).collect())
@@ -142,16 +143,6 @@ fn side_button(group_b: RwSignal<Vec<ServerId>>, n: usize, id: ServerId) -> El {
         .click(move || group_b.update(|group_b| toggle(group_b, id)))
         .text(id.to_string())
         .child(html("small").say(move || if in_b() { "B" } else { "A" }))
-}
-
-/// Returns the initial group B: the leader with as many other servers as possible without a majority.
-fn minority(page: Page, servers: &[ServerId]) -> Vec<ServerId> {
-    let leader = page.cluster.with_untracked(|cluster| cluster.leader);
-    let size = servers.len().saturating_sub(1) / 2;
-    let mut side: Vec<ServerId> = leader.into_iter().collect();
-    side.extend(servers.iter().copied().filter(|id| Some(*id) != leader));
-    side.truncate(size.max(1));
-    side
 }
 
 /// The card with the settings of the network.

@@ -46,6 +46,11 @@ pub fn close_icon() -> El {
     icon(sign).attr("width", "12").attr("height", "12")
 }
 
+/// The sign of a button that opens a list.
+pub fn down_icon() -> El {
+    picture("0 0 10 6").attr("width", "10").attr("height", "6").child(stroke("M1 1l4 4 4-4", "1.5"))
+}
+
 /// A branch.
 pub fn fork_icon() -> El {
     let sign = stroke("M4 15V1m0 9c0-5 8-3 8-9", "2");

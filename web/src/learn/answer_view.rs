@@ -61,7 +61,7 @@ fn left(page: Page) -> Option<(usize, u64)> {
     lesson.map(|lesson| (lesson, event())).or_else(earlier)
 }
 
-/// Returns the strip under the pictures, with the answer or with a question of the run. `steps` creates the buttons for
+/// Returns the strip under the picture, with the answer or with a question of the run. `steps` creates the buttons for
 /// time.
 pub fn strip(page: Page, steps: fn(Page, El) -> El) -> El {
     let waits = Memo::new(move || page.waits.with(Option::is_some));
@@ -72,28 +72,20 @@ pub fn strip(page: Page, steps: fn(Page, El) -> El) -> El {
             false => html("div")
                 .class("talk-text")
                 .attr("tabindex", "0")
-                .child(html("p").attr("id", "stop-says").text(told.question))
+                .child(html("h2").attr("id", "stop-says").text(told.question))
                 .child(html("p").text(told.text))
                 .maybe(doubt(page, &told)),
         })
     };
-    let tools = text_button(common::ALL_TOOLS, move || page.show_tools()).class("small quiet");
+    let tools = text_button(common::ALL_TOOLS, move || page.show_tools()).class("quiet");
     let close = close_button(library_text::CLOSE_ANSWER, move || {
         page.layout.set_if_new(Layout::after_lesson());
         page.load_first();
     });
-    let head = html("div")
-        .class("talk-head")
-        .child(html("h2").attr("id", "answer-name").text(library_text::ANSWER))
-        .child(tools)
-        .child(close);
     let buttons = html("div").class("talk-buttons").slot(move || back(page, &page.answer.get()?));
-    let body = html("div").class("talk-body").slot(said).child(steps(page, buttons));
-    html("section")
-        .class("talk")
-        .attr("id", "answer")
-        .attr("aria-labelledby", "answer-name")
-        .child(html("div").class("talk-in").child(head).child(body))
+    let controls = html("div").class("talk-progress").child(steps(page, tools)).child(close);
+    let body = html("div").class("talk-body").slot(said).child(buttons).child(controls);
+    html("section").class("talk").attr("id", "answer").attr("aria-label", library_text::ANSWER).child(body)
 }
 
 /// Returns what many people think instead, and the button that shows why this is wrong.
@@ -110,7 +102,7 @@ fn back(page: Page, told: &Told) -> Option<El> {
         return Some(text_button(lesson_text::BACK, move || course_view::go_back(page, left)).class("primary"));
     }
     let lesson = told.taught?;
-    Some(text_button(lesson_text::open(lesson), move || course_view::go(page, lesson)))
+    Some(text_button(lesson_text::open(lesson), move || course_view::go(page, lesson)).class("primary"))
 }
 
 /// Returns the answer as a notice.

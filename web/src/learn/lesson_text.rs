@@ -17,6 +17,8 @@ pub const REMEMBER: &str = "✓ Done. Remember:";
 pub const AGAIN: &str = "Watch again";
 /// The button after the last lesson.
 pub const EXERCISES: &str = "More exercises";
+/// The button that returns to the previous text.
+pub const EARLIER: &str = "← Back";
 /// The button that opens the previous lesson.
 pub const PREVIOUS: &str = "Previous lesson";
 

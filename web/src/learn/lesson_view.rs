@@ -1,5 +1,6 @@
-//! The strip of a lesson under the pictures: one text or question, and the button that continues.
+//! The strip of a lesson under the picture: one text or question, and the button that continues.
 
+use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use super::course::{Course, Lesson};
@@ -7,15 +8,17 @@ use super::library::Door;
 use super::{course_view, lesson_text as words, library_text, quiz_view};
 use super::{exercise_view, library_view};
 use crate::dom::element::{El, html, react};
+use crate::dom::icons::down_icon;
 use crate::dom::signal::Memo;
 use crate::dom::widgets::{close_button, text_button};
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::Page;
+use crate::state::app_state::{Dialog, Page};
+use crate::state::layout::Layout;
 use crate::state::playback::{Playback, Says};
-use crate::state::progress::done;
 use crate::state::quiz::Asked;
 use crate::state::quiz_text;
 use crate::text::common;
+use crate::text::language::Say;
 
 /// The id of the button that continues or pauses the run.
 const GO_ON: &str = "lesson-go-on";
@@ -23,46 +26,64 @@ const GO_ON: &str = "lesson-go-on";
 /// The id of the button that takes its place when the run cannot go on: the next lesson, or the way back.
 const MAIN: &str = "lesson-main";
 
-/// Returns the strip. It has a fixed height, so that the pictures above it never move.
+/// Returns the strip. It has a fixed height, so that the picture above it never moves.
 pub fn strip(page: Page) -> El {
+    // The layout of a lesson has the name in its header.
+    let has_head = page.layout.get_untracked() != Layout::Lesson;
     html("section")
         .class("talk")
         .attr("id", "lesson")
         .attr("tabindex", "-1")
         .attr("aria-labelledby", "lesson-name")
+        .maybe(has_head.then(|| head(page)))
         .slot(move || {
             let number = page.study.get()?.lesson?;
-            let course = Course::first();
-            let lesson = course.lessons.get(number - 1)?.clone();
-            let says = says(page);
-            let head = head(page, says, &course, number);
-            Some(html("div").class("talk-in").child(head).child(body(page, says, lesson, number)))
+            let lesson = Course::first().lessons.get(number - 1)?.clone();
+            Some(body(page, says(page), lesson, number))
         })
 }
 
-/// The name of the lesson, the reader's progress, and the ways to other lessons.
-fn head(page: Page, says: Memo<Says>, course: &Course, number: usize) -> El {
-    let (count, done) = (course.lessons.len(), done());
-    let dot = |(lesson, place): (&Lesson, usize)| {
-        let state = if place == number { "now" } else { "" };
-        html("i").class(if done.has(&lesson.scenario) { "done" } else { "" }).attr("data-at", state)
+/// Returns the name of the open lesson, and the ways to other lessons.
+pub fn head(page: Page) -> El {
+    html("div").class("all").slot(move || {
+        let number = page.study.get()?.lesson?;
+        let lessons = Course::first().lessons;
+        let (count, says) = (lessons.len(), says(page));
+        let other = move |words: &str, to: usize| {
+            text_button(words, move || course_view::go(page, to)).class("small quiet other-lesson")
+        };
+        let name =
+            html("span").attr("id", "lesson-name").text(words::title(number, count, &lessons.get(number - 1)?.title));
+        let chooser = html("button").class("chooser").attr("aria-haspopup", "dialog").child(name).child(down_icon());
+        let head = html("div")
+            .class("talk-head")
+            .child(html("h2").child(chooser.click(move || page.dialog.set(Some(Dialog::Scenarios)))))
+            .maybe((number > 1).then(|| other(words::PREVIOUS, number - 1)))
+            // At the end of the lesson, this is the main button.
+            .when(
+                move || number < count && !says.with(|says| *says == Says::End),
+                move || other(library_text::NEXT, number + 1),
+            );
+        Some(head.child(close_button(library_text::LEAVE, move || course_view::leave(page))))
+    })
+}
+
+/// The way back to the previous text, and a dash for each step of the lesson.
+#[component]
+fn Progress(page: Page, says: Memo<Says>, number: usize) -> impl IntoView {
+    let shown = Memo::new(move || page.watch(Playback::texts_shown));
+    let dash = move |n: usize| view! { <i class:shown=move || n < shown.get().0></i> };
+    let is_first = move || says.with(|says| *says == Says::Changed) || page.moment.get().0 == 0;
+    let back = move |_| match page.read(Playback::previous_text) {
+        Some(event) => page.seek_event(event),
+        None => _ = course_view::open(page, number),
     };
-    let other =
-        move |words: &str, to: usize| text_button(words, move || course_view::go(page, to)).class("small quiet");
-    let close = close_button(library_text::LEAVE, move || course_view::leave(page));
-    let next = move || other(library_text::NEXT, number + 1);
-    html("div")
-        .class("talk-head")
-        .child(html("h2").attr("id", "lesson-name").text(words::title(
-            number,
-            count,
-            &course.lessons[number - 1].title,
-        )))
-        .child(html("span").class("dots").attr("aria-hidden", "true").children(course.lessons.iter().zip(1..).map(dot)))
-        .maybe((number > 1).then(|| other(words::PREVIOUS, number - 1).class("small quiet previous")))
-        // At the end of the lesson, this is the main button.
-        .when(move || number < count && !says.with(|says| *says == Says::End), next)
-        .child(close)
+    view! {
+        <div class="talk-progress">
+            <button class="quiet" disabled=is_first on:click=back>{words::EARLIER.said()}</button>
+            <span class="dashes" aria-hidden="true">{(0..shown.get_untracked().1).map(dash).collect_view()}</span>
+        </div>
+    }
 }
 
 fn says(page: Page) -> Memo<Says> {
@@ -120,7 +141,8 @@ fn body(page: Page, says: Memo<Says>, lesson: Lesson, number: usize) -> El {
         )
         .slot(move || exercise_view::in_lesson(page, &lesson.tasks))
         .when(move || says.with(|says| *says == Says::Changed), || html("p").class("how").text(words::CHANGED_ABOUT));
-    html("div").class("talk-body").child(talk).child(buttons(page, says, asked, is_open, number))
+    let progress = El::of(view! { <Progress page says number /> });
+    html("div").class("talk-body").children([talk, buttons(page, says, asked, is_open, number), progress])
 }
 
 /// Returns a text about the answer.
@@ -134,7 +156,7 @@ fn buttons(page: Page, says: Memo<Says>, asked: Memo<Option<Asked>>, is_open: Me
     let go_on = move || {
         html("button")
             .attr("id", GO_ON)
-            .follow("class", move || if is_quiet() { "quiet" } else { "primary" })
+            .follow("class", move || if is_quiet() { "" } else { "primary" })
             .say(move || match (page.playing.get(), is_open.get()) {
                 (true, _) => words::PAUSE,
                 (false, true) => quiz_text::SKIP,
@@ -169,7 +191,7 @@ fn end(page: Page, number: usize) -> El {
 
 /// The button that opens the lesson from its start.
 fn again(page: Page, number: usize, words: &str) -> El {
-    text_button(words, move || _ = course_view::open(page, number)).class("quiet")
+    text_button(words, move || _ = course_view::open(page, number))
 }
 
 /// Scrolls a long text to its start, or to the reason of an answer.

@@ -45,8 +45,6 @@ pub const PREVIOUS: &str = "Previous";
 pub const NEXT: &str = "Next lesson";
 /// The button that closes the course.
 pub const LEAVE: &str = "Leave the course";
-/// The description of the course.
-pub const OFFER: &str = "Ten short lessons, from the first election to a violated safety property.";
 /// The message if a link names a lesson that does not exist.
 pub const NO_LESSON: &str = "This link could not be opened.";
 

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 use super::course::Course;
 use super::library::Door;
 use super::{answer_view, course_view, question_view};
-use super::{library_text as words, rule_course_text, rule_course_view};
+use super::{library_text as words, question_text, rule_course_text, rule_course_view};
 use crate::dom::element::{El, html};
 use crate::dom::signal::RwSignal;
 use crate::dom::widgets::{outer_link, text_button};
@@ -25,6 +25,8 @@ use crate::text::common::{ONE_RULE_OFF, REACH_THE_GOAL, UNTITLED};
 thread_local! {
     /// The door that is open when the dialog opens.
     static DOOR: Cell<Door> = const { Cell::new(Door::Learn) };
+    /// True if the reader wants to solve exercises, and not to give them to a class.
+    static PLAYS: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The runs for figures in a course.
@@ -45,9 +47,16 @@ pub fn enter(page: Page, door: Door) {
     page.dialog.set(Some(Dialog::Scenarios));
 }
 
+/// Opens the dialog with the list of all exercises.
+pub fn enter_to_play(page: Page) {
+    PLAYS.set(true);
+    enter(page, Door::Exercises);
+}
+
 /// Returns the search field and the doors. `log` opens the check of a log, and `class` has the tools for a class.
 pub fn parts(page: Page, log: El, class: [El; 2]) -> Vec<El> {
     let open = RwSignal::new(DOOR.replace(Door::Learn));
+    let plays = PLAYS.take();
     let button = |door: Door| {
         let (name, about) = door.words();
         html("button")
@@ -69,12 +78,20 @@ pub fn parts(page: Page, log: El, class: [El; 2]) -> Vec<El> {
                 .child(questions(page, door, &library).maybe(pages()))
                 .children(topics(page, door, &library))
                 .child(free(page)),
-            Door::Exercises => rows
-                .child(html("p").text(REACH_THE_GOAL))
-                .child(html("p").text(words::TEACH))
-                .child(html("div").class("with").children(class.clone()))
-                .child(figures(page, &library))
-                .children(topics(page, door, &library)),
+            Door::Exercises => {
+                let for_class = vec![
+                    html("p").text(words::TEACH),
+                    html("div").class("with").children(class.clone()),
+                    figures(page, &library),
+                ];
+                let topics = topics(page, door, &library).into_iter().map(|topic| topic.flag("open", move || plays));
+                let rows = rows.child(html("p").text(REACH_THE_GOAL));
+                if plays {
+                    rows.children(topics).children(for_class)
+                } else {
+                    rows.children(for_class).children(topics)
+                }
+            }
             Door::Problems => {
                 // The log of a cluster says more than a symptom.
                 rows.child(html("div").class("with").child(log.clone()))
@@ -84,7 +101,7 @@ pub fn parts(page: Page, log: El, class: [El; 2]) -> Vec<El> {
             Door::Broken => rows.child(html("p").text(ONE_RULE_OFF)).children(topics(page, door, &library)),
         })
     });
-    vec![question_view::search_field(page, "library-words"), doors, behind]
+    vec![question_view::search_field(page, "library-words", question_text::FIELD), doors, behind]
 }
 
 /// Returns the topics behind a door, each with its scenarios.

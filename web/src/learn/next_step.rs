@@ -1,180 +1,255 @@
-//! The suggestion below the ring. It depends on what the reader has tried, and disappears when nothing is left to
-//! suggest.
+//! The sentence under the picture, and the next deed. The deeds lead through a write, a crash and a wall, and then to
+//! the course.
+//!
+//! A sentence follows from the present moment alone, and has at most 15 words.
 
-use raft_core::{RoleName, ServerId, Term};
-use raft_sim_engine::world::node_host::Condition;
-use raft_sim_scenario::text;
+use raft_core::{Index, Membership, Payload, RoleName, ServerId};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::kv_store::{Operation, Request};
+use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Who, text};
 
-use crate::scene::{Ask, ClusterState};
+use crate::scene::{members, partition};
 use crate::state::progress::Tried;
 use crate::text::common;
 
-/// The effect of the button in the suggestion.
+/// The number of entries at the end of a log in which the write of a client is looked for.
+const LATEST_ENTRIES: usize = 64;
+
+/// What the button under the sentence does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Try {
-    /// Crash the leader.
-    CrashLeader,
+pub enum Deed {
     /// Write a value.
     Write,
-    /// Go back a little, and play again.
-    WatchAgain,
+    /// Crash the leader.
+    CrashLeader,
     /// Restart a server.
     Restart(ServerId),
+    /// Partition the network, with the leader in a minority.
+    Wall,
     /// Heal the network.
     Heal,
-    /// Explain why there is no leader.
-    Why,
     /// Start the course.
     Course,
     /// Open the share dialog.
     Share,
 }
 
-/// A suggestion: the current situation, and an action to try.
+/// The present situation, and what to do next.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Hint {
-    /// The current situation.
+    /// The situation.
     pub says: Text,
-    /// The suggested action.
-    pub offer: Option<Try>,
-    /// True if the situation is an election. The text is wrong as soon as the election is over.
-    pub passes: bool,
+    /// The next deed.
+    pub deed: Deed,
+    /// False while the deed is impossible, or would cut short what the reader is watching.
+    pub is_due: bool,
 }
 
-/// Returns the suggestion for a picture. Each sentence has at most 15 words.
-pub fn hint(cluster: &ClusterState, tried: Tried) -> Hint {
-    let up = cluster.servers.iter().filter(|s| s.condition == Condition::Up).count();
-    let down = cluster.servers.iter().find(|s| s.condition == Condition::Down);
-    let line = |says: Text, offer: Option<Try>| Hint { says, offer, passes: cluster.leader.is_none() };
-    if 2 * up <= cluster.servers.len() {
-        let all = cluster.servers.len();
-        let offer = down.map(|server| Try::Restart(server.id));
-        return line(text!("Only {up} of {all} servers are up: too few to elect a leader.", up, all), offer);
-    }
-    let candidate = cluster.servers.iter().find(|s| s.role == RoleName::Candidate && s.condition == Condition::Up);
-    let Some(leader) = cluster.leader else {
-        return match candidate {
-            Some(server) => {
-                line(text!("{server} wants to lead and asks the others for their votes.", server = server.id), None)
-            }
-            None if tried.crash => {
-                line("The leader is gone. The server whose arc runs out first asks for votes.".into(), Some(Try::Why))
-            }
-            None => line("No server leads yet. The one whose arc runs out first asks for votes.".into(), None),
+/// Returns the hint for a moment.
+pub fn hint(world: &World, tried: Tried) -> Hint {
+    let cluster = Cluster::of(world);
+    let deed = cluster.next_deed(tried);
+    let (now, wait) = (|deed, says| Hint { says, deed, is_due: true }, |says| Hint { says, deed, is_due: false });
+    if !cluster.is_majority(|id| cluster.is_up(id)) {
+        let voters = cluster.members.all_voters();
+        let up = voters.iter().filter(|id| cluster.is_up(**id)).count();
+        let says = text!("Only {up} of {all} servers are up: too few to elect a leader.", up, all = voters.len());
+        return match cluster.down {
+            Some(server) => now(Deed::Restart(server), says),
+            None => wait(says),
         };
-    };
-    if cluster.servers.iter().any(|server| server.id == leader && server.condition == Condition::Paused) {
-        return line(
-            text!("{leader} is paused. Without its heartbeats, the others will elect a new leader.", leader),
-            None,
-        );
     }
-    if !reaches_majority(cluster, leader) {
-        return line(text!("{leader} reaches no majority, so it cannot commit anything.", leader), Some(Try::Heal));
+    if !world.ids().any(|id| cluster.reaches_majority(id)) {
+        return now(Deed::Heal, "No server reaches a majority, so no new write can be committed.".into());
     }
-    // A candidate of the leader's own term has lost, and hears of it in a moment.
-    let term = cluster.servers.iter().find(|server| server.id == leader).map(|server| server.term);
-    if let Some(rival) = candidate.filter(|rival| Some(rival.term) > term) {
-        let says = text!("{rival} does not hear {leader} and asks for votes in a new term.", rival = rival.id, leader);
-        return Hint { says, offer: None, passes: true };
+    let Some(leader) = world.leading() else { return wait(cluster.election()) };
+    if let Some((says, is_over)) = cluster.trouble(leader) {
+        return if is_over { now(Deed::Heal, says) } else { wait(says) };
     }
-    if let Some((old, new)) = &cluster.joint {
-        let says = text!(
-            "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
-            old = common::list(old),
-            new = common::list(new)
-        );
-        return line(says, None);
-    }
-    let waiting = cluster.clients.iter().any(|client| client.state == Ask::Waiting);
-    let leads = || text!("{leader} is the leader. The others wait for its heartbeats.", leader);
-    match tried {
-        Tried { crash: false, .. } => line(leads(), Some(Try::CrashLeader)),
-        // The reader has crashed the leader of another run.
-        Tried { write: false, .. } if term == Some(Term(1)) => line(leads(), Some(Try::Write)),
-        Tried { write: false, .. } => {
-            line(text!("{leader} is the new leader. Clients can write again.", leader), Some(Try::Write))
-        }
-        _ if waiting => line(text!("{leader} sends the write to the others. It needs a majority.", leader), None),
-        Tried { back: false, .. } => {
-            line("The write is committed. You can go back in time at any moment.".into(), Some(Try::WatchAgain))
-        }
-        _ if !cluster.cuts.is_empty() => line("Some links are cut.".into(), Some(Try::Heal)),
-        _ => match down {
-            Some(server) => line(
-                text!(
-                    "{server} is down. After a restart, the leader sends it the entries that it missed.",
-                    server = server.id
-                ),
-                Some(Try::Restart(server.id)),
-            ),
-            None if !tried.course => line(super::library_text::OFFER.into(), Some(Try::Course)),
-            None => line("Click any server or message for details.".into(), Some(Try::Share)),
-        },
+    match cluster.open_write(leader) {
+        Some(says) => wait(says),
+        None => now(deed, cluster.calm(leader, deed)),
     }
 }
 
-/// Returns true if the leader and the servers that are up and exchange messages with it are a majority.
-fn reaches_majority(cluster: &ClusterState, leader: ServerId) -> bool {
-    let is_cut = |id: ServerId| {
-        cluster.cuts.iter().any(|cut| (cut.from, cut.to) == (leader, id) || (cut.from, cut.to) == (id, leader))
+/// The facts of a moment that several sentences need.
+struct Cluster<'w> {
+    world: &'w World,
+    members: Membership,
+    /// The first server that is down.
+    down: Option<ServerId>,
+    has_cuts: bool,
+}
+
+impl Cluster<'_> {
+    fn of(world: &World) -> Cluster<'_> {
+        let members = members(world, world.leader()).cloned();
+        Cluster {
+            world,
+            members: members.unwrap_or_else(|| Membership::of(world.ids())),
+            down: world.servers().iter().find(|server| server.condition() == Condition::Down).map(|server| server.id),
+            has_cuts: world.ids().any(|from| world.ids().any(|to| world.is_cut(from, to))),
+        }
+    }
+
+    fn next_deed(&self, tried: Tried) -> Deed {
+        match self.down {
+            _ if self.has_cuts => Deed::Heal,
+            _ if !tried.write => Deed::Write,
+            Some(server) => Deed::Restart(server),
+            None if !tried.crash => Deed::CrashLeader,
+            None if !tried.wall && self.world.servers().len() > 2 => Deed::Wall,
+            None if !tried.course => Deed::Course,
+            None => Deed::Share,
+        }
+    }
+
+    /// Describes a moment without a leader.
+    fn election(&self) -> Text {
+        match (self.candidates().next(), self.down) {
+            (Some(candidate), Some(server)) => {
+                text!("{server} has crashed. {candidate} asks for votes.", server, candidate = candidate.id)
+            }
+            (Some(candidate), None) => text!("{candidate} asks for votes to become leader.", candidate = candidate.id),
+            (None, Some(server)) => {
+                text!("{server} has crashed, and no server leads. Whose timer runs out first?", server)
+            }
+            (None, None) => "No server leads. Whose timer runs out first?".into(),
+        }
+    }
+
+    /// Describes what keeps the newest leader from being the only one. The flag is true if only healing ends this.
+    fn trouble(&self, leader: &Server) -> Option<(Text, bool)> {
+        let (term, leader, is_paused) = (leader.term(), leader.id, leader.condition() == Condition::Paused);
+        if is_paused {
+            return Some((text!("The leader {leader} is paused, so it sends no heartbeats.", leader), false));
+        }
+        // A candidate of the leader's own term has lost, and hears of it in a moment.
+        if let Some(rival) = self.candidates().find(|rival| rival.term() > term) {
+            let says =
+                text!("{rival} has not heard {leader}, and asks for votes in a new term.", rival = rival.id, leader);
+            return Some((says, !self.reaches_majority(rival.id) && self.has_cuts));
+        }
+        if !self.reaches_majority(leader) {
+            return Some((text!("{leader} reaches no majority, so it cannot commit a new write.", leader), false));
+        }
+        let old = self.world.servers().iter().find(|old| old.is_up() && old.leads() && old.term() < term)?.id;
+        Some(match self.reaches_majority(old) {
+            true => (text!("{old} steps down when it hears of the newer term of {leader}.", old, leader), false),
+            false => {
+                (text!("{old} and {leader} both lead, but only the newer one reaches a majority.", old, leader), true)
+            }
+        })
+    }
+
+    /// Describes the write for which a client waits.
+    fn open_write(&self, leader: &Server) -> Option<Text> {
+        let (client, call) = self.world.clients().iter().find_map(|client| {
+            let call = client.last_call().filter(|call| call.result.is_none())?;
+            matches!(call.operation, Operation::Set { .. }).then_some((client.id, call))
+        })?;
+        let is_it = |index: &u64| match leader.log().entry(Index(*index)).map(|entry| &entry.payload) {
+            Some(Payload::Command(command)) => {
+                Request::decode(command).is_some_and(|own| (own.client, own.serial) == (Some(client), call.serial))
+            }
+            _ => false,
+        };
+        let index = (1..=leader.log().last_index().0).rev().take(LATEST_ENTRIES).find(is_it);
+        let (write, commit, leader) = (Text::verbatim(&call.operation), leader.commit().0, leader.id);
+        Some(match index {
+            None => text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader),
+            Some(index) if index > commit => {
+                text!("{leader} has stored {write}. {client} waits for copies on a majority.", leader, write, client)
+            }
+            Some(_) => text!("{write} is committed. {client} still waits for the answer.", write, client),
+        })
+    }
+
+    /// Describes a cluster that works, in a way that leads to the deed.
+    fn calm(&self, leader: &Server, deed: Deed) -> Text {
+        let (id, term) = (leader.id, leader.term());
+        if self.members.is_joint() {
+            let (old, new) = (common::list(&self.members.outgoing), common::list(&self.members.voters));
+            return text!(
+                "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
+                old,
+                new
+            );
+        }
+        // Until then, the value of a new leader can be older than the latest committed one.
+        if leader.log().last().term == term && leader.log().term(leader.commit()) != Some(term) {
+            return text!("{leader} has won the election of term {term}.", leader = id, term);
+        }
+        let said = match deed {
+            Deed::Write => None,
+            Deed::CrashLeader => self.saved(leader),
+            Deed::Restart(server) => Some(match leader.store().and_then(|store| store.value("x")) {
+                Some(value) => {
+                    let write = Text::verbatim(["x=", value].concat());
+                    text!("{server} is down, but the leader {leader} still has {write}.", server, leader = id, write)
+                }
+                None => {
+                    text!("{server} is down, but the leader {leader} still reaches a majority.", server, leader = id)
+                }
+            }),
+            Deed::Heal => Some(text!("Links are cut, but the leader {leader} still reaches a majority.", leader = id)),
+            Deed::Wall => Some("What if the network splits? Build a wall, or draw a line through the cluster.".into()),
+            Deed::Course => Some("A majority decides, so a minority may fail. The course shows why.".into()),
+            Deed::Share => Some("Click any server or message for details.".into()),
+        };
+        said.unwrap_or_else(|| text!("{leader} leads: every write goes through it.", leader = id))
+    }
+
+    /// Describes the latest write of a client, if it has succeeded and the leader has its value.
+    fn saved(&self, leader: &Server) -> Option<Text> {
+        self.world.clients().iter().find_map(|client| {
+            let call = client.last_call().filter(|call| matches!(call.result, Some((_, Verdict::Ok(_)))))?;
+            let Operation::Set { key, value } = &call.operation else { return None };
+            let (client, write) = (client.id, Text::verbatim(&call.operation));
+            (leader.store()?.value(key)? == &**value).then(|| {
+                text!(
+                    "{client} hears “saved”. Does {write} survive a crash of {leader}?",
+                    client,
+                    write,
+                    leader = leader.id
+                )
+            })
+        })
+    }
+
+    fn candidates(&self) -> impl Iterator<Item = &Server> {
+        let stands = |server: &&Server| server.view().is_some_and(|view| view.role == RoleName::Candidate);
+        self.world.servers().iter().filter(|server| server.is_up()).filter(stands)
+    }
+
+    fn is_up(&self, id: ServerId) -> bool {
+        self.world.server(id).is_some_and(Server::is_up)
+    }
+
+    /// Returns true if a server is up, and exchanges messages with a majority of servers that are up.
+    fn reaches_majority(&self, id: ServerId) -> bool {
+        let is_near = |other| self.is_up(other) && !self.world.is_cut(id, other) && !self.world.is_cut(other, id);
+        self.is_up(id) && self.is_majority(is_near)
+    }
+
+    fn is_majority(&self, counts: impl Fn(ServerId) -> bool) -> bool {
+        let has = |voters: &[ServerId]| 2 * voters.iter().filter(|id| counts(**id)).count() > voters.len();
+        has(&self.members.voters) && (!self.members.is_joint() || has(&self.members.outgoing))
+    }
+}
+
+/// Returns the action of [`Deed::Wall`].
+pub fn wall(world: &World) -> Action {
+    let servers: Vec<ServerId> = world.ids().collect();
+    let minority = partition::minority(world.leader(), &servers);
+    let side = |is_minority| {
+        servers.iter().filter(|id| minority.contains(id) == is_minority).map(|id| Who::Server(*id)).collect()
     };
-    let near = cluster.servers.iter().filter(|server| server.condition == Condition::Up && !is_cut(server.id));
-    2 * near.count() > cluster.servers.len()
+    Action::Partition(vec![side(true), side(false)])
 }
 
 #[cfg(test)]
-mod tests {
-    use raft_core::Time;
-    use raft_sim_scenario::{Action, Who};
-
-    use super::*;
-    use crate::state::playback::Playback;
-    use crate::state::scenarios;
-
-    #[test]
-    fn only_a_text_about_an_election_passes() {
-        let mut playback = Playback::new(scenarios::first());
-        let mut seen = Vec::new();
-        while playback.now() < Time::seconds(1) && playback.step(1) > 0 {
-            let cluster = ClusterState::of(playback.world());
-            let hint = hint(&cluster, Tried::default());
-            assert_eq!(hint.passes, cluster.leader.is_none(), "{}", hint.says);
-            seen.push(hint.passes);
-        }
-        assert!(seen.contains(&true) && seen.contains(&false));
-    }
-
-    #[test]
-    fn a_leader_that_nobody_hears_is_not_praised() {
-        let says = |fault: Option<Action>| {
-            let mut playback = Playback::new(scenarios::first());
-            playback.seek(Time::seconds(1));
-            let leader = playback.world().leader().expect("a leader");
-            if let Some(fault) = fault {
-                playback.act(fault).expect("an action");
-            }
-            hint(&ClusterState::of(playback.world()), Tried::default()).says.replace(&leader.to_string(), "S*")
-        };
-        assert_eq!(says(None), "S* is the leader. The others wait for its heartbeats.");
-        let paused = "S* is paused. Without its heartbeats, the others will elect a new leader.";
-        assert_eq!(says(Some(Action::Pause(Who::Leader))), paused);
-        let isolated = "S* reaches no majority, so it cannot commit anything.";
-        assert_eq!(says(Some(Action::Isolate(Who::Leader))), isolated);
-        let rival = says(Some(Action::Timeout(Who::Server(ServerId(1)))));
-        assert_eq!(rival, "S1 does not hear S* and asks for votes in a new term.");
-    }
-
-    #[test]
-    fn after_all_suggestions_come_the_course_and_sharing() {
-        let mut playback = Playback::new(scenarios::first());
-        playback.seek(Time::seconds(1));
-        let cluster = ClusterState::of(playback.world());
-        let offer = |tried: Tried| hint(&cluster, tried).offer;
-        let tried = Tried { crash: true, write: true, back: true, course: false };
-        assert_eq!(offer(Tried::default()), Some(Try::CrashLeader));
-        assert_eq!(offer(tried), Some(Try::Course));
-        assert_eq!(offer(Tried { course: true, ..tried }), Some(Try::Share));
-    }
-}
+mod tests;

@@ -1,98 +1,92 @@
-//! The suggestion under the ring, with the button that carries it out.
+//! The sentence under the picture, and the button for the next deed.
 
-use leptos::prelude::untrack;
-use raft_core::Time;
-use raft_sim_explain::why::Question;
+use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, text};
 
-use super::next_step::{Hint, Try, hint};
+use super::next_step::{Deed, Hint, hint, wall};
 use super::{course_view, library_text};
-use crate::dom::element::{El, html, react};
-use crate::dom::scheduler;
-use crate::dom::signal::RwSignal;
+use crate::dom::element::{El, html};
+use crate::dom::signal::Memo;
 use crate::state::app_state::{Dialog, Page};
-use crate::state::tasks::Task;
 use crate::text::common;
+use crate::text::language::Say;
 
-/// The shortest real time that a suggestion stays while time runs, in microseconds.
-const LONG_ENOUGH: u64 = 1_200_000;
-
-/// The simulated time that the reader watches again: enough for a write.
-const BACK: Time = Time::millis(100);
-
-/// Returns the suggestion for the present moment. It stays long enough to be read.
-fn steady(page: Page) -> RwSignal<Hint> {
-    let said = move || page.cluster.with(|cluster| hint(cluster, page.tried.get()));
-    let line = RwSignal::new(untrack(said));
-    let mut since = 0;
-    react(Box::new(move || {
-        page.moment.track();
-        let (wanted, real) = (said(), scheduler::clock());
-        // The reader needs time for each line, but a server that leads already must not be called a candidate.
-        let passes = line.with_untracked(|line| line.passes);
-        let early = page.playing.get() && real < since + LONG_ENOUGH && !passes;
-        if !early && line.with_untracked(|line| *line != wanted) {
-            since = real;
-            line.set(wanted);
-        }
-    }));
-    line
+/// Returns the hint for the present moment.
+pub fn present(page: Page) -> Memo<Hint> {
+    Memo::new(move || {
+        // A sentence changes in the same frame as the roles in the picture.
+        page.cluster.track();
+        page.watch(|playback| hint(playback.world(), page.tried.get()))
+    })
 }
 
-/// Returns the suggestion in one line.
+/// Returns the sentence and its button in one line, for the layout with all tools.
 pub fn line(page: Page) -> El {
-    let [says, offer] = parts(page);
-    html("div").class("hint").child(says).child(offer)
+    let hint = present(page);
+    El::of(view! {
+        <div class="hint">
+            <Sentence page hint />
+            <DeedButton page hint is_main=false />
+        </div>
+    })
 }
 
-/// Returns the sentence of the suggestion, and the place of its button. The button stays while its text changes, so
-/// that it keeps the focus.
-pub fn parts(page: Page) -> [El; 2] {
-    let line = steady(page);
-    let offer = move || line.with(|line| line.offer);
-    let take = move || {
-        if let Some(offer) = line.with_untracked(|line| line.offer) {
-            take(page, offer);
+/// The sentence about the present moment.
+#[component]
+pub fn Sentence(page: Page, hint: Memo<Hint>) -> impl IntoView {
+    let _ = page;
+    let says = html("span").say(move || hint.with(|hint| hint.says.clone()));
+    view! { <p class="says">{says.view()}</p> }
+}
+
+/// The button for the next deed. It stays while the deed is not due, so that it keeps the focus.
+#[component]
+pub fn DeedButton(
+    page: Page,
+    hint: Memo<Hint>,
+    /// True for the filled button of a layout. In a paused run, it lets the reader continue until the deed is due.
+    is_main: bool,
+) -> impl IntoView {
+    let is_due = move || hint.with(|hint| hint.is_due);
+    let continues = move || is_main && !is_due() && !page.playing.get();
+    let deed = move || hint.with(|hint| hint.deed);
+    let words = move || if continues() { common::GO_ON.said() } else { words(page, deed()).said() };
+    let waits = move || (!is_due() && !continues()).to_string();
+    let press = move |_| {
+        if untrack(is_due) {
+            carry_out(page, untrack(deed), is_main);
+        } else if is_main {
+            page.play();
         }
     };
-    let button = move || {
-        html("button").say(move || offer().map(|offer| offer_words(page, offer)).unwrap_or_default()).click(take)
-    };
-    let says = html("span").class("says").say(move || line.with(|line| line.says.clone()));
-    [says, html("span").class("suggested").when(move || offer().is_some(), button)]
+    view! { <button class=if is_main { "deed-button primary" } else { "deed-button" } aria-disabled=waits on:click=press>{words}</button> }
 }
 
-fn offer_words(page: Page, offer: Try) -> Text {
-    match offer {
-        Try::CrashLeader => "Crash the leader".into(),
-        Try::Write => text!("Write x={value}", value = page.next_value()),
-        Try::WatchAgain => "Watch it again".into(),
-        Try::Restart(id) => text!("Restart {server}", server = id),
-        Try::Heal => "Heal all links".into(),
-        Try::Why => common::WHY.into(),
-        Try::Course => library_text::START.into(),
-        Try::Share => "Share this run".into(),
+fn words(page: Page, deed: Deed) -> Text {
+    match deed {
+        Deed::Write => text!("Write x={value}", value = page.next_value()),
+        Deed::CrashLeader => text!("Crash the leader"),
+        Deed::Restart(id) => text!("Restart {server}", server = id),
+        Deed::Wall => text!("Build a wall"),
+        Deed::Heal => text!("Repair the network"),
+        Deed::Course => library_text::START.into(),
+        Deed::Share => text!("Share this run"),
     }
 }
 
-/// Carries out the suggested action.
-fn take(page: Page, offer: Try) {
-    match offer {
-        Try::CrashLeader => page.crash_leader(),
-        Try::Write => page.write_next(None),
-        Try::WatchAgain => {
-            page.tried.update(|tried| tried.back = true);
-            page.seek(page.now().since(BACK));
-            page.play();
-        }
-        Try::Restart(id) => {
-            page.act(Action::Restart(Who::Server(id)));
-            page.play();
-        }
-        Try::Heal => page.heal(),
-        Try::Why => _ = page.dispatch(Task::AnswerWhy(Question::NoLeader, None)),
-        Try::Course => course_view::resume(page),
-        Try::Share => page.dialog.set(Some(Dialog::Share)),
+/// Carries out a deed. `plays` also lets time run, so that the reader sees its effect.
+fn carry_out(page: Page, deed: Deed, plays: bool) {
+    match deed {
+        Deed::Write => page.write_next(None),
+        Deed::CrashLeader => page.crash_leader(),
+        Deed::Restart(id) => _ = page.act(Action::Restart(Who::Server(id))),
+        Deed::Wall => _ = page.act(page.world(wall)),
+        Deed::Heal => page.heal(),
+        Deed::Course => return course_view::resume(page),
+        Deed::Share => return page.dialog.set(Some(Dialog::Share)),
+    }
+    if plays {
+        page.play();
     }
 }

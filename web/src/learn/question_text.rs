@@ -2,6 +2,8 @@
 
 /// The label of the field.
 pub const FIELD: &str = "Ask a question, or paste a line of your log";
+/// The text in the small field of the header, until it has the focus.
+pub const ASK: &str = "Ask …";
 /// The label of the results.
 pub const RESULTS: &str = "Answers, best match first";
 /// The row for a link or a scenario.

@@ -39,13 +39,15 @@ struct SearchField {
     is_open: bool,
 }
 
-/// Returns the field for questions, lines of logs and links. Its results stand below it, over the page.
-pub fn search_field(page: Page, id: &'static str) -> El {
+/// Returns the field for questions, lines of logs and links. Its results stand below it, over the page. `resting` is
+/// the text in the empty field without the focus.
+pub fn search_field(page: Page, id: &'static str, resting: &'static str) -> El {
     let asked = RwSignal::new(SearchField::default());
+    let placeholder = move || if asked.with(|asked| asked.is_open) { words::FIELD } else { resting };
     html("div")
         .class("question")
         .attr("role", "search")
-        .child(field(page, asked, id))
+        .child(field(page, asked, id).follow("placeholder", placeholder))
         .when(move || asked.with(|asked| asked.is_open && !asked.text.is_empty()), move || results(page, asked, id))
 }
 
@@ -67,7 +69,6 @@ fn field(page: Page, asked: RwSignal<SearchField>, id: &'static str) -> El {
         .attr("role", "combobox")
         .attr("autocomplete", "off")
         .attr("aria-label", words::FIELD)
-        .attr("placeholder", words::FIELD)
         .attr("aria-autocomplete", "list")
         .attr("aria-controls", list_id(id))
         .truth("aria-expanded", is_open)

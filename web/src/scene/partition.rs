@@ -29,6 +29,12 @@ pub fn sides(cuts: &[(ServerId, ServerId)], servers: &[ServerId]) -> Vec<Vec<Ser
     sides
 }
 
+/// Returns the leader with as many other servers as possible without a majority.
+pub fn minority(leader: Option<ServerId>, servers: &[ServerId]) -> Vec<ServerId> {
+    let others = servers.iter().copied().filter(|id| Some(*id) != leader);
+    leader.into_iter().chain(others).take((servers.len().saturating_sub(1) / 2).max(1)).collect()
+}
+
 /// Returns the servers of each group, such as `S1 S2 | S3 S4 S5`.
 pub fn names(sides: &[Vec<ServerId>]) -> String {
     let names = |side: &Vec<ServerId>| side.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" ");

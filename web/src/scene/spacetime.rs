@@ -1,11 +1,13 @@
 //! The space-time diagram (after Lamport): a line for each server and client, time from left to right, and messages as
 //! slanted arrows. Plain path data from a world and its records.
+//!
+//! As in the picture, a colour is a term. The kind of a message is the stroke of its arrow.
 
 use core::ops::Range;
-use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MessageKind, text};
 
-use raft_core::{ServerId, Time};
+use raft_core::{ServerId, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::kv_store::ClientId;
@@ -14,7 +16,7 @@ use raft_sim_engine::world::network::Place;
 use super::geometry::{Point, draw};
 use super::history::LeaderInterval;
 use super::partition;
-use crate::scene::Shape;
+use crate::scene::tint;
 use crate::text::common;
 use raft_sim_explain::intervals::{Cuts, End, Intervals, State, Stretch};
 
@@ -78,7 +80,7 @@ impl Frame {
     pub fn drawn_messages(&self, world: &World, records: &[Record]) -> (Vec<DrawnMessage>, usize) {
         let (mut drawn_messages, mut counts) = (Vec::new(), Counts::default());
         self.each_leg(world, records, &mut |leg| {
-            counts[Shape::of(leg.0.kind) as usize] += 1;
+            counts[Stroke::of(leg.0.kind) as usize] += 1;
             if drawn_messages.len() < FEW {
                 drawn_messages.push(leg);
             }
@@ -97,7 +99,7 @@ impl Frame {
             // Message numbers follow the order of the servers, so choosing every nth one would show messages of the
             // same server (Fibonacci hashing).
             let spread = id.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32;
-            if spread % one_in[Shape::of(kind) as usize] == 0 || share == Share::Lost {
+            if spread % one_in[Stroke::of(kind) as usize] == 0 || share == Share::Lost {
                 drawn_messages.push(leg);
             }
         });
@@ -173,20 +175,76 @@ pub fn first(first: usize, wanted: Option<usize>, all: usize, room: usize) -> us
 /// A message to draw, with its end time and its progress.
 pub type DrawnMessage = (Trip, Time, Share);
 
-/// The number of messages of each shape.
-type Counts = [usize; Shape::ALL.len()];
+/// The number of messages of each stroke.
+type Counts = [usize; Stroke::ALL.len()];
+
+/// A path for each colour of a term; see [`tint`].
+pub type ByTint = [String; TINTS];
+
+/// The number of colours: grey, and six for terms.
+const TINTS: usize = 7;
+
+/// The stroke of an arrow.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Stroke {
+    /// Thin: a heartbeat, or a reply to the leader.
+    Plain,
+    /// Dotted: a request of a client, or its answer.
+    Client,
+    /// Dashed: a message of an election.
+    Vote,
+    /// Thick: entries or a snapshot.
+    Entries,
+}
+
+impl Stroke {
+    /// All strokes in drawing order.
+    pub const ALL: [Stroke; 4] = [Stroke::Plain, Stroke::Client, Stroke::Vote, Stroke::Entries];
+
+    /// Returns the stroke for a kind of message.
+    pub fn of(kind: MessageKind) -> Stroke {
+        use MessageKind::*;
+        match kind {
+            PreVote | PreVoteReply | Vote | VoteReply | TimeoutNow => Stroke::Vote,
+            Append | Stream | Snapshot => Stroke::Entries,
+            Request | Answer => Stroke::Client,
+            AppendReply | StreamAck | StreamOpen | SnapshotReply | Heartbeat | HeartbeatReply | ReadIndex
+            | ReadIndexReply => Stroke::Plain,
+        }
+    }
+
+    /// Returns its names in the stylesheet.
+    pub fn class(self) -> &'static str {
+        match self {
+            Stroke::Plain => "arrow of-plain",
+            Stroke::Client => "arrow of-client",
+            Stroke::Vote => "arrow of-vote",
+            Stroke::Entries => "arrow of-entries",
+        }
+    }
+
+    /// Returns its meaning, for the legend.
+    pub fn words(self) -> Text {
+        match self {
+            Stroke::Plain => text!("a heartbeat or a reply, in the colour of its term"),
+            Stroke::Client => text!("a client's request, or its answer"),
+            Stroke::Vote => text!("RequestVote, or its reply"),
+            Stroke::Entries => text!("entries or a snapshot"),
+        }
+    }
+}
 
 /// Up to this number, every arrow is drawn.
 const FEW: usize = 600;
 
-/// Above that number, each shape has at most this many arrows.
+/// Above that number, each stroke has at most this many arrows.
 const OF_A_KIND: usize = 250;
 
 /// The maximum number of labels for times without a leader, and for requests.
 pub const WORDS: usize = 4;
 
 /// The width of a letter of these labels.
-const LETTER: f64 = 6.5;
+const LETTER: f64 = 7.0;
 
 /// A request with this many letters is shown in full, also if its bar is shorter.
 const SHORT: usize = 8;
@@ -222,7 +280,7 @@ pub struct Drawing {
     /// The lines themselves.
     pub lines: String,
     /// Leaders.
-    pub leads: String,
+    pub leads: ByTint,
     /// The times of candidates.
     pub candidates: String,
     /// Times when servers were down or paused.
@@ -237,8 +295,10 @@ pub struct Drawing {
     pub empty: String,
     /// The length of these times.
     pub gaps: Vec<Caption>,
-    /// The messages in the order of [`Shape::ALL`]: their arrows, and their ends.
-    pub arrows: Vec<(String, String)>,
+    /// The arrows of messages, in the order of [`Stroke::ALL`].
+    pub arrows: [ByTint; Stroke::ALL.len()],
+    /// The places where messages arrive.
+    pub ends: ByTint,
     /// Lost messages.
     pub lost: String,
     /// The requests of clients: waiting, applied, failed, unknown.
@@ -265,19 +325,37 @@ impl Drawing {
 
     /// Draws the same without clients and messages: leaders, elections, crashes, and times without a leader.
     pub fn of_states(frame: &Frame, lanes: &Intervals, leaders: &[LeaderInterval], now: Time) -> Drawing {
-        let mut drawing = Drawing { arrows: vec![Default::default(); Shape::ALL.len()], ..Drawing::default() };
+        let mut drawing = Drawing::default();
         frame.lines.iter().for_each(|(_, y)| across(&mut drawing.lines, frame.across.start, frame.across.end, *y));
-        drawing.states(frame, lanes, now);
+        drawing.states(frame, lanes, leaders, now);
         drawing.shades(frame, lanes, leaders, now);
         drawing
     }
 
-    fn states(&mut self, frame: &Frame, lanes: &Intervals, now: Time) {
+    /// Returns the paths that have the colour of a term, in drawing order: each with its class and its colour.
+    pub fn tinted(&self) -> impl Iterator<Item = (&'static str, usize, &str)> {
+        let arrows = Stroke::ALL.iter().map(|stroke| stroke.class()).zip(&self.arrows);
+        let all = [("leads-line", &self.leads)].into_iter().chain(arrows).chain([("spot", &self.ends)]);
+        all.flat_map(|(class, paths)| paths.iter().enumerate().map(move |(tint, d)| (class, tint, d.as_str())))
+    }
+
+    /// Returns the paths for the arrow and for the end of a message.
+    pub fn paths(&mut self, stroke: Stroke, term: Term) -> (&mut String, &mut String) {
+        let tint = tint(term) as usize;
+        (&mut self.arrows[stroke as usize][tint], &mut self.ends[tint])
+    }
+
+    fn states(&mut self, frame: &Frame, lanes: &Intervals, leaders: &[LeaderInterval], now: Time) {
         for Stretch { what: (id, state), from, to } in shown(&lanes.states, frame, now) {
             let Some(y) = frame.place(Place::Server(*id)) else { continue };
             let Some((left, right)) = frame.cut(*from, to.unwrap_or(now).min(now)) else { continue };
             let path = match state {
-                State::Leads => &mut self.leads,
+                State::Leads => {
+                    // A leader that was outdated from its first moment has no interval, and stays grey.
+                    let later = &leaders[leaders.partition_point(|interval| interval.from < *from)..];
+                    let own = later.iter().take_while(|interval| interval.from == *from).find(|own| own.leader == *id);
+                    &mut self.leads[own.map_or(0, |own| tint(own.term)) as usize]
+                }
                 State::Stands => &mut self.candidates,
                 State::Down | State::Paused => &mut self.silent,
             };
@@ -308,7 +386,7 @@ impl Drawing {
             let to = to.min(now);
             if let Some((left, right)) = frame.cut(from, to) {
                 band(&mut self.empty, left, right);
-                if right - left > 90.0 {
+                if right - left > 110.0 {
                     let words = text!("no leader, {time}", time = common::length(to.since(from)));
                     self.gaps.push(Caption { at: Point { x: (left + right) / 2.0, y: words_at }, words });
                 }
@@ -321,7 +399,7 @@ impl Drawing {
     fn groups(&mut self, frame: &Frame, cuts: &Cuts, left: f64, right: f64) {
         let servers: Vec<ServerId> = frame.lines.iter().filter_map(|(line, _)| line.server()).collect();
         let words = partition::words(cuts, &servers);
-        if right - left > 5.8 * words.chars().count() as f64 {
+        if right - left > LETTER * words.chars().count() as f64 {
             let y = frame.lines.last().map_or(0.0, |(_, y)| *y + 12.0);
             self.groups.push(Caption { at: Point { x: (left + right) / 2.0, y }, words });
         }
@@ -374,7 +452,7 @@ impl Drawing {
     /// Adds the arrow of a message with its progress at a time.
     fn arrow(&mut self, frame: &Frame, trip: &Trip, at: Time, share: Share) {
         let Some((from, to)) = frame.arrow(trip, at, share) else { return };
-        let Some((arrows, ends)) = self.arrows.get_mut(Shape::of(trip.kind) as usize) else { return };
+        let (arrows, ends) = self.paths(Stroke::of(trip.kind), trip.gist.term());
         draw(arrows, &[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)], "");
         match share {
             Share::Lost => draw(&mut self.lost, &[("M", to.x - 3.0), (" ", to.y - 3.0)], "l6 6m0 -6l-6 6"),
@@ -455,7 +533,7 @@ mod tests {
         let (y, x) = (frame.lines[0].1, |ms| frame.x(Time::millis(ms)));
         let mut leads = String::new();
         across(&mut leads, x(20), x(200), y);
-        assert_eq!(drawing.leads, leads);
+        assert_eq!(drawing.leads[1], leads);
         assert!(!drawing.crashes.is_empty() && !drawing.silent.is_empty());
         assert_eq!(drawing.gaps[0].words, "no leader, 120 ms");
     }
@@ -474,13 +552,13 @@ mod tests {
     fn a_sample_of_many_messages_has_each_kind_over_the_whole_window() {
         let crowd = "raft 1\nservers 9\nset latency 10ms\nset heartbeat 5ms\nat 0ms timeout S1\nat 500ms cut S1->S2\n";
         let (frame, drawing) = drawn(crowd, Time::millis(640));
-        let count = |shape: Shape| drawing.arrows[shape as usize].0.matches('M').count();
-        assert!(count(Shape::Vote) >= 8, "the election is not lost among the heartbeats");
+        let count = |stroke: Stroke| drawing.arrows[stroke as usize].concat().matches('M').count();
+        assert!(count(Stroke::Vote) >= 16, "the election is not lost among the heartbeats");
         assert!(drawing.gaps[0].words.ends_with("messages: only some are drawn"), "{:?}", drawing.gaps);
         let lost = drawing.lost.matches('M').count();
         assert!(lost > 20, "what got lost is not left out");
-        assert!(count(Shape::Heartbeat) <= OF_A_KIND + lost, "{}", count(Shape::Heartbeat));
-        let arrows = drawing.arrows[Shape::Heartbeat as usize].0.split('M').skip(1);
+        assert!(count(Stroke::Plain) <= OF_A_KIND + lost, "{}", count(Stroke::Plain));
+        let arrows = drawing.arrows[Stroke::Plain as usize][1].split('M').skip(1);
         let starts = arrows.filter_map(|arrow| arrow.split(' ').next()?.parse::<f64>().ok());
         let starts: Vec<f64> = starts.collect();
         for part in 1..6 {
@@ -492,8 +570,9 @@ mod tests {
     #[test]
     fn votes_and_requests_have_lines_in_the_diagram() {
         let (frame, drawing) = drawn(STORY, Time::millis(190));
-        let count = |shape: Shape| drawing.arrows[shape as usize].0.matches('M').count();
-        assert_eq!((count(Shape::Vote), count(Shape::VoteReply)), (2, 2));
+        let count = |stroke: Stroke| drawing.arrows[stroke as usize][1].matches('M').count();
+        assert_eq!((count(Stroke::Vote), count(Stroke::Entries)), (4, 4), "in the colour of term 1");
+        assert_eq!(drawing.arrows[Stroke::Client as usize][0].matches('M').count(), 2, "a client has no term");
         assert_eq!(drawing.asked[0].words, "x=1 ✓");
         assert!(frame.lines.len() == 4 && !drawing.calls[End::Ok as usize].is_empty());
     }

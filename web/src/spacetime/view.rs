@@ -20,7 +20,6 @@ use crate::dom::resize::watch_box;
 use crate::dom::signal::RwSignal;
 use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
-use crate::scene::Shape;
 use crate::scene::geometry::{Point, draw, scrub, tenths};
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{Painter, point_in};
@@ -34,6 +33,8 @@ thread_local! {
     static SIZE: Cell<(f64, f64)> = const { Cell::new((0.0, 0.0)) };
     /// The first client with a line.
     static FIRST: Cell<usize> = const { Cell::new(0) };
+    /// A bit for each path with the colour of a term that is not empty.
+    static DRAWN: Cell<u64> = const { Cell::new(0) };
     /// The visible part of the run.
     pub(crate) static ZOOM: Cell<Zoom> = const { Cell::new(Zoom::WHOLE) };
 }
@@ -89,10 +90,9 @@ fn drawing(page: Page, room: RwSignal<usize>) -> El {
     let caption = |class: &'static str, id: &'static str| {
         (0..WORDS).map(move |n| svg("text").class(class).attr("id", format!("{id}-{n}")))
     };
-    let arrows = Shape::ALL.iter().flat_map(|shape| {
-        let name = shape.class();
-        [path(&format!("arrow {name}"), &format!("st-{name}")), path(&format!("spot {name}"), &format!("st-at-{name}"))]
-    });
+    let empty = Drawing::default();
+    let tinted = empty.tinted().enumerate();
+    let tinted = tinted.map(|(n, (class, tint, _))| path(&format!("{class} hue{tint}"), &format!("st-path-{n}")));
     let go = move |event: Event| {
         if zoom_view::dragged() {
             return;
@@ -120,9 +120,8 @@ fn drawing(page: Page, room: RwSignal<usize>) -> El {
         .child(path("line", "st-lines"))
         .child(path("silent", "st-silent"))
         .child(path("stands-line", "st-stands"))
-        .child(path("leads-line", "st-leads"))
         .children(ENDS.map(|end| path(&format!("call {end}"), &format!("st-call-{end}"))))
-        .children(arrows)
+        .children(tinted)
         .child(path("lost", "st-lost"))
         .child(path("crashed", "st-crashes"))
         .children(caption("gap-words", "st-gap"))
@@ -211,13 +210,14 @@ pub fn paint(painter: &mut Painter, playback: &Playback, aloud: bool) {
     let seen = playback.records();
     let history = &playback.history;
     let all = Drawing::of(&frame, playback.world(), seen, &history.lanes, &history.leaders);
-    for (shape, (arrows, ends)) in Shape::ALL.iter().zip(all.arrows) {
-        painter.write(&format!("st-{}", shape.class()), "d", arrows);
-        painter.write(&format!("st-at-{}", shape.class()), "d", ends);
+    // Most colours do not occur in a window.
+    let before = DRAWN.take();
+    for (n, (.., d)) in all.tinted().enumerate().filter(|(n, (.., d))| !d.is_empty() || before >> n & 1 == 1) {
+        DRAWN.set(DRAWN.get() | u64::from(!d.is_empty()) << n);
+        painter.write(&format!("st-path-{n}"), "d", d);
     }
     let paths = [
         ("st-lines", all.lines),
-        ("st-leads", all.leads),
         ("st-stands", all.candidates),
         ("st-silent", all.silent),
         ("st-crashes", all.crashes),

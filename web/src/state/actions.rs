@@ -26,8 +26,12 @@ impl Page {
         if self.figure.readonly {
             return false;
         }
+        let is_wall = matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. });
         match self.change(|playback| playback.act(action)) {
-            Ok(()) => true,
+            Ok(()) => {
+                self.tried.update(|tried| tried.wall |= is_wall);
+                true
+            }
             Err(why) => {
                 self.refuse(why);
                 false

@@ -17,6 +17,7 @@ use raft_sim_scenario::{Scenario, Site};
 
 use super::arrangement::is_arranged;
 use super::embed_options::{Figure, Part};
+use super::first_run;
 use super::layout::{Layout, diagram_is_kept};
 use super::lens::Lens;
 use super::playback::{Pace, Playback};
@@ -531,12 +532,14 @@ impl Page {
         text_button(words, move || scheduler::soon(open)).attr("aria-haspopup", "dialog")
     }
 
-    /// Opens the scenario of a first visit, shortly before the first election.
+    /// Opens the scenario of a first visit, shortly before the first election. The calm start has a value from the
+    /// beginning.
     pub fn load_first(&self) {
-        let scenario = scenarios::first();
+        let has_value = self.layout.get_untracked() == Layout::Start;
+        let scenario = if has_value { first_run::with_value() } else { scenarios::first() };
         let start = first_campaign(&scenario).map_or(Time::ZERO, |at| at.since(Time::millis(5)));
         self.load(scenario, start, !self.embed);
-        self.update(|model| model.untouched = true);
+        self.update(|model| (model.untouched, model.written) = (true, u32::from(has_value)));
     }
 
     /// Shows a notice that is not an error.

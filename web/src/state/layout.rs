@@ -9,9 +9,9 @@ const STORED: &str = "layout";
 /// A layout of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Layout {
-    /// The calm start: the ring, one sentence, one suggestion, and the ways on.
+    /// The calm start: what Raft is for, the picture with one sentence and one deed, and the ways on.
     Start,
-    /// A lesson: the ring and the logs, with a conversation below them.
+    /// A lesson: the picture, with a conversation below it.
     Lesson,
     /// An answer: the same, with the answer to a question of the reader.
     Answer,

@@ -3,6 +3,7 @@
 //! State that only one feature uses is in the folder of the feature.
 
 pub mod arrangement;
+pub mod first_run;
 pub mod progress;
 pub mod embed_options;
 pub mod keymap;

@@ -1,5 +1,6 @@
 //! The playback of a run: the current moment, the speed, and the pauses for the reader.
 
+mod changes;
 mod guide;
 mod lesson;
 mod texts;

@@ -23,6 +23,8 @@ pub struct Tried {
     pub crash: bool,
     /// Wrote something.
     pub write: bool,
+    /// Cut links.
+    pub wall: bool,
     /// Went back in time.
     pub back: bool,
     /// Opened a lesson.
@@ -32,7 +34,7 @@ pub struct Tried {
 impl Tried {
     /// Returns true after the first action on the run.
     pub fn any(self) -> bool {
-        self.crash || self.write || self.back
+        self.crash || self.write || self.wall || self.back
     }
 }
 

@@ -203,6 +203,13 @@ impl Page {
         done
     }
 
+    /// Goes to the next change, or to the previous one.
+    pub fn step_to_change(&self, forward: bool) {
+        self.poster.set(false);
+        self.change(if forward { Playback::next_change } else { Playback::previous_change });
+        self.dispatch(Task::SayStep);
+    }
+
     /// Goes to the next line of the story.
     pub fn next_in_story(&self) {
         self.change(Playback::next_big);

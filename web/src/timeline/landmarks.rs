@@ -45,13 +45,18 @@ impl Landmarks {
             let time = Time(n * step);
             let words = common::tick(time, step);
             // The first and the last number stay inside the bar.
-            let half = 3.2 * words.len() as f64;
+            let half = 3.6 * words.len() as f64;
             (at(time).min(width - half).max(half), words)
         });
         let bands = history.leaders.iter().filter_map(|interval| {
             let from = at(interval.from);
             let wide = (at(interval.to?) - from).max(0.0);
-            Some(Band { class: format!("t{}", tint(interval.term)), from, wide, name: leader_name(interval, wide) })
+            Some(Band {
+                class: format!("band hue{}", tint(interval.term)),
+                from,
+                wide,
+                name: leader_name(interval, wide),
+            })
         });
         let mut all = Landmarks { ticks: ticks.collect(), bands: bands.collect(), ..Landmarks::default() };
         history.marks.iter().rev().take(MOST_MARKS).for_each(|mark| all.mark(mark.sign, at(mark.at)));
@@ -90,8 +95,9 @@ pub fn view(all: Memo<Landmarks>) -> El {
     let band = move |n: usize| {
         let of = move |read: fn(&Band) -> String| move || all.with(|all| all.bands.get(n).map(read));
         let name = move || all.with(|all| all.bands.get(n).map(|band| band.name.clone())).unwrap_or_default();
-        let plate = rect(TRACK.0, TRACK.1).bind("class", of(|band| band.class.clone()));
+        let plate = rect(TRACK.0, TRACK.1);
         svg("g")
+            .bind("class", of(|band| band.class.clone()))
             .bind("transform", of(|band| moved(band.from)))
             .child(plate.bind("width", of(|band| tenths(band.wide))))
             .child(band_name().attr("x", "8").say(name))
@@ -116,16 +122,16 @@ pub fn rect(y: f64, height: f64) -> El {
 
 /// Returns the element for the name of a leader.
 pub fn band_name() -> El {
-    svg("text").class("band-name").attr("y", whole(TRACK.0 + 12.0))
+    svg("text").class("band-name").attr("y", whole(TRACK.0 + 13.0))
 }
 
 /// Returns the name of a leader, shortened to the available width.
 pub fn leader_name(interval: &LeaderInterval, wide: f64) -> Text {
     let LeaderInterval { term, leader, .. } = interval;
     match wide {
-        w if w > 96.0 => text!("T{term} · leader {leader}", term, leader),
-        w if w > 56.0 => Text::verbatim(format!("T{term} · {leader}")),
-        w if w > 26.0 => Text::verbatim(format!("T{term}")),
+        w if w > 116.0 => text!("T{term} · leader {leader}", term, leader),
+        w if w > 64.0 => Text::verbatim(format!("T{term} · {leader}")),
+        w if w > 32.0 => Text::verbatim(format!("T{term}")),
         _ => Text::default(),
     }
 }

@@ -51,7 +51,7 @@ pub fn paint(painter: &mut Painter, playback: &Playback, span: Time, aloud: bool
         Some(interval) => {
             let from = x_of(interval.from, span, width);
             let wide = (end - from).max(0.0);
-            painter.write("scrub-open", "class", format!("t{}", tint(interval.term)));
+            painter.write("scrub-leader", "class", format!("band hue{}", tint(interval.term)));
             painter.write("scrub-open", "x", tenths(from));
             painter.write("scrub-open", "width", tenths(wide));
             painter.place("scrub-open-name", Point { x: from + 8.0, y: 0.0 });
@@ -211,6 +211,10 @@ fn drawing(page: Page, width: RwSignal<f64>) -> El {
         let of = |playback: &Playback| Landmarks::of(&playback.history, span, width, |time| x_of(time, span, width));
         if width > 0.0 { page.read(of) } else { Landmarks::default() }
     });
+    let leader = svg("g")
+        .attr("id", "scrub-leader")
+        .child(rect(top, high).attr("id", "scrub-open").attr("width", "0"))
+        .child(band_name().attr("id", "scrub-open-name"));
     let hand = svg("g")
         .attr("id", "scrub-hand")
         .child(path("hand", &format!("M0 0V{}", whole(top + high + 4.0))))
@@ -218,8 +222,7 @@ fn drawing(page: Page, width: RwSignal<f64>) -> El {
     svg("svg")
         .attr("aria-hidden", "true")
         .child(svg("g").child(track))
-        .child(rect(top, high).attr("id", "scrub-open").attr("width", "0"))
-        .child(band_name().attr("id", "scrub-open-name"))
+        .child(leader)
         .child(landmarks::view(landmarks))
         .child(rect(top - 1.0, high + 2.0).class("later").attr("id", "scrub-later").attr("width", "0"))
         .child(svg("path").class("scrub-parted").attr("id", "scrub-parted"))

@@ -44,10 +44,11 @@ pub fn steps(page: Page, other: El) -> El {
     ])
 }
 
-fn play(page: Page) -> El {
+/// Returns the button that plays and pauses.
+pub fn play(page: Page) -> El {
     let playing = Memo::new(move || page.playing.get());
     html("button")
-        .class("play primary")
+        .class("play")
         .attr("id", "play")
         .follow("aria-label", move || if playing.get() { "Pause" } else { "Play" })
         .attr("title", "Play or pause (Space)")
@@ -55,17 +56,17 @@ fn play(page: Page) -> El {
         .slot(move || Some(if playing.get() { pause_icon() } else { play_icon() }))
 }
 
-fn back(page: Page) -> El {
-    step(page, -1, "Step back", "Step back (←)", back_icon())
+/// Returns the button that goes to the previous change.
+pub fn back(page: Page) -> El {
+    let button =
+        html("button").attr("aria-label", "Step back").attr("title", "To the previous change (← is one event)");
+    button.class("icon").click(move || page.step_to_change(false)).child(back_icon())
 }
 
-fn forward(page: Page) -> El {
-    step(page, 1, "Step forward", "Step forward (→)", forward_icon())
-}
-
-fn step(page: Page, events: i64, name: &str, title: &str, icon: El) -> El {
-    let act = move || _ = page.step(events);
-    html("button").class("icon").attr("aria-label", name).attr("title", title).click(act).child(icon)
+/// Returns the button that goes to the next change.
+pub fn forward(page: Page) -> El {
+    let button = html("button").attr("aria-label", "Step forward").attr("title", "To the next change (→ is one event)");
+    button.class("icon").click(move || page.step_to_change(true)).child(forward_icon())
 }
 
 /// Returns the choice of a speed.

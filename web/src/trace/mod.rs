@@ -17,7 +17,7 @@ use raft_sim_traces::{Change, Failure, Message, Replay, Report, Server, Step, va
 
 use crate::scene::geometry::draw;
 use crate::scene::history::History;
-use crate::scene::spacetime::{Drawing, Frame};
+use crate::scene::spacetime::{Drawing, Frame, Stroke};
 use crate::scene::{Cell, CellState, Row, Shape};
 
 /// An imported trace, and the reader's position in it.
@@ -301,14 +301,15 @@ impl Walk {
             let Some(y) = frame.place(Place::Server(step.server)) else { continue };
             let x = frame.x(*time);
             match step.change {
-                Change::Votes(_, to) if to != step.server && !self.is_recording() => {
+                Change::Votes(term, to) if to != step.server && !self.is_recording() => {
                     if let Some(other) = frame.place(Place::Server(to)) {
-                        draw(&mut drawing.arrows[1].0, &[("M", x), (" ", y), ("V", other)], "");
-                        draw(&mut drawing.arrows[1].1, &[("M", x), (" ", other)], "h0");
+                        let (arrows, ends) = drawing.paths(Stroke::Vote, term);
+                        draw(arrows, &[("M", x), (" ", y), ("V", other)], "");
+                        draw(ends, &[("M", x), (" ", other)], "h0");
                     }
                 }
                 Change::Stores(..) | Change::Snapshot(_) => {
-                    draw(&mut drawing.arrows[2].1, &[("M", x), (" ", y)], "h0");
+                    draw(&mut drawing.ends[0], &[("M", x), (" ", y)], "h0");
                 }
                 Change::Truncates(_) => draw(&mut drawing.lost, &[("M", x - 3.0), (" ", y - 3.0)], "l6 6m0 -6l-6 6"),
                 _ => {}
@@ -319,7 +320,7 @@ impl Walk {
 
     /// Draws the messages of a recording as arrows.
     fn messages(&self, frame: &Frame, drawing: &mut Drawing) {
-        for (message, shape) in self.replay.journal().messages.iter().zip(&self.shapes) {
+        for message in &self.replay.journal().messages {
             let (end, last) = self.way(message);
             if message.sent > self.now || message.sent > frame.window.end || end <= frame.window.start {
                 continue;
@@ -333,7 +334,8 @@ impl Walk {
                 (frame.x(time), from + (to - from) * share)
             };
             let (left, right) = (at(message.sent.max(frame.window.start)), at(end.min(self.now).min(frame.window.end)));
-            let (arrows, ends) = &mut drawing.arrows[*shape as usize];
+            // A recording does not know the term of a message.
+            let (arrows, ends) = drawing.paths(Stroke::of(MessageKind::like(&message.kind)), Term(0));
             draw(arrows, &[("M", left.0), (" ", left.1), ("L", right.0), (" ", right.1)], "");
             match message.arrived {
                 Some(arrived) if arrived <= self.now => draw(ends, &[("M", right.0), (" ", right.1)], "h0"),

@@ -585,10 +585,8 @@ fn diagram(desk: TraceDialog, walk: &Walk) -> El {
         let name: String = stand.name.chars().take(5).collect();
         svg("text").class("line-name").attr("x", "16").attr("y", tenths(y + 4.0)).verbatim(&name)
     });
-    let arrows = Shape::ALL.iter().zip(&all.arrows).flat_map(|(shape, (arrows, ends))| {
-        let name = shape.class();
-        [path(&format!("arrow {name}"), arrows), path(&format!("spot {name}"), ends)]
-    });
+    let tinted = all.tinted().filter(|(.., d)| !d.is_empty());
+    let tinted = tinted.map(|(class, tint, d)| path(&format!("{class} hue{tint}"), d));
     let to = frame.clone();
     let go = move |event: Event| {
         let svg: Element = event.current_target().map(JsCast::unchecked_into).expect("a listener has a target");
@@ -607,8 +605,7 @@ fn diagram(desk: TraceDialog, walk: &Walk) -> El {
         .child(path("line", &all.lines))
         .child(path("silent", &all.silent))
         .child(path("stands-line", &all.candidates))
-        .child(path("leads-line", &all.leads))
-        .children(arrows)
+        .children(tinted)
         .child(path("lost", &all.lost))
         .child(path("crashed", &all.crashes))
         .children(names)

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::event_log::What;
-use raft_sim_scenario::Scenario;
+use raft_sim_scenario::{Action, Scenario, Step};
 
 use super::Playback;
 use crate::state::quiz::{Asked, Halt};
@@ -96,6 +96,20 @@ impl Playback {
             _ => None,
         });
         text.or_else(|| Some(self.lesson.as_ref()?.opening.clone())).unwrap_or_default()
+    }
+
+    /// Returns the number of steps with a text that have happened, and the number of all such steps.
+    pub fn texts_shown(&self) -> (usize, usize) {
+        let is_text = |action: &Action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_));
+        let count = |steps: &[Step]| steps.iter().filter(|step| step.actions.iter().any(is_text)).count();
+        let steps = self.lesson.as_ref().map_or(&[][..], |lesson| &lesson.scenario.steps);
+        (count(&steps[..self.run().steps_done().min(steps.len())]), count(steps))
+    }
+
+    /// Returns the event of the latest text before the present time.
+    pub fn previous_text(&self) -> Option<u64> {
+        let mut past = self.history.story.iter().map(|item| &item.record).filter(|record| record.at < self.now());
+        past.rfind(|record| record.what.is_text()).map(|record| record.event)
     }
 
     /// Shows the next text of the same moment, if a lesson has one.

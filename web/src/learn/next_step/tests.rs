@@ -1,0 +1,137 @@
+//! The path of the deeds, and the truth of the sentences.
+
+use raft_core::Time;
+use raft_sim_engine::world::kv_store::caption;
+
+use super::*;
+use crate::state::playback::Playback;
+use crate::state::{first_run, scenarios};
+
+fn write(value: u64) -> Action {
+    let operation = Operation::Set { key: "x".into(), value: value.to_string().as_str().into() };
+    Action::Request { operation, to: None, by: None }
+}
+
+/// Carries out a deed, as the page does.
+fn carry_out(playback: &mut Playback, tried: &mut Tried, deed: Deed, value: u64) {
+    tried.write |= deed == Deed::Write;
+    tried.crash |= deed == Deed::CrashLeader;
+    tried.wall |= deed == Deed::Wall;
+    let action = match deed {
+        Deed::Write => write(value),
+        Deed::CrashLeader => Action::Crash(Who::Leader),
+        Deed::Restart(id) => Action::Restart(Who::Server(id)),
+        Deed::Wall => wall(playback.world()),
+        Deed::Heal => Action::Heal(raft_sim_scenario::Heal::All),
+        Deed::Course | Deed::Share => return,
+    };
+    playback.act(action).expect("a deed that is due is possible");
+}
+
+/// Checks the claims of a sentence against the world, by its words.
+#[track_caller]
+fn check_truth(says: &str, world: &World) {
+    let words: Vec<&str> = says.split(' ').map(|word| word.trim_end_matches(['.', ',', '?', ':'])).collect();
+    assert!(words.len() <= 15, "{says}");
+    let named = |word: &&str| world.servers().iter().find(|server| server.id.to_string() == *word);
+    let servers: Vec<&Server> = words.iter().filter_map(named).collect();
+    let write = words.iter().find(|word| word.starts_with("x=")).copied().unwrap_or_default();
+    let is_committed = world.servers().iter().any(|server| {
+        server.log().iter().take(server.commit().0 as usize).any(|entry| caption(&entry.payload) == write)
+    });
+    let waits = world.clients().iter().any(|client| client.waits_for().is_some());
+    let role = |server: &Server| server.view().map(|view| view.role);
+    let claims: [(&str, &dyn Fn() -> bool); 12] = [
+        (" is committed", &|| is_committed),
+        ("“saved”", &|| is_committed && !waits),
+        ("still has", &|| is_committed && servers[1].leads()),
+        ("waits for", &|| waits),
+        ("has stored", &|| servers[0].log().iter().any(|entry| caption(&entry.payload) == write)),
+        ("has crashed", &|| role(servers[0]).is_none()),
+        ("is down", &|| role(servers[0]).is_none()),
+        ("asks for votes", &|| servers.iter().any(|server| role(server) == Some(RoleName::Candidate))),
+        ("o server leads", &|| world.leader().is_none()),
+        (" leads:", &|| servers[0].leads()),
+        ("has won", &|| servers[0].leads()),
+        ("both lead", &|| servers[0].leads() && servers[1].leads() && servers[0].term() < servers[1].term()),
+    ];
+    for (claim, holds) in claims {
+        assert!(!says.contains(claim) || holds(), "at {}: {says}", world.now());
+    }
+}
+
+#[test]
+fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
+    for patience in [0, 1, 3, 10, 40] {
+        let (mut playback, mut tried) = (Playback::new(first_run::with_value()), Tried::default());
+        let (mut deeds, mut said, mut waited) = (Vec::new(), String::new(), 0);
+        while deeds.last() != Some(&Deed::Course) {
+            assert!(playback.now() < Time::seconds(20), "{deeds:?}: {said}");
+            let Hint { says, deed, is_due } = hint(playback.world(), tried);
+            check_truth(&says, playback.world());
+            said.push_str(&says);
+            waited = if is_due { waited + 1 } else { 0 };
+            if waited > patience {
+                carry_out(&mut playback, &mut tried, deed, 2);
+                deeds.push(deed);
+                waited = 0;
+            } else {
+                playback.step(1);
+            }
+        }
+        use Deed::*;
+        assert!(matches!(deeds[..], [Write, CrashLeader, Restart(_), Wall, Heal, Course]), "{deeds:?}");
+        for part in ["has stored x=2", "x=2 is committed", "“saved”", "draw a line", "reaches no majority", "both lead"]
+        {
+            assert!(said.contains(part), "{part} after {patience} events");
+        }
+    }
+}
+
+#[test]
+fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
+    for seed in 0..40u64 {
+        let scenario = raft_sim_scenario::Scenario { seed, ..first_run::with_value() };
+        let (mut playback, mut tried) = (Playback::new(scenario), Tried::default());
+        for n in 1..600u64 {
+            let chance = (seed * 1_000 + n).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40;
+            let who = Who::Server(ServerId(1 + (chance / 100 % 5) as u32));
+            let hint = hint(playback.world(), tried);
+            check_truth(&hint.says, playback.world());
+            match chance % 100 {
+                0 => _ = playback.act(Action::Crash(who)),
+                1 => _ = playback.act(Action::Isolate(who)),
+                2 | 3 => _ = playback.act(write(n + 1)),
+                4..10 if hint.is_due => carry_out(&mut playback, &mut tried, hint.deed, n + 1),
+                _ => _ = playback.step(1),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_leader_that_nobody_hears_is_not_praised() {
+    let says = |fault: Option<Action>| {
+        let mut playback = Playback::new(scenarios::first());
+        playback.seek(Time::seconds(1));
+        let leader = playback.world().leader().expect("a leader");
+        if let Some(fault) = fault {
+            playback.act(fault).expect("an action");
+        }
+        hint(playback.world(), Tried::default()).says.replace(&leader.to_string(), "S*")
+    };
+    assert_eq!(says(None), "S* leads: every write goes through it.");
+    assert_eq!(says(Some(Action::Pause(Who::Leader))), "The leader S* is paused, so it sends no heartbeats.");
+    assert_eq!(says(Some(Action::Isolate(Who::Leader))), "S* reaches no majority, so it cannot commit a new write.");
+    let rival = says(Some(Action::Timeout(Who::Server(ServerId(1)))));
+    assert_eq!(rival, "S1 has not heard S*, and asks for votes in a new term.");
+}
+
+#[test]
+fn after_all_deeds_come_the_course_and_sharing() {
+    let mut playback = Playback::new(scenarios::first());
+    playback.seek(Time::seconds(1));
+    let tried = Tried { crash: true, write: true, wall: true, ..Tried::default() };
+    assert_eq!(hint(playback.world(), tried).deed, Deed::Course);
+    assert_eq!(hint(playback.world(), Tried { course: true, ..tried }).deed, Deed::Share);
+}

@@ -1,0 +1,149 @@
+//! Steps from change to change. Most events only move a heartbeat, so a step of one event shows nothing.
+//!
+//! A change is an event after which a server has another role, term, log, commit index or value, a client has asked or
+//! has its answer, or a link is cut or healed. A text of the scenario and a violation count as changes, too.
+
+use raft_core::Index;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_scenario::hasher::Digest;
+
+use super::{EVENTS_A_FRAME, Playback};
+
+/// The number of events in which a step looks for a change, in a first attempt and in a second one.
+const NEAR_AND_FAR: [u64; 2] = [200, EVENTS_A_FRAME as u64];
+
+/// The number of uncommitted entries of a log that are compared. Multi-Paxos fills holes before the end of a log.
+const OPEN_ENTRIES: u64 = 32;
+
+impl Playback {
+    /// Goes to the next change and pauses. If no change is in sight, it goes to the next event.
+    pub fn next_change(&mut self) {
+        // The search runs on a copy, so that the story does not show a future that the reader has not reached.
+        let (mut run, mut trace) = (self.run().clone(), Trace::new());
+        let before = state_of(run.world());
+        let mut events = (1..=EVENTS_A_FRAME as i64).map_while(|events| {
+            let has_moved = run.step(&mut trace);
+            let is_told = trace.drain().filter(waits_for_reader).count() > 0;
+            has_moved.then(|| (events, is_told || state_of(run.world()) != before))
+        });
+        let found = events.find(|(_, is_change)| *is_change);
+        self.step(found.map_or(1, |(events, _)| events));
+    }
+
+    /// Undoes the latest change, goes back to the change before it, and pauses.
+    pub fn previous_change(&mut self) {
+        let present = self.timeline.events();
+        if present == 0 {
+            self.step(-1);
+            return;
+        }
+        let (mut from, mut changes) = (present, Vec::new());
+        for reach in NEAR_AND_FAR {
+            if changes.len() < 2 && from > 0 {
+                from = present.saturating_sub(reach);
+                changes = self.changes_between(from, present);
+            }
+        }
+        self.seek_event(match changes[..] {
+            [.., before, _] => before,
+            // A long quiet time lies before the latest change.
+            [latest] if from > 0 => latest - 1,
+            _ => from,
+        });
+    }
+
+    /// Replays the events after `from` up to `to`, and returns the numbers of the changes.
+    fn changes_between(&mut self, from: u64, to: u64) -> Vec<u64> {
+        let timeline = &mut self.timeline;
+        timeline.seek_event(from);
+        let (mut changes, mut before, mut place) = (Vec::new(), state_of(timeline.run().world()), timeline.place());
+        while timeline.events() < to && timeline.step() {
+            let state = state_of(timeline.run().world());
+            if state != before || timeline.records_from(place).iter().any(waits_for_reader) {
+                changes.push(timeline.events());
+            }
+            (before, place) = (state, timeline.place());
+        }
+        changes
+    }
+}
+
+fn waits_for_reader(record: &Record) -> bool {
+    record.what.is_text() || matches!(record.what, What::Violates(_) | What::Fails(_))
+}
+
+/// Returns a digest of everything whose change a step shows.
+fn state_of(world: &World) -> u64 {
+    let mut numbers = Vec::new();
+    for server in world.servers() {
+        let (log, commit) = (server.log(), server.commit().0);
+        numbers.extend([server.condition() as u64, server.view().map_or(0, |view| view.role as u64), server.term().0]);
+        numbers.extend([log.base().index.0, log.last_index().0, log.last().term.0, commit, server.applied().0]);
+        numbers.extend((1..=OPEN_ENTRIES).map_while(|n| log.term(Index(commit + n))).map(|term| term.0));
+        numbers.extend(world.ids().map(|other| u64::from(world.is_cut(server.id, other))));
+    }
+    for call in world.clients().iter().filter_map(|client| client.last_call()) {
+        numbers.extend([call.serial, call.invoked.0, u64::from(call.result.is_some())]);
+    }
+    Digest::of(&numbers)
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_core::Time;
+    use raft_sim_scenario::parse;
+
+    use super::*;
+    use crate::state::quiz::Halt;
+
+    const WRITE: &str = "raft 1\nservers 3\nat 0ms timeout S1\nat 2s write x=1\nat 3s stop Look.\nat 4s crash S2\n";
+
+    fn playback(text: &str) -> Playback {
+        Playback::new(parse(text).expect("a scenario").scenario)
+    }
+
+    #[test]
+    fn steps_reach_each_change_and_go_back_the_same_way() {
+        let mut all = playback(WRITE);
+        let mut changes = vec![0];
+        while all.world().servers().iter().all(|server| server.is_up()) {
+            let before = state_of(all.world());
+            all.step(1);
+            if state_of(all.world()) != before || all.waits.is_some() {
+                changes.push(all.world().events());
+            }
+        }
+        assert!(changes.len() > 12 && changes.len() * 10 < all.world().events() as usize, "{changes:?}");
+        let mut playback = playback(WRITE);
+        for event in &changes[1..] {
+            playback.next_change();
+            assert_eq!(playback.world().events(), *event);
+            assert_eq!(playback.end(), playback.now(), "the later part stays unknown");
+            assert_eq!(playback.waits == Some(Halt::Said("Look.".into())), playback.now() == Time::seconds(3));
+        }
+        for event in changes.iter().rev().skip(1) {
+            playback.previous_change();
+            assert_eq!(playback.world().events(), *event);
+        }
+    }
+
+    #[test]
+    fn without_a_change_in_sight_a_step_is_short() {
+        let mut playback = playback(WRITE);
+        while !playback.seek(Time::seconds(200)) {}
+        let events = playback.world().events();
+        playback.next_change();
+        assert_eq!(playback.world().events(), events + 1);
+        playback.previous_change();
+        assert_eq!(playback.world().events(), events + 1 - EVENTS_A_FRAME as u64);
+    }
+
+    #[test]
+    fn a_step_back_in_a_quiet_time_undoes_the_latest_change() {
+        let mut playback = playback(WRITE);
+        playback.seek(Time::seconds(6));
+        playback.previous_change();
+        assert!(playback.world().servers().iter().all(|server| server.is_up()));
+    }
+}
