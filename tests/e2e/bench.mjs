@@ -141,7 +141,7 @@ async function firstVisit() {
 function watchRing() {
   globalThis.ringDrawn = new Promise((done) => {
     const look = () => {
-      const isPlaced = document.querySelector(".ring .server .face")?.getAttribute("r") > 1;
+      const isPlaced = document.querySelector(".server .face")?.getBoundingClientRect().width > 2;
       if (isPlaced) setTimeout(() => done(performance.now()));
       else requestAnimationFrame(look);
     };

@@ -1,4 +1,4 @@
-// One fact is highlighted in the ring, the logs, the diagram and the story at once: by pointer, keyboard and touch.
+// One fact is highlighted in the picture, the diagram and the story at once: by pointer, keyboard and touch.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -17,15 +17,16 @@ const WRITE = `#text=${encodeURIComponent(
 const lit = (page) =>
   page.evaluate(() => {
     const drawn = (id) => (document.getElementById(id)?.getAttribute("d") ?? "").split("M").length - 1;
+    const owner = (row) => row.id.replace("log-", "S");
     const names = (selector) => [...document.querySelectorAll(`${selector}[data-lit]`)];
     return {
-      cells: names(".cell").map((cell) => cell.closest(".row").querySelector(".who").textContent + " " + cell.querySelector(".cmd").textContent),
+      cells: names(".cell").map((cell) => owner(cell.closest(".log-row")) + " " + cell.querySelector(".cmd").textContent),
       servers: names(".server").map((server) => server.querySelector(".name").textContent.trim()),
-      rows: names(".row").map((row) => row.querySelector(".who").textContent),
+      rows: names(".log-row").map(owner),
       clients: names(".client").length,
       lines: names(".line").map((line) => line.querySelector("b").textContent),
-      flights: drawn("lit-flights"),
-      ways: drawn("lit-ways"),
+      flights: document.querySelectorAll(".lit-flight").length,
+      ways: (document.querySelector(".lit-ways")?.getAttribute("d") ?? "").split("M").length - 1,
       arrows: drawn("lit-arrows"),
       marks: drawn("lit-marks"),
       spans: drawn("lit-lines"),

@@ -135,7 +135,7 @@ test("a reader who continues without an answer reads the right one, by button an
 
 test("a lesson has the whole width for its picture, one filled button, and a way back to each text", async (t) => {
   const page = await openPage(t, { hash: "#lesson=leader-crash" });
-  const picture = await page.locator(".ring-box").boundingBox();
+  const picture = await page.locator(".picture-box").boundingBox();
   assert.ok(picture.width >= 1200 && picture.height >= 550, JSON.stringify(picture));
   assert.ok(await button(page, "← Back").isDisabled());
   await hurry(page);
@@ -145,7 +145,7 @@ test("a lesson has the whole width for its picture, one filled button, and a way
     const { t: at } = await until(page, "a text", ({ playing }) => !playing, 60_000);
     if (!texts.has(at)) texts.set(at, await page.locator("#stop-says").innerText());
     assert.ok((await page.locator("button.primary").count()) <= 1);
-    assert.deepEqual(await page.locator(".ring-box").boundingBox(), picture, "the picture stays where it is");
+    assert.deepEqual(await page.locator(".picture-box").boundingBox(), picture, "the picture stays where it is");
   }
   for (const [at, text] of [...texts].reverse().slice(1)) {
     await button(page, "← Back").click();

@@ -43,7 +43,7 @@ test("a first visit says what Raft is for, in at most 100 words and with at most
   }
   t.diagnostic(JSON.stringify(most));
   assert.ok(most.controls <= 15 && most.words <= 100, JSON.stringify(most));
-  const picture = await page.locator(".ring-box").boundingBox();
+  const picture = await page.locator(".picture-box").boundingBox();
   assert.ok(picture.width >= 700 && picture.height >= 520, JSON.stringify(picture));
   assert.deepEqual(await filled(page).allInnerTexts(), ["Write x=2"]);
   await axe(page);
@@ -125,10 +125,10 @@ const hidden = (page, parts) =>
 
 describe("a phone shows five servers with their logs, the sentence and the button without scrolling", () => {
   const check = async (page, parts) => {
-    const { width, height } = await page.locator(".ring-box").boundingBox();
+    const { width, height } = await page.locator(".picture-box").boundingBox();
     assert.ok(width >= 374 && height >= 440, `${width}×${height}`);
-    await page.locator(".ring-box").getByText("x=1").first().waitFor();
-    assert.deepEqual(await hidden(page, [".ring-box", ...parts]), []);
+    await page.locator(".picture-box").getByText("x=1").first().waitFor();
+    assert.deepEqual(await hidden(page, [".picture-box", ...parts]), []);
     assert.equal(await page.evaluate(() => scrollY), 0);
   };
   for (const query of ["", "?lang=zh-Hans"]) {
@@ -193,8 +193,8 @@ describe("the ring stays where it is, whatever happens and whatever the page say
       const page = await openPage(t, { layout, viewport: { width, height } });
       const places = () =>
         page.evaluate(() => {
-          const box = document.querySelector(".ring").getBoundingClientRect();
-          const servers = [...document.querySelectorAll(".ring .server")].map((server) => server.getAttribute("transform"));
+          const box = document.querySelector(".picture").getBoundingClientRect();
+          const servers = [...document.querySelectorAll(".picture .server")].map((server) => server.getAttribute("transform"));
           return JSON.stringify([box.x, box.y + scrollY, box.width, box.height, servers]);
         });
       await until(page, "a leader", leader);

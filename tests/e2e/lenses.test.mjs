@@ -53,7 +53,7 @@ test("knowledge: what a server has not been told is grey, and what it believes i
   assert.match((await says(page))[0], /^The view of S1/);
   assert.match((await says(page))[1], /S2: follower of term 1.*matchIndex 1, nextIndex 2/);
   const grey = (id) =>
-    page.locator(".row", { has: page.locator(`.who:text-is("${id}")`) }).locator(".cell[data-mark=unknown]").count();
+    page.locator(`#log-${id.slice(1)}`).locator(".cell[data-mark=unknown]").count();
   assert.deepEqual([await grey("S1"), await grey("S2")], [0, 1]);
   // S3 was sent both entries by S1, and was told of no other log.
   await server(page, "S3").click();

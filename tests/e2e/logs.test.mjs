@@ -22,7 +22,7 @@ test("Home, End and a number lead to any of ten thousand entries", { timeout: 60
   await logs.focus();
   await page.keyboard.press("Home");
   await live(page, /^Entry 1 of term 1/);
-  await logs.getByText("1", { exact: true }).first().waitFor();
+  await page.locator(".picture .col").getByText(/^(entry )?1$/).waitFor();
   await page.keyboard.press("ArrowRight");
   await live(page, /^Entry 2 of term 1/);
   await page.keyboard.press("End");
@@ -31,7 +31,7 @@ test("Home, End and a number lead to any of ten thousand entries", { timeout: 60
   await field.fill("4321");
   await field.press("Enter");
   await live(page, /^Entry 4321 of term 1/);
-  await logs.getByText("4321", { exact: true }).waitFor();
+  await logs.locator('[data-fact="e4321.1"]').first().waitFor();
   assert.ok((await page.locator(".cell[data-lit]").count()) >= 1, "it is lit");
   await axe(page);
 });
@@ -77,7 +77,7 @@ test("of ten thousand entries only the visible ones are drawn, and all can be re
     return counts;
   });
   assert.ok(changed.every((count) => count <= 5 * 40), `elements changed: ${changed}`);
-  const first = () => page.locator(".matrix .col").first().textContent().then(Number);
+  const first = () => page.locator(".picture .col").first().textContent().then(Number);
   const latest = await first();
   await button(page, "Earlier entries").click();
   assert.ok((await first()) < latest);
@@ -89,20 +89,20 @@ test("Figure 7: all entries are in view, and a log says where it ends when its e
   for (const viewport of [{ width: 1280, height: 800 }, { width: 1024, height: 640 }]) {
     const page = await openPage(t, { hash: "#demo=figure-7&at=0ms", viewport });
     for (const [server, entries] of [["S3", 4], ["S5", 12]]) {
-      const row = page.getByRole("region", { name: "Logs" }).getByRole("img", { name: new RegExp(`^${server}`) });
+      const row = page.getByRole("group", { name: "Logs, one row per server" }).getByRole("img", { name: new RegExp(`^${server}`) });
       await row.waitFor();
       assert.equal(await row.locator(".cell").count(), entries, `${server} at ${viewport.width}`);
     }
   }
   const page = await openPage(t, { hash: "#demo=figure-7&at=0ms", viewport: { width: 390, height: 844 } });
-  await page.getByRole("region", { name: "Logs" }).getByText("ends at 4").first().waitFor();
+  await page.getByRole("group", { name: "Logs, one row per server" }).getByText("ends at 4").first().waitFor();
 });
 
 test("Figure 7: the logs of all seven servers are in view", async (t) => {
   const page = await openPage(t, { hash: "#demo=figure-7&at=120ms" });
-  const logs = page.getByRole("region", { name: "Logs" });
+  const logs = page.getByRole("group", { name: "Logs, one row per server" });
   const last = logs.getByRole("img", { name: /^S7/ });
   await last.waitFor();
-  const [panel, row] = [await logs.boundingBox(), await last.locator(".who").boundingBox()];
+  const [panel, row] = [await page.locator(".picture-box").boundingBox(), await last.boundingBox()];
   assert.ok(row.y + row.height <= panel.y + panel.height, JSON.stringify({ panel, row }));
 });

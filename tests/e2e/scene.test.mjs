@@ -16,8 +16,8 @@ const stopClock = async (page) => page.clock.pauseAt((await page.evaluate(() => 
 
 /** Returns the numbers of the frames in which a message moved. Each frame takes 16 ms on the page's stopped clock. */
 async function changes(page, frames) {
-  const paths = page.locator("svg.ring path.body");
-  const places = () => paths.evaluateAll((all) => all.map((path) => path.getAttribute("d")).join());
+  const paths = page.locator(".picture :is(.token, .capsule)");
+  const places = () => paths.evaluateAll((all) => all.map((it) => it.getAttribute("d") ?? it.getAttribute("transform")).join());
   const changed = [];
   let before = await places();
   for (let frame = 0; frame < frames; frame += 1) {

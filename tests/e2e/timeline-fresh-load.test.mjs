@@ -68,7 +68,7 @@ const fill = (field, value) =>
 /** Waits for the frames of a switch between branches: one to the end of the branch, and one to its start. */
 const frames = (page) =>
   page.evaluate(async () => {
-    for (let n = 0; n < 3; n += 1) await new Promise(requestAnimationFrame);
+    for (let n = 0; n < 3 || document.querySelector("[data-sliding]"); n += 1) await new Promise(requestAnimationFrame);
   });
 
 /** Waits for the timers that complete the story and run an edited text. They end before this one, on any machine. */

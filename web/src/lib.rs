@@ -71,9 +71,8 @@ pub mod text;
 pub mod scene;
 pub mod state;
 
-pub mod ring;
+pub mod stage;
 pub mod controls;
-pub mod logs;
 pub mod timeline;
 pub mod spacetime;
 pub mod story;

@@ -46,6 +46,11 @@ pub fn install_command() -> Option<&'static str> {
 pub fn node() -> Outcome<Command> {
     let mut node = script(&e2e())?;
     node.env("CHROMIUM", chromium()?);
+    // The tests measure Chinese text. Where no font can be installed, they say what is missing.
+    let has_chinese = output_of(program("fc-list").arg(":lang=zh")).is_some_and(|fonts| !fonts.trim().is_empty());
+    if !has_chinese && is_root_with_apt() {
+        apt_install(&["fonts-wqy-microhei"])?;
+    }
     Ok(node)
 }
 

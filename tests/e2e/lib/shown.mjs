@@ -12,9 +12,10 @@ export const shown = (page) =>
       (element.localName === "text" && !element.textContent);
     function describe(element) {
       const values = Object.fromEntries([...element.attributes].map(({ name, value }) => [name, value]));
-      // A cell is used again for another entry, and its row moves the other way.
-      if (element.matches(".row g:not([class]), .row .cell")) delete values.transform;
-      if (element.matches(".row .cell")) values.left = Math.round(element.getCTM().e);
+      // The picture leaves the attributes of a line on a shape that has none any more.
+      if (element.matches(":is(.picture, .logs-picture) :is(rect, path):not([stroke])")) {
+        for (const name of ["stroke-width", "stroke-dasharray", "stroke-opacity"]) delete values[name];
+      }
       if (element.matches("input, select, textarea")) values.value = element.type === "checkbox" ? element.checked : element.value;
       // The last focus determines which element of a group Tab reaches.
       delete values.tabindex;
@@ -25,7 +26,6 @@ export const shown = (page) =>
     function lines(element) {
       if (element.matches(OF_THE_READER) || isBlank(element)) return [];
       const children = [...element.children].map(lines).filter((child) => child.length > 0);
-      if (element.matches(".row g:not([class])") && children.length === 0) return [];
       // A picture adds its layers when it first needs them.
       if (element instanceof SVGElement) children.sort();
       return [describe(element), ...children.flat()];

@@ -14,8 +14,8 @@ use raft_sim_scenario::{Action, Who};
 use super::presentation;
 use crate::dom::browser;
 use crate::lenses;
-use crate::ring::cut_gesture;
 use crate::spacetime::zoom_view;
+use crate::stage::wall_gesture;
 use crate::state::app_state::{Chosen, Dialog, Page};
 use crate::state::keymap::Command;
 use crate::state::layout::Layout;
@@ -123,7 +123,7 @@ fn open_or_close(page: Page, popover: Popover) {
 
 /// Closes the innermost open element.
 fn close_one(page: Page) {
-    if cut_gesture::forget(page) {
+    if wall_gesture::forget(page) {
         // A line that is being drawn, or is about to be.
     } else if page.notice.get_untracked().is_some() {
         page.notice.set(None);

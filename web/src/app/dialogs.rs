@@ -4,27 +4,26 @@ use crate::dom::widgets::{DialogContent, close_button, labelled, not_loaded, opt
 use crate::{editor, exam, grade, possible_logs, saved, search, share, trace};
 use leptos::prelude::*;
 use leptos::web_sys::{Event, HtmlDialogElement};
-use raft_core::{RoleName, Time};
-use raft_sim_engine::world::node_host::Condition;
+use raft_core::Time;
 use raft_sim_scenario::MAX_BYTES;
+use raft_sim_scenario::text::Text;
 
 use super::{key_settings, presentation, url};
 use crate::compare::text as says;
 use crate::compare::view::compare;
-use crate::dom::element::{El, html, path, svg};
+use crate::dom::element::{El, html, path};
 use crate::dom::icons::picture;
 use crate::dom::signal::RwSignal;
 use crate::dom::{browser, scheduler};
 use crate::learn::{about_simulation_text, about_simulation_view, library_text, library_view};
 use crate::saved::text as says_kept;
-use crate::scene::Shape;
-use crate::scene::geometry::Point;
 use crate::scene::spacetime::Stroke;
+use crate::scene::still::SampleSign;
 use crate::spacetime::event_marks::Kind;
 use crate::state::app_state::{Dialog, Page};
 use crate::state::keymap::keys;
+use crate::text::language;
 use crate::text::language::LANGUAGES;
-use crate::text::{common, language};
 
 /// Returns the open dialog, if there is one.
 pub fn dialogs(page: Page) -> El {
@@ -161,46 +160,13 @@ fn new_seed(page: Page) {
 }
 
 fn help(page: Page) -> DialogContent {
-    let up = |role| (role, Condition::Up);
-    let signs = [
-        (up(RoleName::Leader), "leader: double ring. Its heartbeats keep other servers from starting an election"),
-        (up(RoleName::Candidate), "candidate: dashed ring. Each dot is a vote it received"),
-        (up(RoleName::Follower), "follower. The arc is its election timer: at zero the server starts an election"),
-        ((RoleName::Follower, Condition::Down), "crashed. Its disk keeps its contents"),
-    ];
-    let messages = [
-        (Shape::Vote, "RequestVote (its reply is hollow)"),
-        (Shape::Append, "AppendEntries (its reply is hollow)"),
-        (Shape::Heartbeat, "heartbeat: AppendEntries without entries"),
-        (Shape::Snapshot, "InstallSnapshot: one chunk of a snapshot (its reply is hollow)"),
-        (Shape::Request, "client request (its response is hollow)"),
-    ];
-    let item = |sign: El, text: &str| html("li").child(sign).text(text);
-    let held = picture("0 0 30 30")
-        .child(circle("held", "10").attr("cx", "15").attr("cy", "15"))
-        .child(path("lost", "M11 11l8 8m0 -8l-8 8"));
-    let entry = svg("rect")
-        .class("t2")
-        .attr("x", "2")
-        .attr("y", "6")
-        .attr("width", "26")
-        .attr("height", "18")
-        .attr("rx", "5")
-        .attr("stroke", "var(--commit)")
-        .attr("stroke-width", "1.6");
-    let signs = html("ul")
-        .class("signs")
-        .children(signs.map(|(sign, text)| item(server_sign(sign), text)))
-        .children(messages.map(|(shape, text)| item(message_sign(shape), text)))
-        .child(item(held, "dashed circle: a held message; red cross: the message will be lost"))
-        .child(item(
-            picture("0 0 30 30").child(entry),
-            "log entry: its color and number show its term; solid: committed, dashed: stored but not committed",
-        ));
+    let item = |sign: El, text: Text| html("li").child(sign).text(text);
+    let sample = |(marks, meaning)| item(El::of(view! { <SampleSign marks /> }), meaning);
+    let signs = html("ul").class("signs").children(raft_sim_picture::samples().into_iter().map(sample));
     let mark = |kind: Kind| {
         let mut d = String::new();
         kind.press(&mut d, 15.0, 15.0);
-        item(picture("0 0 30 30").child(path("line", "M1 15h28")).child(path(kind.class(), &d)), kind.words())
+        item(picture("0 0 30 30").child(path("line", "M1 15h28")).child(path(kind.class(), &d)), kind.words().into())
     };
     let arrow = |stroke: Stroke| {
         html("li").child(picture("0 0 30 30").child(path(stroke.class(), "M4 26L26 4"))).text(stroke.words())
@@ -300,48 +266,4 @@ fn theme(page: Page) -> El {
     };
     let select = html("select").attr("id", "theme").on("change", pick).children(options);
     labelled("Theme", select)
-}
-
-fn server_sign((role, condition): (RoleName, Condition)) -> El {
-    let (role, letter) = (common::role_class(role, condition), common::letter(role, condition));
-    let halo = || circle("halo", "13.5").attr("stroke-width", "1.2");
-    let rim = || circle("rim", "10");
-    let timer = || {
-        circle("timer", "10")
-            .attr("pathLength", "1000")
-            .attr("stroke-dasharray", "620 2000")
-            .attr("transform", "rotate(-90)")
-    };
-    let name = svg("text").attr("y", "4").attr("text-anchor", "middle").attr("font-size", "10").text(letter);
-    let server = svg("g")
-        .class("server")
-        .attr("data-role", role)
-        .maybe((role == "leader").then(halo))
-        .child(circle("face", "10"))
-        .maybe(matches!(role, "leader" | "candidate").then(rim))
-        .maybe((role == "follower").then(timer))
-        .child(name);
-    picture("-15 -15 30 30").class("ring-sign").child(server)
-}
-
-fn message_sign(shape: Shape) -> El {
-    let mut d = String::new();
-    shape.outline(Point { x: 9.0, y: 15.0 }, 6.0, &mut d);
-    let reply = match shape {
-        Shape::Vote => Some(Shape::VoteReply),
-        Shape::Append => Some(Shape::AppendReply),
-        Shape::Snapshot => Some(Shape::SnapshotReply),
-        Shape::Request => Some(Shape::Answer),
-        _ => None,
-    };
-    let mut hollow = String::new();
-    if let Some(reply) = reply {
-        reply.outline(Point { x: 24.0, y: 15.0 }, 6.0, &mut hollow);
-    }
-    let body = |shape: Shape, d: &str| path(&format!("body {}", shape.class()), d);
-    picture("0 0 30 30").child(body(shape, &d)).maybe(reply.map(|reply| body(reply, &hollow)))
-}
-
-fn circle(class: &str, r: &str) -> El {
-    svg("circle").class(class).attr("r", r)
 }

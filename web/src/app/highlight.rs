@@ -14,24 +14,22 @@ use crate::scene::painter::fact_of;
 use crate::scene::spacetime::Frame;
 use crate::spacetime::causality;
 use crate::state::app_state::{Model, Page};
-use crate::{lenses, ring, spacetime};
+use crate::{lenses, spacetime};
 
-/// Highlights a fact in the pictures that were painted just now. It looks for the places of the fact again when the
-/// reader points at another fact or does something, and ten times per second.
-pub fn light(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) {
-    let fact = page.focus.get_untracked().shown();
+/// Looks for the places of the highlighted fact: when the reader points at another fact or does something, and ten times
+/// per second.
+pub fn find(model: &mut Model, page: Page, anew: bool) {
+    let (fact, playback) = (page.focus.get_untracked().shown(), &model.playback);
     if anew || model.highlight.fact != fact {
-        let playback = &model.playback;
-        let highlight =
-            fact.map(|fact| Highlight::of(fact, playback.world(), playback.all_records(), playback.records().len()));
-        let highlight = highlight.unwrap_or_default();
-        if highlight != model.highlight {
-            mark(&highlight);
-            model.highlight = highlight;
-        }
+        let of = |fact| Highlight::of(fact, playback.world(), playback.all_records(), playback.records().len());
+        model.highlight = fact.map(of).unwrap_or_default();
         watch(page);
     }
-    ring::highlight::paint(model, &page.ring.get_untracked(), &page.roster.get_untracked());
+}
+
+/// Highlights these places in the pictures that were painted just now.
+pub fn light(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) {
+    mark(&model.highlight);
     if let Some(frame) = diagram {
         spacetime::highlight::paint(model, frame);
         let Model { playback, painter, highlight, .. } = model;
@@ -51,7 +49,7 @@ fn mark(highlight: &Highlight) {
     }
 }
 
-/// Highlights new cells and lines before they are drawn. While time runs, the page builds them again and again.
+/// Highlights new lines of the story before they are drawn. While time runs, the page builds them again and again.
 pub fn watch(page: Page) {
     thread_local! {
         static WATCHES: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
@@ -69,7 +67,7 @@ pub fn watch(page: Page) {
         let what = MutationObserverInit::new();
         what.set_child_list(true);
         what.set_subtree(true);
-        // The page reuses a cell for another entry.
+        // The page reuses an element for another fact.
         what.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
         let _ = observer.observe_with_options(&side, &what);
         // Both must live as long as the page.

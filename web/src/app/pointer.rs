@@ -5,19 +5,20 @@ use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 use crate::dom::browser::{self, closest};
 use crate::dom::element::El;
-use crate::logs::keyboard;
-use crate::ring::cut_gesture;
 use crate::scene::geometry::Point;
 use crate::scene::highlight::{Fact, at};
-use crate::scene::links::link_at;
+use crate::scene::links::{Link, link_at};
 use crate::scene::painter::{fact_of, point_in};
 use crate::spacetime;
+use crate::stage::view::NEAR_MESSAGE;
+use crate::stage::{log_keys, wall_gesture};
 use crate::state::app_state::{Chosen, Model, Page};
+use crate::state::layout::Layout;
 
 /// The greatest distance between a click and its link. The target is 24 px wide.
 const NEAR_LINK: f64 = 12.0;
 
-/// The browser events for highlighting, and for drawing a line across the ring.
+/// The browser events for highlighting, and for drawing a line across the picture.
 const SIGNS: [&str; 9] = [
     "pointermove",
     "pointerleave",
@@ -40,48 +41,53 @@ fn heard(page: Page, event: &Event) {
     match event.type_().as_str() {
         "pointermove" => {
             let event: &PointerEvent = event.unchecked_ref();
-            if cut_gesture::go_on(page, event) {
+            if wall_gesture::go_on(page, event) {
                 return;
             }
             // A finger highlights by tapping, because its movement scrolls the page.
             if event.pointer_type() == "mouse" || event.pointer_type() == "pen" {
-                page.point(under(page, &target, event.unchecked_ref(), 14.0));
+                let fact = under(page, &target, event, NEAR_MESSAGE / 2.0);
+                point_at_link(page, link_under(page, &target, event).filter(|_| fact.is_none()));
+                page.point(fact);
             }
         }
         "pointerdown" => {
-            if let Some(ring) = closest(&target, "svg.ring").filter(|_| carried(&target).is_none()) {
-                cut_gesture::begin(page, &ring, event.unchecked_ref());
+            if let Some(picture) = closest(&target, ".picture").filter(|_| closest(&target, ".server").is_none()) {
+                wall_gesture::begin(page, &picture, event.unchecked_ref());
             }
         }
-        "pointerup" | "pointercancel" => cut_gesture::end(page, event.unchecked_ref()),
+        "pointerup" | "pointercancel" => wall_gesture::end(page, event.unchecked_ref()),
         // A click has already highlighted its fact.
         "focusin" if !target.matches(":focus-visible").unwrap_or(true) => {}
-        "focusin" => match closest(&target, ".matrix svg") {
-            Some(_) => page.point(keyboard::entry_at(page, 0, 0)),
+        "focusin" => match closest(&target, ".matrix") {
+            Some(_) => page.point(log_keys::entry_at(page, 0, 0)),
             None => page.point(carried(&target)),
         },
         "keydown" => {
-            if closest(&target, ".matrix svg").is_some() {
-                keyboard::walk(page, event.unchecked_ref());
+            if closest(&target, ".matrix").is_some() {
+                log_keys::walk(page, event.unchecked_ref());
             } else if closest(&target, ".client").is_some() {
                 choose_by_key(page, &target, event.unchecked_ref());
             }
         }
         "click" => click(page, &target, event.unchecked_ref()),
-        _ => page.point(None),
+        _ => {
+            point_at_link(page, None);
+            page.point(None);
+        }
     }
 }
 
 /// Keeps the clicked fact highlighted. A click on an empty part of a picture ends the highlighting.
 fn click(page: Page, target: &Element, event: &MouseEvent) {
-    if cut_gesture::take_drawn() {
+    if wall_gesture::take_drawn() {
         return;
     }
-    let found = under(page, target, event, 18.0);
-    if found.is_none() && closest(target, ".ring-box, .matrix, .space-time svg").is_none() {
+    let found = under(page, target, event, NEAR_MESSAGE);
+    if found.is_none() && closest(target, ".picture, .logs-picture, .space-time svg").is_none() {
         return;
     }
-    if closest(target, ".matrix").is_some()
+    if closest(target, ".matrix, .log-owner").is_some()
         && let Some(Fact::Server(id)) = found
     {
         if page.answer_by(&id.to_string()) {
@@ -94,10 +100,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
     {
         return;
     }
-    if let Some(ring) = closest(target, "svg.ring").filter(|_| found.is_none())
-        && let Some((a, b)) =
-            link_at(&page.server_places(), point_in(&ring, event.client_x(), event.client_y()), NEAR_LINK)
-    {
+    if let Some((a, b)) = link_under(page, target, event).filter(|_| found.is_none()) {
         page.choose(Chosen::Link(a, b), false);
     }
     // All clients share one listener.
@@ -120,14 +123,27 @@ fn choose_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
 fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option<Fact> {
     let own = carried(target);
     let here = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
-    if let Some(ring) = closest(target, "svg.ring") {
-        let near = page.with(|model| model.motion.nearest(here(ring), reach).map(|flight| Fact::Message(flight.id)));
-        return near.or(own);
+    if let Some(picture) = closest(target, ".picture").filter(|_| closest(target, ".server").is_none()) {
+        return page.with(|model| model.stage.picture.message_at(here(picture), reach)).map(Fact::Message).or(own);
     }
     if let Some(diagram) = closest(target, "#st") {
         return own.or_else(|| page.with(|model| in_diagram(model, here(diagram))));
     }
     own
+}
+
+/// Returns the link under the pointer. Only the layout with all tools has a panel for it.
+fn link_under(page: Page, target: &Element, event: &MouseEvent) -> Option<Link> {
+    let picture = closest(target, ".picture").filter(|_| page.layout.get_untracked() == Layout::Tools)?;
+    let at = point_in(&picture, event.client_x(), event.client_y());
+    page.with(|model| link_at(&model.stage.picture.seating, at, NEAR_LINK))
+}
+
+/// Lets the picture draw a link, which is otherwise invisible while it is empty.
+fn point_at_link(page: Page, link: Option<Link>) {
+    if page.update(|model| std::mem::replace(&mut model.pointed_link, link)) != link {
+        page.redraw_soon();
+    }
 }
 
 fn in_diagram(model: &Model, point: Point) -> Option<Fact> {

@@ -15,7 +15,7 @@ use crate::dom::element::El;
 use crate::dom::widgets::text_button;
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::Page;
-use crate::state::arrangement::sections_ahead;
+use crate::state::fixed_times::sections_ahead;
 use crate::state::layout::Layout;
 use crate::timeline::go_to::{Find, look_for};
 use crate::timeline::text as going_says;

@@ -1,19 +1,21 @@
 //! Drawing the current moment: computes the scene, paints the motion, and sets the signals that differ.
 
-use raft_core::ServerId;
-
 use super::{crash_screen, highlight};
 use crate::dom::{browser, scheduler};
 use crate::embed::post_message;
 use crate::inspector::clients_view;
+use crate::scene::ClusterState;
 use crate::scene::geometry::scrub;
-use crate::scene::{ClusterState, Logs};
+use crate::scene::screen::Pass;
 use crate::state::app_state::{Model, Page};
 use crate::state::turns::Turn;
 use crate::story::{live_region, visible_lines};
 use crate::text::common;
 use crate::timeline::scrubber;
-use crate::{lenses, ring, spacetime};
+use crate::{lenses, spacetime, stage};
+
+/// The number of messages above which the parts of the page take turns.
+const CROWD: usize = 120;
 
 /// Shows the current moment. `now` updates everything at once. While time runs, texts are updated only a few times per
 /// second.
@@ -35,14 +37,13 @@ fn draw(model: &mut Model, page: Page, now: bool) {
     let now = now || page.playing.get_untracked() != model.playback.playing;
     let world = model.playback.world();
     let (events, time, span) = (world.events(), world.now(), scrub::span(model.playback.end()));
-    let servers: Vec<ServerId> = world.ids().collect();
-    ring::motion::paint(model, page);
-    let turn = if now { Turn::All } else { model.turn.next(model.motion.is_crowd(), events) };
-    let anew = turn.of(Turn::Rest) && is_due(&mut model.moment_due, now, real);
+    let is_crowd = model.stage.picture.messages.len() > CROWD;
+    let is_stale = std::mem::take(&mut model.is_stale);
+    let turn = if now || is_stale { Turn::All } else { model.turn.next(is_crowd, events) };
+    let anew = turn.of(Turn::Rest) && is_due(&mut model.moment_due, now || is_stale, real);
     let aloud = turn.of(Turn::Diagram) && is_due(&mut model.diagram_due, now, real);
-    pictures(model, page, turn, anew, aloud);
+    pictures(model, page, turn, real, anew, aloud);
     if turn.of(Turn::Rest) {
-        model.painter.timers(&model.motion, &servers);
         model.painter.say("clock", common::moment(time));
         visible_lines::follow(model, page, now, real);
     }
@@ -75,31 +76,42 @@ fn is_due(due: &mut u64, now: bool, real: u64) -> bool {
     is_due
 }
 
-/// Draws the servers, the logs and the diagram, with highlights and lenses. `anew` looks for the marked places again,
-/// and `aloud` updates the description of the diagram.
-fn pictures(model: &mut Model, page: Page, turn: Turn, anew: bool, aloud: bool) {
-    let (world, lens) = (model.playback.world(), page.lens.with_untracked(Option::is_some));
-    let (width, from) = (page.logs_width.get_untracked(), page.logs_from.get_untracked());
-    let marked = lens || model.lens;
-    let picture = (turn.of(Turn::Rest) || marked).then(|| ClusterState::of(world));
-    let logs = (turn.of(Turn::Logs) || marked).then(|| Logs::fit(world, width, from));
+/// Draws the picture and the diagram, with highlights and lenses. `anew` looks for the marked places again, and `aloud`
+/// updates the description of the diagram.
+fn pictures(model: &mut Model, page: Page, turn: Turn, real: u64, anew: bool, aloud: bool) {
+    let has_lens = page.lens.with_untracked(Option::is_some);
+    let is_marked = std::mem::replace(&mut model.lens, has_lens) || has_lens;
+    let is_lit = page.focus.get_untracked().shown().is_some() || model.highlight.fact.is_some();
     let frame = spacetime::view::shown_frame(&model.playback);
     if let Some(frame) = frame.as_ref().filter(|_| page.diagram.get_untracked() && turn.of(Turn::Diagram)) {
         spacetime::view::paint(&mut model.painter, &model.playback, aloud);
         clients_view::paint(&mut model.painter, &model.playback, frame);
     }
-    if page.focus.get_untracked().shown().is_some() || model.highlight.fact.is_some() {
+    if is_lit {
+        highlight::find(model, page, anew);
+    }
+    let notes =
+        if is_marked { lenses::view::look_through(model, page, frame.as_ref(), anew) } else { Default::default() };
+    let mut is_new = anew;
+    if turn.of(Turn::Rest) {
+        let cluster = ClusterState::of(model.playback.world());
+        is_new |= page.cluster.with_untracked(|known| known.servers != cluster.servers);
+        page.cluster.set_if_new(cluster);
+    }
+    let (has_logs, has_servers) = (turn.of(Turn::Logs), turn.of(Turn::Rest));
+    stage::paint::paint(
+        model,
+        page,
+        &notes,
+        Pass { real, slides: !model.reduced_motion, has_logs, has_servers },
+        is_new,
+    );
+    // The picture gives its elements to other entries, so their marks are set after each drawing.
+    if is_lit {
         highlight::light(model, page, frame.as_ref(), anew);
     }
-    if let Some(both) = picture.as_ref().zip(logs.as_ref()).filter(|_| marked) {
-        lenses::view::paint(model, page, both, frame.as_ref(), anew);
+    if is_marked {
+        lenses::view::shade();
         highlight::watch(page);
-        model.lens = lens;
-    }
-    if let Some(picture) = picture {
-        page.cluster.set_if_new(picture);
-    }
-    if let Some(logs) = logs {
-        page.logs.set_if_new(logs);
     }
 }

@@ -5,6 +5,7 @@ use crate::{saved, why};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, KeyboardEvent};
+use raft_sim_picture::Arrangement;
 
 use super::bars::{control_bar, time_bar};
 use super::dialogs::{dialogs, language_notice};
@@ -19,7 +20,7 @@ use crate::dom::signal::RwSignal;
 use crate::dom::{browser, scheduler};
 use crate::embed::{figure, post_message};
 use crate::learn::{answer_view, course_view};
-use crate::logs::view::logs_panel;
+use crate::stage::view::LogsPicture;
 use crate::state::app_state::{Notice, Page, Tab};
 use crate::state::embed_options::Part;
 use crate::state::keymap;
@@ -82,7 +83,7 @@ pub fn app() {
 
 fn all(page: Page) -> El {
     // A theme in the address has priority over the system's theme. `boot.js` has already set it.
-    let tab = move || match page.tab.get() {
+    let tab = move || match shown_tab(page) {
         Tab::Logs => "logs",
         Tab::Story => "story",
         Tab::Time => "time",
@@ -125,27 +126,40 @@ fn figure_parts(page: Page, app: El) -> El {
         .maybe(page.figure.has_bar().then(|| control_bar(page)))
 }
 
-/// The column beside the ring.
+/// The column beside the picture. It has the logs if the picture is a ring.
 fn side(page: Page) -> El {
     let tabs = html("div").class("side-tabs").attr("role", "tablist").attr("aria-label", "View");
+    let has_logs = move || has_logs(page);
+    let [logs, others @ ..] = TABS;
+    let tab = move |(tab, words)| side_tab(page, tab, words);
     html("aside")
         .class("side")
         .attr("aria-label", "Logs and story")
-        .child(tabs.children(TABS.map(|(tab, words)| side_tab(page, tab, words))))
-        .child(logs_panel(page, why::view::entry_button))
+        .child(tabs.when(has_logs, move || tab(logs)).children(others.map(tab)))
+        .when(has_logs, move || El::of(view! { <LogsPicture page ask=why::view::entry_button /> }))
         .child(side_panel(page))
+}
+
+fn has_logs(page: Page) -> bool {
+    page.arrangement() == Arrangement::Ring && page.figure.shows(Part::Logs)
+}
+
+/// Returns the tab that a narrow page shows.
+fn shown_tab(page: Page) -> Tab {
+    Some(page.tab.get()).filter(|tab| *tab != Tab::Logs || has_logs(page)).unwrap_or(Tab::Story)
 }
 
 const TABS: [(Tab, &str); 3] = [(Tab::Logs, "Logs"), (Tab::Story, "Story"), (Tab::Time, "Time")];
 
 fn side_tab(page: Page, tab: Tab, words: &str) -> El {
     let turn = move |step| {
-        let here = TABS.iter().position(|(other, _)| *other == tab).unwrap_or(0);
-        let (to, name) = TABS[(here + TABS.len()).wrapping_add_signed(step) % TABS.len()];
+        let tabs = &TABS[usize::from(!has_logs(page))..];
+        let here = tabs.iter().position(|(other, _)| *other == tab).unwrap_or(0);
+        let (to, name) = tabs[(here + tabs.len()).wrapping_add_signed(step) % tabs.len()];
         page.tab.set(to);
         browser::focus(&format!("side-tab-{name}"));
     };
-    tab_button(move || page.tab.get() == tab, turn)
+    tab_button(move || shown_tab(page) == tab, turn)
         .attr("id", format!("side-tab-{words}"))
         .click(move || {
             page.tab.set(tab);

@@ -1,31 +1,37 @@
-//! The main part of the page: the ring, with a lesson above it and notes under it.
+//! The main part of the page: the picture, with a lesson above it and notes under it.
 //!
-//! The ring always has at least half of the height. Only the lesson and the notes shrink, and they scroll.
+//! The picture always has at least half of the height. Only the lesson and the notes shrink, and they scroll.
 
+use leptos::prelude::*;
+use raft_sim_picture::Arrangement;
 use raft_sim_scenario::Protocol;
 
 use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;
-use crate::dom::widgets::text_button;
 use crate::learn::{exercise_view, lesson_view, next_step_view, own_cluster_view, quiz_view, rule_course_view};
 use crate::rules::{first_difference, violation_card};
+use crate::stage::log_tools::LogTools;
+use crate::stage::tools::PictureTools;
+use crate::stage::view::{Poster, picture_box};
 use crate::state::app_state::Page;
-use crate::state::embed_options::Part;
-use crate::state::keymap::Command;
+use crate::state::layout::Layout;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::story::live_region;
-use crate::{lenses, ring};
+use crate::{lenses, why};
 
-/// The ring and all cards that belong to it.
+/// The picture and all cards that belong to it.
 pub fn stage(page: Page) -> El {
     html("main")
         .class("stage")
         .attr("aria-label", "The cluster")
         .slot(move || page.study.get().and_then(|study| own_cluster_view::card(page, study)))
         .slot(move || page.study.get().and_then(|study| rule_course_view::card(page, study)))
-        .child(ring_area(page))
-        .child(signs(page))
+        .child(picture_area(page))
+        .maybe(
+            (!page.embed)
+                .then(|| El::of(view! { <PictureTools page ask=why::view::entry_button lenses=lenses::text::LENS /> })),
+        )
         .child(notes(page))
         .when(move || is_lesson(page), move || lesson_view::strip(page))
 }
@@ -35,12 +41,16 @@ fn is_lesson(page: Page) -> bool {
     !page.embed && page.study.get().is_some_and(|study| study.lesson.is_some())
 }
 
-/// Returns the ring, with its description for screen readers.
-pub fn ring_area(page: Page) -> El {
-    ring::view::ring_box(page)
+/// Returns the picture, with its description for screen readers.
+pub fn picture_area(page: Page) -> El {
+    // With all tools, the controls of the logs are in the row under the picture.
+    let has_log_tools = (page.embed || matches!(page.layout.get_untracked(), Layout::Lesson | Layout::Answer))
+        && untrack(|| page.arrangement()) == Arrangement::Rows;
+    picture_box(page)
+        .maybe(has_log_tools.then(|| El::of(view! { <LogTools page ask=why::view::entry_button /> })))
         .when(move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos), move || paxos_sign(page))
         .when(move || !page.playing.get(), move || live_region::described(page))
-        .when(move || page.poster.get(), move || ring::view::poster(page))
+        .when(move || page.poster.get(), move || El::of(view! { <Poster page /> }))
 }
 
 /// Returns the sign that the servers do not run Raft.
@@ -53,21 +63,7 @@ fn paxos_sign(page: Page) -> El {
         .maybe((!page.embed).then(|| compare.text("Beside Raft …")))
 }
 
-/// Returns the legend of the ring, and the button for the lenses.
-fn signs(page: Page) -> El {
-    html("div")
-        .class("signs-row")
-        .maybe(page.figure.shows(Part::Legend).then(|| ring::view::legend(page)))
-        .maybe((!page.embed).then(|| lens_button(page)))
-}
-
-fn lens_button(page: Page) -> El {
-    text_button(lenses::text::LENS, move || _ = page.command(Command::Lens))
-        .class("small")
-        .truth("aria-pressed", move || page.lens.with(Option::is_some))
-}
-
-/// Returns the cards under the ring: first the switched-off rules, then the card on which the reader acts.
+/// Returns the cards under the picture: first the switched-off rules, then the card on which the reader acts.
 fn notes(page: Page) -> El {
     let still = violation_card::warning(page);
     // Long texts scroll here, also by keyboard.

@@ -4,7 +4,7 @@
 
 use leptos::prelude::*;
 
-use super::stage::ring_area;
+use super::stage::picture_area;
 use super::text as says;
 use crate::dom::element::{El, html};
 use crate::learn::library::Door;
@@ -42,7 +42,7 @@ fn Demonstration(page: Page) -> impl IntoView {
     let time_line = html("div").class("time-line").when(move || page.tried.get().any(), time_line);
     view! {
         <main class="stage" aria-label=says::CLUSTER.said()>
-            {ring_area(page).view()}
+            {picture_area(page).view()}
             <Sentence page hint />
             <div class="transport">{transport::play(page).view()} <DeedButton page hint is_main=true /></div>
             {time_line.view()}

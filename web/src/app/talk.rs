@@ -1,7 +1,7 @@
 //! The layout of lessons and presentations: the picture, and under it one strip that says one thing at a time.
 
 use super::presentation;
-use super::stage::ring_area;
+use super::stage::picture_area;
 use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;
 use crate::dom::widgets::close_button;
@@ -17,7 +17,7 @@ pub fn talk(page: Page, app: El) -> El {
     // The run of an answer can have a fix, and a form for the numbers of the reader's own cluster.
     let own_cluster = move || own_cluster_view::card(page, page.study.get().filter(|_| is_answer)?);
     let stage = html("main").class("stage").attr("aria-label", "The cluster").slot(own_cluster);
-    app.child(stage.child(ring_area(page))).when(is_lesson, move || lesson_view::strip(page)).when(
+    app.child(stage.child(picture_area(page))).when(is_lesson, move || lesson_view::strip(page)).when(
         move || !is_lesson(),
         move || if is_answer { answer_view::strip(page, transport::steps) } else { speech(page) },
     )

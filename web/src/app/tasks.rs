@@ -3,9 +3,9 @@
 use super::{commands, own_program, url};
 use crate::embed::post_message;
 use crate::learn::own_cluster_view;
-use crate::ring::cut_gesture;
 use crate::rules::first_difference;
 use crate::spacetime::causality;
+use crate::stage::wall_gesture;
 use crate::state::app_state::Page;
 use crate::state::tasks::Task;
 use crate::story::live_region;
@@ -37,7 +37,7 @@ pub fn dispatch(page: Page, task: Task) -> bool {
         Task::CompareWithRaft => compare::view::with_raft(page),
         Task::SearchViolation => search::view::with_rules(page),
         Task::ShowRuleChange(before) => first_difference::compare(page, before),
-        Task::DrawCut => cut_gesture::ask(true),
+        Task::DrawCut => wall_gesture::ask(page, !page.is_drawing.get_untracked()),
         Task::ForgetRun => {
             why::view::forget();
             causality::forget();

@@ -9,9 +9,9 @@ use super::timing::{Bar, Scale, Summary, Warning};
 use crate::text::common::length;
 
 /// The button that starts drawing a partition line.
-pub const DRAW: &str = "Draw a partition line across the ring";
+pub const DRAW: &str = "Draw a wall between the servers";
 /// The instruction for drawing a line.
-pub const HOW_TO_DRAW: &str = "The line cuts the links that it crosses. With a mouse, you can always draw. With a finger, press this button first.";
+pub const HOW_TO_DRAW: &str = "A line between the servers partitions the network. With a mouse, you can always draw. With a finger, press this button first.";
 /// The label of the bandwidth of all links.
 pub const BANDWIDTH: &str = "Bandwidth per link in kB/s (0 = unlimited)";
 /// The instruction for a single link.

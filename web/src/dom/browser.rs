@@ -166,3 +166,8 @@ pub fn mark_app(name: &str, value: Option<&str>) {
         set_or_remove(&app, name, value);
     }
 }
+
+/// Returns the width of the window.
+pub fn width() -> f64 {
+    window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default()
+}

@@ -28,7 +28,7 @@ pub fn begin(page: Page) {
 }
 
 fn tell_height(page: Page) {
-    let width = browser::window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default();
+    let width = browser::width();
     if width > 0.0 {
         post_message::resize(page.figure.height(width as i32));
     }

@@ -2,7 +2,6 @@
 
 use raft_sim_scenario::text::Text;
 
-use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
@@ -12,7 +11,6 @@ use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;
 use crate::dom::widgets::{number, row, text_button};
 use crate::inspector::text;
-use crate::scene::geometry::{MessagePath, draw};
 use crate::scene::links::Link;
 use crate::state::actions::message_action;
 use crate::state::app_state::{Chosen, Page};
@@ -30,18 +28,6 @@ pub fn card(page: Page, card: El) -> El {
 }
 
 fn link_card(page: Page, (a, b): Link) -> El {
-    Effect::new(move |_| {
-        let size = page.ring.with(|ring| ring.server);
-        let places = page.server_places();
-        let place = |id: ServerId| places.iter().find(|(other, _)| *other == id).map(|(_, at)| *at);
-        let mut d = String::new();
-        if let (Some(from), Some(to)) = (place(a), place(b)) {
-            let MessagePath { start, end } = MessagePath::between(from, to, size, size);
-            draw(&mut d, &[("M", start.x), (" ", start.y), ("L", end.x), (" ", end.y)], "");
-        }
-        pick(page, d);
-    });
-    on_cleanup(move || pick(page, String::new()));
     let cut = move || page.act(Action::Cut { from: Who::Server(a), to: Who::Server(b), both: true });
     let mend = move || page.act(Action::Heal(Heal::Link { from: Who::Server(a), to: Who::Server(b), both: true }));
     let both = html("div")
@@ -56,11 +42,6 @@ fn link_card(page: Page, (a, b): Link) -> El {
         .child(way(page, b, a))
         .child(html("h4").text(say::ON_IT))
         .child(messages(page, (a, b)))
-}
-
-/// Marks the selected link in the ring.
-fn pick(page: Page, d: String) {
-    page.try_update(|model| model.painter.draw_above("svg.ring", "picked-link", d));
 }
 
 // ---- One direction -----------------------------------------------------------------------------------

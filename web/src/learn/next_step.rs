@@ -8,10 +8,11 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{Operation, Request};
 use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_picture::moment::members;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, text};
 
-use crate::scene::{members, partition};
+use crate::scene::partition;
 use crate::state::progress::Tried;
 use crate::text::common;
 
@@ -86,7 +87,7 @@ struct Cluster<'w> {
 
 impl Cluster<'_> {
     fn of(world: &World) -> Cluster<'_> {
-        let members = members(world, world.leader()).cloned();
+        let members = members(world).cloned();
         Cluster {
             world,
             members: members.unwrap_or_else(|| Membership::of(world.ids())),

@@ -8,9 +8,8 @@ use raft_core::{Index, Membership, Position, RoleName, Rules, ServerId, Term, Ti
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::knowledge::{Heard, Knowledge};
+use raft_sim_picture::moment::members;
 use raft_sim_scenario::Protocol;
-
-use crate::scene::members;
 
 // ---- Quorum ----------------------------------------------------------------------------------------
 
@@ -60,7 +59,7 @@ impl Quorum {
     pub fn of(world: &World, chosen: &[ServerId], entry: Option<Position>) -> Quorum {
         let leader = world.leader();
         let none = Membership::default();
-        let members = members(world, leader).unwrap_or(&none);
+        let members = members(world).unwrap_or(&none);
         let halves = halves(members, chosen);
         let latest = || {
             let server = leader.and_then(|id| world.server(id))?;
@@ -161,7 +160,7 @@ pub enum Standing {
 
 /// Returns the durability of each stored entry in this range of indexes.
 pub fn safety(world: &World, first: u64, last: u64) -> Vec<Safety> {
-    let Some(members) = members(world, world.leader()) else { return Vec::new() };
+    let Some(members) = members(world) else { return Vec::new() };
     let mut found = Vec::new();
     for index in (first..=last).map(Index) {
         let mut terms: Vec<Term> = world.servers().iter().filter_map(|server| server.log().term(index)).collect();

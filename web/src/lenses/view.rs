@@ -1,29 +1,29 @@
-//! The lenses: a panel under the ring, and marks in the pictures.
+//! The lenses: a panel under the picture, and marks in the pictures.
 
 use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
 use leptos::web_sys::Element;
-use raft_core::{RoleName, ServerId, Time};
+use raft_core::{Index, Log, RoleName, ServerId, Time};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
+use raft_sim_picture::marks::Columns;
 
 use super::text as words;
 use super::{Known, Quorum, safety};
 use crate::dom::browser;
-use crate::dom::element::{El, html, svg};
+use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;
 use crate::dom::widgets::{close_button, text_button};
-use crate::scene::geometry::logs::GAP;
-use crate::scene::geometry::{Point, Ring, draw, tenths};
+use crate::scene::geometry::draw;
 use crate::scene::highlight::Fact;
 use crate::scene::painter::fact_of;
 use crate::scene::spacetime::Frame;
-use crate::scene::{ClusterState, Logs, Shape};
-use crate::state::app_state::{Chosen, Model, Page, Roster};
+use crate::state::app_state::{Chosen, Model, Page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
-use crate::state::lens::Lens;
+use crate::state::lens::{Lens, LensNotes};
 
 const ALL: [(Lens, Command); 3] = [
     (Lens::Quorum(Vec::new()), Command::Quorum),
@@ -105,8 +105,8 @@ fn lines(page: Page, lens: &Lens) -> Vec<Text> {
                 known.map(|known| words::knowledge(&known, playback.now(), leads)).unwrap_or_default()
             }
             Lens::Commit => {
-                let shown = page.logs.with_untracked(|logs| (logs.first, logs.columns as u64));
-                let mut all = safety(world, shown.0, shown.0 + shown.1);
+                let shown = page.columns.get_untracked();
+                let mut all = safety(world, shown.first, shown.first + shown.count);
                 // The highlighted entry, otherwise the latest one.
                 if let Some(at) = entry {
                     all.retain(|one| one.at == at);
@@ -134,121 +134,61 @@ enum Shade {
     Unknown { whose: ServerId, cells: Vec<(ServerId, raft_core::Position)>, events: Vec<u64> },
 }
 
-/// Marks the pictures that were painted just now. `anew` is true if more than positions can have changed. `diagram`
-/// is the frame of the space-time diagram, if it is visible.
-pub fn paint(
-    model: &mut Model,
-    page: Page,
-    (picture, logs): (&ClusterState, &Logs),
-    diagram: Option<&Frame>,
-    anew: bool,
-) {
-    let lens = page.lens.get_untracked();
-    let leads = matches!(&lens, Some(Lens::Knowledge(id)) if picture.leader == Some(*id));
-    let name = lens.as_ref().map_or("", |lens| if leads { "Knowledge leads" } else { words::name(lens) });
-    browser::mark_app("data-lens", Some(name));
-    let (ring, roster) = (page.ring.get_untracked(), page.roster.get_untracked());
-    let mut marks = Marks::default();
+/// Returns the words of the lens in the picture, and prepares its shading. `anew` is true if more than positions can have
+/// changed. `diagram` is the frame of the space-time diagram, if it is visible.
+pub fn look_through(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) -> LensNotes {
+    let (lens, world) = (page.lens.get_untracked(), model.playback.world());
+    browser::mark_app("data-lens", Some(lens.as_ref().map_or("", words::name)));
+    let (mut notes, mut unseen, columns) = (LensNotes::default(), String::new(), page.columns.get_untracked());
     if anew || lens.is_none() {
         SHADE.set(Shade::None);
     }
     match &lens {
         None => {}
-        Some(Lens::Quorum(chosen)) => quorum(model, page, chosen, &ring, &roster, &mut marks),
+        Some(Lens::Quorum(chosen)) => {
+            notes.servers = signs(world, Quorum::of(world, chosen, page.focus.get_untracked().entry()));
+            SHADE.set(Shade::Quorum(chosen.to_vec()));
+        }
         Some(Lens::Knowledge(id)) => {
-            let known = Known::of(model.playback.world(), *id, model.playback.records());
-            if let Some(known) = known {
-                knowledge(&known, (&ring, &roster), &mut marks);
+            if let Some(known) = Known::of(world, *id, model.playback.records()) {
+                notes.servers = known.beliefs.iter().map(|it| (it.heard.server, words::believed_short(it))).collect();
                 if let Some(frame) = diagram {
-                    fog(&mut marks.fog, frame, &known, model.playback.now());
+                    fog(&mut unseen, frame, &known, world.now());
                 }
                 if anew {
-                    SHADE.set(unknown(model, *id, &known, logs));
+                    SHADE.set(unknown(model, *id, &known, columns));
                 }
             }
         }
-        Some(Lens::Commit) => commit(model, logs, &mut marks),
+        Some(Lens::Commit) => notes.columns = copies(world, columns),
     }
-    if anew || lens.is_none() {
-        shade();
-    }
-    marks.paint(model);
+    model.painter.draw_above("#st", "lens-fog", unseen);
+    notes
 }
 
-/// The marks above the pictures.
-#[derive(Default)]
-struct Marks {
-    /// Triangles and squares at servers.
-    signs: String,
-    /// The labels of servers.
-    words: Vec<(Point, String)>,
-    /// The labels above the columns of the logs.
-    columns: Vec<(Point, String)>,
-    /// The unknown part of the space-time diagram.
-    fog: String,
-}
-
-impl Marks {
-    fn paint(self, model: &mut Model) {
-        model.painter.draw_above("svg.ring", "lens-signs", self.signs);
-        model.painter.draw_above("#st", "lens-fog", self.fog);
-        texts(model, "svg.ring", "lens-words", self.words);
-        texts(model, ".matrix svg", "lens-columns", self.columns);
-    }
-}
-
-/// Draws texts above a picture. The elements are reused.
-fn texts(model: &mut Model, into: &str, id: &'static str, all: Vec<(Point, String)>) {
-    let document = browser::document();
-    let mut n = 0;
-    for (at, words) in all {
-        let name = format!("{id}-{n}");
-        if document.get_element_by_id(&name).is_none() {
-            let Some(picture) = browser::find(into) else { return };
-            let text = svg("text").class(id).attr("id", &name).attr("aria-hidden", "true");
-            let _ = picture.append_child(text.node());
-        }
-        model.painter.write(&name, "x", tenths(at.x));
-        model.painter.write(&name, "y", tenths(at.y));
-        model.painter.say(&name, words);
-        n += 1;
-    }
-    while document.get_element_by_id(&format!("{id}-{n}")).is_some() {
-        model.painter.say(&format!("{id}-{n}"), String::new());
-        n += 1;
-    }
-}
-
-fn quorum(model: &Model, page: Page, chosen: &[ServerId], ring: &Ring, roster: &Roster, marks: &mut Marks) {
-    let entry = page.focus.get_untracked().entry();
-    let all = Quorum::of(model.playback.world(), chosen, entry);
-    let voters = all.ballot.map(|(_, _, voters)| voters).unwrap_or_default();
-    let holders = all.entry.map(|(_, holders)| holders).unwrap_or_default();
-    for (id, at) in roster.0.iter().zip(&ring.servers) {
-        let corner = |side: f64| at.plus(side * (ring.server * 0.78 + 3.0), ring.server * 0.78 + 3.0);
-        if voters.contains(id) {
-            Shape::Vote.outline(corner(-1.0), 6.0, &mut marks.signs);
-        }
-        if holders.contains(id) {
-            Shape::Append.outline(corner(1.0), 5.6, &mut marks.signs);
-        }
-    }
-    SHADE.set(Shade::Quorum(chosen.to_vec()));
-}
-
-/// Writes the server's knowledge beside each other server.
-fn knowledge(known: &Known<'_>, (ring, roster): (&Ring, &Roster), marks: &mut Marks) {
-    for belief in &known.beliefs {
-        let place = roster.0.iter().position(|other| *other == belief.heard.server);
-        if let Some(at) = place.and_then(|n| ring.servers.get(n)) {
-            marks.words.push((at.plus(0.0, ring.server + 17.0), words::believed_short(belief)));
-        }
-    }
+/// Returns the signs of the servers that have voted, and of those that store the entry.
+fn signs(world: &World, quorum: Quorum) -> Vec<(ServerId, String)> {
+    let voters = quorum.ballot.map(|(_, _, voters)| voters).unwrap_or_default();
+    let holders = quorum.entry.map(|(_, holders)| holders).unwrap_or_default();
+    let signs = |id| match (voters.contains(&id), holders.contains(&id)) {
+        (true, true) => Some((id, "▲ ■".into())),
+        (true, false) => Some((id, "▲".into())),
+        (false, true) => Some((id, "■".into())),
+        (false, false) => None,
+    };
+    world.ids().filter_map(signs).collect()
 }
 
 /// Hides the entries and events that the server cannot know.
-fn unknown(model: &Model, id: ServerId, known: &Known<'_>, logs: &Logs) -> Shade {
-    let cells = logs.rows.iter().flat_map(|row| row.cells.iter().map(move |cell| (row.id, cell.position())));
+fn unknown(model: &Model, id: ServerId, known: &Known<'_>, columns: Columns) -> Shade {
+    // The columns are those of the previous picture, and the logs can have moved on.
+    let indexes = |log: &Log| {
+        let latest = log.last_index().0.saturating_sub(columns.count)..=log.last_index().0;
+        (columns.first..=columns.first + columns.count).chain(latest).map(Index)
+    };
+    let cells = model.playback.world().servers().iter().flat_map(|server| {
+        indexes(server.log()).filter_map(move |index| Some((server.id, server.log().position(index)?)))
+    });
     let cells = cells.filter(|(server, at)| !known.knows_entry(*server, *at)).collect();
     let story = &model.playback.history.story;
     let dark = |record: &Record| match record.what.subject() {
@@ -278,16 +218,14 @@ fn fog(d: &mut String, frame: &Frame, known: &Known<'_>, now: Time) {
     }
 }
 
-fn commit(model: &Model, logs: &Logs, marks: &mut Marks) {
-    let all = safety(model.playback.world(), logs.first, logs.first + logs.columns as u64);
-    // If there are several entries at one index, the label is that of the most durable one.
-    for index in logs.first..logs.first + logs.columns as u64 {
+/// Returns the number of copies for each column. Of several entries at one index, it is that of the most durable one.
+fn copies(world: &World, columns: Columns) -> Vec<(u64, String)> {
+    let all = safety(world, columns.first, columns.first + columns.count);
+    let note = |index| {
         let here = all.iter().filter(|one| one.at.index.0 == index);
-        if let Some(one) = here.max_by_key(|one| (one.standing, one.halves[0].have)) {
-            let x = logs.grid().x(index + 1) - GAP;
-            marks.columns.push((Point { x, y: 11.0 }, words::safety_short(one)));
-        }
-    }
+        Some((index, words::safety_short(here.max_by_key(|one| (one.standing, one.halves[0].have))?)))
+    };
+    (columns.first..=columns.first + columns.count).filter_map(note).collect()
 }
 
 /// Marks each element with a fact according to the lens.
@@ -308,7 +246,7 @@ fn marked(shade: &Shade, fact: Fact, element: &Element) -> Option<&'static str> 
         (Shade::Unknown { whose, .. }, Fact::Server(id)) => Some(if id == *whose { "picked" } else { "unknown" }),
         (Shade::Unknown { .. }, Fact::Client(_)) => Some("unknown"),
         (Shade::Unknown { cells, .. }, Fact::Entry(at)) => {
-            let Fact::Server(id) = fact_of(&browser::closest(element, ".row")?)? else { return None };
+            let Fact::Server(id) = fact_of(&browser::closest(element, ".log-row")?)? else { return None };
             cells.contains(&(id, at)).then_some("unknown")
         }
         (Shade::Unknown { events, .. }, Fact::Event(event)) => {

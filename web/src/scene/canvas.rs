@@ -55,6 +55,11 @@ impl Canvas {
     pub fn paint(&mut self, marks: &[Mark], before: &[Mark]) {
         self.root.paint_children(marks, before, self.access);
     }
+
+    /// Shows one of its marks, and leaves the others as they are. The first calls must come in the order of the marks.
+    pub fn paint_one(&mut self, n: usize, mark: &Mark, before: Option<&Mark>) {
+        self.root.paint_child(n, mark, before, self.access);
+    }
 }
 
 impl Node {
@@ -99,18 +104,22 @@ impl Node {
             self.children.pop().into_iter().for_each(|node| node.element.remove());
         }
         for (n, mark) in marks.iter().enumerate() {
-            match self.children.get_mut(n).zip(before.get(n)) {
-                Some((node, before)) if can_become(before, mark) => node.paint(mark, Some(before), access),
-                Some((node, _)) => {
-                    let new = Node::new(mark, access);
-                    let _ = node.element.replace_with_with_node_1(&new.element);
-                    *node = new;
-                }
-                None => {
-                    let new = Node::new(mark, access);
-                    let _ = self.element.append_child(&new.element);
-                    self.children.push(new);
-                }
+            self.paint_child(n, mark, before.get(n), access);
+        }
+    }
+
+    fn paint_child(&mut self, n: usize, mark: &Mark, before: Option<&Mark>, access: Access) {
+        match self.children.get_mut(n).zip(before) {
+            Some((node, before)) if can_become(before, mark) => node.paint(mark, Some(before), access),
+            Some((node, _)) => {
+                let new = Node::new(mark, access);
+                let _ = node.element.replace_with_with_node_1(&new.element);
+                *node = new;
+            }
+            None => {
+                let new = Node::new(mark, access);
+                let _ = self.element.append_child(&new.element);
+                self.children.push(new);
             }
         }
     }
@@ -174,7 +183,6 @@ fn describe(element: &Element, subject: Subject, before: Option<Subject>, access
         Subject::Server(id) if access == Access::Everything => (format!("server-{}", id.0), "button"),
         Subject::Client(id) => (format!("client-{}", id.0), "button"),
         Subject::Log(id) => (format!("log-{}", id.0), "img"),
-        Subject::Part("matrix" | "clients") => return,
         Subject::Part("servers") if access == Access::Everything => return,
         Subject::Part("ground" | "cluster-facts" | "links" | "servers" | "messages") => {
             return browser::set(element, "aria-hidden", "true");

@@ -1,6 +1,8 @@
-//! Cutting links: the effect of a line that the reader draws across the ring. Plain data.
+//! Cutting links: the effect of a line that the reader draws across the picture. Plain data.
 
 use raft_core::ServerId;
+use raft_sim_engine::world::network::Place;
+use raft_sim_picture::Seating;
 
 use crate::scene::geometry::Point;
 use crate::scene::partition;
@@ -33,11 +35,31 @@ pub fn cutting(servers: &[(ServerId, Point)], line: &[Point]) -> Cutting {
     if cut.iter().all(separated) { Cutting::Groups(groups) } else { Cutting::Links(cut) }
 }
 
-/// Returns the link at a point.
-pub fn link_at(servers: &[(ServerId, Point)], at: Point, within: f64) -> Option<Link> {
-    let near = links(servers).map(|(a, b)| (at.off(a.1, b.1), (a.0, b.0)));
-    let near = near.filter(|(far, _)| *far <= within);
-    near.min_by(|(a, _), (b, _)| a.total_cmp(b)).map(|(_, link)| link)
+/// Returns a line that goes on to both edges of a picture if it is level. Rows have their servers in one column, and a
+/// wall between two rows can be drawn anywhere.
+pub fn levelled(line: &[Point], width: f64) -> Vec<Point> {
+    /// The width from which a line counts as a wall.
+    const WALL: f64 = 60.0;
+    let (Some(first), Some(last)) = (line.first(), line.last()) else { return Vec::new() };
+    let (across, down) = (last.x - first.x, last.y - first.y);
+    if across.abs() < WALL.max(2.0 * down.abs()) {
+        return line.to_vec();
+    }
+    let (start, end) = if across > 0.0 { (0.0, width) } else { (width, 0.0) };
+    [&[Point { x: start, y: first.y }], line, &[Point { x: end, y: last.y }]].concat()
+}
+
+/// Returns the link whose curve is nearest to a point, within a distance.
+pub fn link_at(seating: &Seating, at: Point, within: f64) -> Option<Link> {
+    let distance = |(a, b): Link| Some(seating.route(Place::Server(a), Place::Server(b), false)?.distance(at));
+    let servers = places(seating);
+    let near = links(&servers).filter_map(|(a, b)| Some((distance((a.0, b.0))?, (a.0, b.0))));
+    near.filter(|(far, _)| *far <= within).min_by(|(a, _), (b, _)| a.total_cmp(b)).map(|(_, link)| link)
+}
+
+/// Returns the servers with their centres.
+pub fn places(seating: &Seating) -> Vec<(ServerId, Point)> {
+    seating.servers.iter().map(|seat| (seat.id, seat.at)).collect()
 }
 
 /// Returns the next link in order. After a server, returns its first link.
@@ -70,6 +92,9 @@ fn side(a: Point, b: Point, c: Point) -> f64 {
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_picture::moment::ServerState;
+    use raft_sim_picture::{Arrangement, Moment, View};
+
     use super::*;
 
     /// Returns five servers; the first one is at the top, and the others follow clockwise.
@@ -112,11 +137,25 @@ mod tests {
     }
 
     #[test]
-    fn a_link_is_found_where_it_is() {
-        let at = |x, y| link_at(&five(), Point { x, y }, 6.0);
-        assert_eq!(at(0.0, 84.0), Some((ServerId(3), ServerId(4))));
-        assert_eq!(at(0.0, -27.0), Some((ServerId(2), ServerId(5))));
-        assert_eq!(at(0.0, 150.0), None);
+    fn a_level_line_between_two_rows_is_a_wall_wherever_it_is() {
+        let rows: Vec<_> = (1..=3).map(|n| (ServerId(n), Point { x: 100.0, y: 50.0 * f64::from(n) })).collect();
+        let cut = |to: Point| cutting(&rows, &levelled(&[Point { x: 400.0, y: 120.0 }, to], 600.0));
+        assert_eq!(cut(Point { x: 300.0, y: 130.0 }), Cutting::Groups(vec![ids(&[1, 2]), ids(&[3])]));
+        assert_eq!(cut(Point { x: 380.0, y: 120.0 }), Cutting::Nothing);
+        assert_eq!(cut(Point { x: 320.0, y: 20.0 }), Cutting::Nothing);
+    }
+
+    #[test]
+    fn a_link_is_found_on_its_curve_in_both_arrangements() {
+        let mut moment = Moment::default();
+        moment.servers = ids(&[1, 2, 3, 4, 5]).into_iter().map(ServerState::new).collect();
+        for arrangement in [Arrangement::Ring, Arrangement::Rows] {
+            let seating = Seating::of(&moment, &View::new(800.0, 500.0, arrangement));
+            let (a, b) = (ServerId(1), ServerId(5));
+            let middle = seating.route(Place::Server(a), Place::Server(b), false).expect("a curve").at(0.45);
+            assert_eq!(link_at(&seating, middle, 6.0), Some((a, b)));
+            assert_eq!(link_at(&seating, Point { x: 790.0, y: 10.0 }, 6.0), None);
+        }
     }
 
     #[test]

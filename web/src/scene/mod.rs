@@ -1,7 +1,7 @@
-//! The picture as plain data: computed from a world, drawn by the page, and tested natively.
+//! The data behind the page's pictures, and the code that paints them.
 //!
-//! [`ClusterState`] has the parts that change with an event. Components compare it and redraw the differences. [`Motion`]
-//! has the parts that change with every frame, and the painter writes it directly to the elements.
+//! The picture of the cluster is the data of the crate `raft-sim-picture`: a `screen` asks for it in each frame, and a
+//! `canvas` writes its differences to the elements. [`ClusterState`] is what components follow with signals.
 
 pub mod links;
 
@@ -18,30 +18,30 @@ pub(crate) mod painter;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod canvas;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod screen;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod still;
 
-use raft_sim_scenario::text::Text;
-use std::collections::HashSet;
 use std::rc::Rc;
 
-use raft_core::{Entry, Index, Log, Membership, Message, Position, RoleName, ServerId, State, Term, Time, View};
+use raft_core::{Entry, Index, Log, Membership, Position, RoleName, ServerId, Term};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
-use raft_sim_engine::world::kv_store::{ClientId, Outcome, caption};
-use raft_sim_engine::world::network::{Flight, Parcel, Place, Reply};
+use raft_sim_engine::world::kv_store::{ClientId, caption};
 use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_picture::moment::members;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use self::geometry::logs::Grid;
-use self::geometry::{MessagePath, Point, Ring, Stamp};
+use self::geometry::{Point, Stamp};
 
 /// Returns a text of the picture in the reader's language.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn translated(text: Text) -> String {
+pub(crate) fn translated(text: raft_sim_scenario::text::Text) -> String {
     crate::text::language::Say::said(text)
 }
 
@@ -56,8 +56,6 @@ pub struct ClusterState {
     pub clients: Vec<ClientScene>,
     /// The cut links.
     pub cuts: Vec<Cut>,
-    /// The open streams of entries, from leader to follower.
-    pub streams: Vec<(ServerId, ServerId)>,
     /// The two sets of servers that decide in joint consensus, the old one first (§6).
     pub joint: Option<(Vec<ServerId>, Vec<ServerId>)>,
     /// The leader with the highest term.
@@ -81,14 +79,10 @@ pub struct ServerScene {
     pub condition: Condition,
     /// Its term.
     pub term: Term,
-    /// True for a leader of an older term that does not know the newer one.
-    pub outdated: bool,
     /// Its place in the cluster.
     pub voting_role: VotingRole,
     /// The speed of its clock.
     pub pace: Pace,
-    /// The votes for a candidate, with one item for each voter; empty for other roles.
-    pub ballots: Vec<Ballot>,
 }
 
 /// A server's role in the leader's configuration (§6).
@@ -121,19 +115,6 @@ impl VotingRole {
     }
 }
 
-/// A vote in the picture of a candidate.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Ballot {
-    /// The candidate has counted the vote.
-    Have,
-    /// The vote is granted, but not counted yet.
-    Coming,
-    /// The voter voted for another candidate, or has a newer term.
-    Against,
-    /// The voter has not voted.
-    Unknown,
-}
-
 /// A client in the picture.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ClientScene {
@@ -141,10 +122,6 @@ pub struct ClientScene {
     pub id: ClientId,
     /// The state of its latest operation.
     pub state: Ask,
-    /// Its latest operation; empty before the first one.
-    pub text: Text,
-    /// The server that it has asked.
-    pub asks: Option<ServerId>,
     /// True if it is paused.
     pub paused: bool,
 }
@@ -330,41 +307,6 @@ pub enum CellState {
     Unsaved,
 }
 
-/// The parts of the picture that change with every frame.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Motion {
-    /// The remaining time of each election timer, in thousandths of the longest timeout. The server with the shortest
-    /// arc starts the next election.
-    pub timers: Vec<Option<u64>>,
-    /// The messages in flight, in sending order.
-    pub flights: Vec<FlightScene>,
-}
-
-/// A message in the picture.
-#[derive(Clone, PartialEq, Debug)]
-pub struct FlightScene {
-    /// Its id.
-    pub id: u64,
-    /// Its shape.
-    pub shape: Shape,
-    /// The sender.
-    pub from: Place,
-    /// The receiver.
-    pub to: Place,
-    /// Its position.
-    pub at: Point,
-    /// The start of its trail.
-    pub tail: Point,
-    /// True for a vote that carries entries or a snapshot.
-    pub carries: bool,
-    /// True for a rejection.
-    pub refuses: bool,
-    /// True if the message is held.
-    pub held: bool,
-    /// True if the message will be lost.
-    pub lost: bool,
-}
-
 /// The shapes of messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Shape {
@@ -475,24 +417,22 @@ impl Shape {
 /// Returns the number of the style for a term's colour. There are six colours, and the number of the term
 /// distinguishes terms of the same colour.
 pub fn tint(term: Term) -> u64 {
-    if term.0 == 0 { 0 } else { (term.0 - 1) % 6 + 1 }
+    raft_sim_picture::marks::hue(term).into()
 }
 
 impl ClusterState {
     /// Returns the picture of a world.
     pub fn of(world: &World) -> ClusterState {
         let leader = world.leader();
-        let newest = leader.and_then(|id| world.server(id)).map(Server::term);
-        let members = members(world, leader);
+        let members = members(world);
         let role = |id| members.map_or(VotingRole::Voter, |members| VotingRole::of(id, members));
-        let servers = world.servers().iter().map(|server| server_scene(server, world, newest, role(server.id)));
+        let servers = world.servers().iter().map(|server| server_scene(server, role(server.id)));
         let joint = members.filter(|members| members.is_joint());
         ClusterState {
             protocol: world.protocol(),
             servers: servers.collect(),
             clients: world.clients().iter().map(client_scene).collect(),
             cuts: cuts(world),
-            streams: streams(world, leader),
             joint: joint.map(|members| (members.outgoing.clone(), members.voters.clone())),
             leader,
             broken: {
@@ -510,38 +450,8 @@ impl ClusterState {
     }
 }
 
-/// Returns the configuration of the leader. Without a leader, it is that of the longest log of a running server.
-pub fn members(world: &World, leader: Option<ServerId>) -> Option<&Membership> {
-    let ahead = || world.servers().iter().filter_map(Server::view).max_by_key(|view| (view.last.term, view.last.index));
-    let view = leader.and_then(|id| world.server(id)).and_then(Server::view).or_else(ahead)?;
-    Some(view.members)
-}
-
-/// Returns the open streams: both ends consider them open.
-fn streams(world: &World, leader: Option<ServerId>) -> Vec<(ServerId, ServerId)> {
-    let Some(view) = leader.and_then(|id| world.server(id)).and_then(Server::view) else { return Vec::new() };
-    let follows = |id: ServerId| {
-        let end: Option<View<'_>> = world.server(id).and_then(Server::view);
-        end.is_some_and(|end| end.leader == Some(view.id) && end.stream.is_some())
-    };
-    let open = view.followers.iter().filter(|p| matches!(p.state, State::Stream { .. }) && follows(p.server));
-    open.map(|p| (view.id, p.server)).collect()
-}
-
-fn server_scene(server: &Server, world: &World, newest: Option<Term>, voting_role: VotingRole) -> ServerScene {
-    let view = server.view();
-    let role = view.as_ref().map_or(RoleName::Follower, |view| view.role);
-    let ballots = match &view {
-        Some(view) if role == RoleName::Candidate => (view.members.all_voters().iter())
-            .filter_map(|id| world.server(*id))
-            .map(|voter| ballot(voter, server, view.votes))
-            .collect(),
-        // These are pre-votes, and no server has voted.
-        Some(view) if role == RoleName::PreCandidate => (view.members.all_voters().iter())
-            .map(|id| if view.votes.contains(id) { Ballot::Have } else { Ballot::Unknown })
-            .collect(),
-        _ => Vec::new(),
-    };
+fn server_scene(server: &Server, voting_role: VotingRole) -> ServerScene {
+    let role = server.view().map_or(RoleName::Follower, |view| view.role);
     ServerScene {
         id: server.id,
         role,
@@ -549,55 +459,18 @@ fn server_scene(server: &Server, world: &World, newest: Option<Term>, voting_rol
         voting_role,
         pace: server.pace(),
         term: server.term(),
-        outdated: role == RoleName::Leader && newest.is_some_and(|term| term > server.term()),
-        ballots,
     }
 }
 
-/// Returns the vote of a server for a candidate. `counted` are the votes that the candidate has counted; the reader
-/// also sees the others.
-fn ballot(voter: &Server, candidate: &Server, counted: &[ServerId]) -> Ballot {
-    if counted.contains(&voter.id) {
-        return Ballot::Have;
-    }
-    match voter.voted_for() {
-        _ if voter.term() > candidate.term() => Ballot::Against,
-        Some(other) if voter.term() == candidate.term() && other == candidate.id => Ballot::Coming,
-        Some(_) if voter.term() == candidate.term() => Ballot::Against,
-        _ => Ballot::Unknown,
-    }
-}
-
-fn client_scene(client: &raft_sim_engine::world::client::Client) -> ClientScene {
-    let waits = client.waits_for();
-    let (state, text) = match client.last_call() {
-        None => (Ask::Idle, Text::default()),
-        Some(call) => {
-            let asked = call.operation.to_string();
-            match &call.result {
-                None => (Ask::Waiting, Text::verbatim(format!("{asked} …"))),
-                Some((_, Verdict::Ok(outcome))) => (Ask::Done, outcome_text(asked, outcome)),
-                Some((_, Verdict::Failed)) => (Ask::Failed, Text::verbatim(format!("{asked} ✕"))),
-                Some((_, Verdict::Unknown)) => (Ask::Unknown, Text::verbatim(format!("{asked} ?"))),
-                Some((_, Verdict::Expired)) => (Ask::Unknown, raft_sim_scenario::text!("{asked}: expired ?", asked)),
-            }
-        }
+fn client_scene(client: &Client) -> ClientScene {
+    let state = match client.last_call().map(|call| &call.result) {
+        None => Ask::Idle,
+        Some(None) => Ask::Waiting,
+        Some(Some((_, Verdict::Ok(_)))) => Ask::Done,
+        Some(Some((_, Verdict::Failed))) => Ask::Failed,
+        Some(Some((_, Verdict::Unknown | Verdict::Expired))) => Ask::Unknown,
     };
-    ClientScene { id: client.id, state, text, asks: waits.map(|attempt| attempt.asked), paused: client.is_paused() }
-}
-
-fn outcome_text(asked: String, outcome: &Outcome) -> Text {
-    match outcome {
-        Outcome::Done | Outcome::Token(_) => Text::verbatim(format!("{asked} ✓")),
-        Outcome::OldToken => Text::verbatim(format!("{asked} ✕")),
-        Outcome::Value(Some(value)) => Text::verbatim(format!("{asked} → {value}")),
-        Outcome::Value(None) => raft_sim_scenario::text!("{asked} → no value", asked),
-        Outcome::Mismatch(Some(found)) => {
-            raft_sim_scenario::text!("{asked}: is {value}", asked, value = Text::verbatim(found))
-        }
-        Outcome::Mismatch(None) => raft_sim_scenario::text!("{asked}: no value", asked),
-        Outcome::Expired => raft_sim_scenario::text!("{asked}: expired ?", asked),
-    }
+    ClientScene { id: client.id, state, paused: client.is_paused() }
 }
 
 /// Returns what the mistake of a program violates.
@@ -623,109 +496,6 @@ fn cuts(world: &World) -> Vec<Cut> {
         }
     }
     cuts
-}
-
-/// The number of messages above which single ones cannot be followed.
-const CROWD: usize = 120;
-
-/// The number of messages above which moving ones overlap.
-const OVERLAPPING: usize = 2_000;
-
-/// The distance in pixels below which two messages overlap.
-const APART: f64 = 2.0;
-
-/// The length of a message's trail in pixels.
-const TRAIL: f64 = 46.0;
-
-impl Motion {
-    /// Returns the moving parts of a world on a ring. `longest` is the longest current election timeout.
-    pub fn of(world: &World, ring: &Ring, longest: Time) -> Motion {
-        let now = world.now();
-        let timers = world.servers().iter().map(|server| {
-            let (_, due) = server.election_timer()?;
-            let left = due.since(now).0.saturating_mul(1_000) / longest.0.max(1);
-            (server.condition() != Condition::Down).then_some(left.min(1_000))
-        });
-        let flights = world.flights().into_iter().filter_map(|flight| flight_scene(flight, world, ring, now));
-        Motion { timers: timers.collect(), flights: flights.collect() }
-    }
-
-    /// Returns true if there are too many messages to follow a single one.
-    pub fn is_crowd(&self) -> bool {
-        self.flights.len() > CROWD
-    }
-
-    /// Returns the messages to draw. Of equal messages at the same position only one is drawn: thousands can wait on a
-    /// link that holds messages, and drawing each would be slow.
-    pub fn drawn(&self) -> Vec<&FlightScene> {
-        let overlapping = self.flights.len() > OVERLAPPING;
-        let mut taken = HashSet::new();
-        let place = |at: f64| (at / APART) as i32;
-        let is_new = |flight: &&FlightScene| {
-            let FlightScene { shape, at, refuses, held, lost, .. } = **flight;
-            // Moving messages are at different positions, unless there are very many.
-            !(held || overlapping) || taken.insert((shape as u8, refuses, held, lost, place(at.x), place(at.y)))
-        };
-        self.flights.iter().filter(is_new).collect()
-    }
-
-    /// Returns the message nearest to a point, within a distance.
-    pub fn nearest(&self, point: Point, reach: f64) -> Option<&FlightScene> {
-        self.flights
-            .iter()
-            .map(|flight| (flight.at.distance(point), flight))
-            .filter(|(distance, _)| *distance <= reach)
-            .min_by(|a, b| a.0.total_cmp(&b.0))
-            .map(|(_, flight)| flight)
-    }
-}
-
-fn flight_scene(flight: &Flight, world: &World, ring: &Ring, now: Time) -> Option<FlightScene> {
-    let (from, gap_from) = place(flight.from, world, ring)?;
-    let (to, gap_to) = place(flight.to, world, ring)?;
-    let way = MessagePath::between(from, to, gap_from + 6.0, gap_to + 9.0);
-    let progress = flight.progress(now);
-    Some(FlightScene {
-        id: flight.id,
-        shape: Shape::of(flight.kind()),
-        from: flight.from,
-        to: flight.to,
-        at: way.at(progress),
-        tail: way.behind(progress, TRAIL),
-        carries: flight.vote.as_ref().is_some_and(|vote| !vote.entries.is_empty() || vote.snapshot.is_some()),
-        refuses: refuses(&flight.parcel),
-        held: flight.held.is_some(),
-        lost: flight.lost.is_some(),
-    })
-}
-
-/// Returns the position of a server or client, and the distance to its edge.
-fn place(place: Place, world: &World, ring: &Ring) -> Option<(Point, f64)> {
-    match place {
-        Place::Server(id) => {
-            let n = world.servers().iter().position(|server| server.id == id)?;
-            Some((*ring.servers.get(n)?, ring.server))
-        }
-        Place::Client(id) => {
-            let n = world.clients().iter().position(|client| client.id == id)?;
-            Some((*ring.clients.get(n)?, ring.client_height / 2.0))
-        }
-    }
-}
-
-fn refuses(parcel: &Parcel) -> bool {
-    match parcel {
-        Parcel::Raft(envelope) => {
-            matches!(
-                envelope.message,
-                Message::RequestVoteReply { refused: Some(_) }
-                    | Message::PreVoteReply { refused: Some(_), .. }
-                    | Message::AppendRefused { .. }
-            )
-        }
-        Parcel::Request { .. } => false,
-        Parcel::Answer { reply, .. } => matches!(reply, Reply::NotLeader(_)),
-    }
 }
 
 #[cfg(test)]

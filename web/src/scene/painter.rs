@@ -5,13 +5,11 @@ use std::collections::HashMap;
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Text};
-use raft_core::ServerId;
 
-use super::geometry::{Point, Ring, circle, draw, tenths, translate};
+use super::geometry::{Point, translate};
 use crate::dom::browser;
 use crate::dom::element::{in_attribute, svg};
 use crate::scene::highlight::Fact;
-use crate::scene::{FlightScene, Motion, Shape};
 use crate::text::language::Say;
 
 /// The elements by id, with the last value of each attribute.
@@ -38,20 +36,6 @@ impl CachedElement {
         Some(element)
     }
 }
-
-/// A label that moves with a message.
-pub struct Tag {
-    /// The message.
-    pub flight: u64,
-    /// Its text.
-    pub words: raft_sim_scenario::text::Text,
-}
-
-/// The maximum number of messages that the keyboard can reach.
-pub const TARGETS: usize = 60;
-
-/// The maximum number of visible labels.
-pub const TAGS: usize = 3;
 
 impl Painter {
     /// Removes all elements from the cache after the page has built new ones.
@@ -98,90 +82,6 @@ impl Painter {
     pub fn place(&mut self, id: &str, at: Point) {
         self.write(id, "transform", translate(at));
     }
-
-    /// Draws the election timers.
-    pub fn timers(&mut self, motion: &Motion, servers: &[ServerId]) {
-        for (id, left) in servers.iter().zip(&motion.timers) {
-            let (arc, left) = (format!("timer-{}", id.0), left.unwrap_or(0));
-            // A dash without length would be drawn as a dot.
-            self.write(&arc, "visibility", if left == 0 { "hidden" } else { "visible" }.to_owned());
-            self.write(&arc, "stroke-dasharray", format!("{left} 2000"));
-        }
-    }
-
-    /// Draws the messages.
-    pub fn motion(&mut self, motion: &Motion, ring: &Ring, tags: &[Tag], still: bool) {
-        let r = ring.message;
-        // With many messages the trails would overlap.
-        let trails = !motion.is_crowd();
-        let drawn = motion.drawn();
-        for shape in Shape::ALL {
-            let (mut body, mut trail, stamp) = (String::new(), String::new(), shape.stamp(r));
-            for flight in drawn.iter().filter(|flight| flight.shape == shape && !flight.lost) {
-                stamp.press(&mut body, flight.at);
-                let (tail, at) = (flight.tail, flight.at);
-                if trails {
-                    draw(&mut trail, &[("M", tail.x), (" ", tail.y), ("L", at.x), (" ", at.y)], "");
-                }
-            }
-            self.write(&format!("body-{}", shape.class()), "d", body);
-            self.write(&format!("trail-{}", shape.class()), "d", trail);
-        }
-        let held = signs(&drawn, |flight| flight.held && !flight.lost, |at, d| circle(d, at, r + 4.5));
-        self.write("flights-held", "d", held);
-        self.write("flights-lost", "d", signs(&drawn, |flight| flight.lost, |at, d| cross(at, r * 0.8, d)));
-        let refuse = signs(&drawn, |flight| flight.refuses && !flight.lost, |at, d| cross(at, r * 0.42, d));
-        self.write("flights-refuse", "d", refuse);
-        // Messages have their own targets only while time is paused.
-        for flight in motion.flights.iter().filter(|_| still).take(TARGETS) {
-            let id = format!("flight-{}", flight.id);
-            self.write(&id, "cx", tenths(flight.at.x));
-            self.write(&id, "cy", tenths(flight.at.y));
-        }
-        self.tags(motion, ring, tags);
-    }
-
-    fn tags(&mut self, motion: &Motion, ring: &Ring, tags: &[Tag]) {
-        for n in 0..TAGS {
-            let id = format!("tag-{n}");
-            let shown = tags.get(n).and_then(|tag| Some((tag, motion.flights.iter().find(|f| f.id == tag.flight)?)));
-            let Some((tag, flight)) = shown else {
-                self.write(&id, "visibility", "hidden".to_owned());
-                continue;
-            };
-            let width = 12.0 + text_width(&tag.words);
-            let at = ring.label(flight.at, width);
-            self.write(&id, "visibility", "visible".to_owned());
-            self.place(&id, at);
-            self.write(&format!("tag-box-{n}"), "width", tenths(width));
-            self.say(&format!("tag-text-{n}"), tag.words.clone());
-        }
-    }
-}
-
-/// Returns an upper bound for the width of a text in 11 px type. Measuring it would force a layout in each frame.
-fn text_width(text: &str) -> f64 {
-    let wide = |c| match c {
-        'i' | 'l' | 't' | '.' | ' ' | ',' => 4.0,
-        '@' | 'm' | 'w' | '⋯'.. => 11.0,
-        _ => 6.9,
-    };
-    text.chars().map(wide).sum()
-}
-
-fn signs(drawn: &[&FlightScene], which: impl Fn(&FlightScene) -> bool, sign: impl Fn(Point, &mut String)) -> String {
-    let mut d = String::new();
-    drawn.iter().filter(|flight| which(flight)).for_each(|flight| sign(flight.at, &mut d));
-    d
-}
-
-fn cross(at: Point, r: f64, d: &mut String) {
-    let side = 2.0 * r;
-    draw(
-        d,
-        &[("M", at.x - r), (" ", at.y - r), ("l", side), (" ", side), ("m0 ", -side), ("l", -side), (" ", side)],
-        "",
-    );
 }
 
 /// The position of an element in the window. Reading it forces a layout of the page, so a caller that needs it often

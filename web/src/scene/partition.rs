@@ -1,33 +1,13 @@
 //! The partitions of the network while links are cut.
 
 use raft_core::ServerId;
+pub use raft_sim_picture::moment::sides;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 /// The maximum number of cut links that are named if the network is not partitioned. Of more links, only the number
 /// is shown.
 const NAMED: usize = 2;
-
-/// Returns the groups of servers that can reach each other, directly or through other servers.
-pub fn sides(cuts: &[(ServerId, ServerId)], servers: &[ServerId]) -> Vec<Vec<ServerId>> {
-    let open = |a: ServerId, b: ServerId| !(cuts.contains(&(a, b)) && cuts.contains(&(b, a)));
-    let mut left = servers.to_vec();
-    let mut sides = Vec::new();
-    while !left.is_empty() {
-        let mut side = vec![left.remove(0)];
-        let mut next = 0;
-        while next < side.len() {
-            let (near, far) = left.into_iter().partition(|other| open(side[next], *other));
-            let near: Vec<ServerId> = near;
-            side.extend(near);
-            left = far;
-            next += 1;
-        }
-        side.sort_unstable();
-        sides.push(side);
-    }
-    sides
-}
 
 /// Returns the leader with as many other servers as possible without a majority.
 pub fn minority(leader: Option<ServerId>, servers: &[ServerId]) -> Vec<ServerId> {

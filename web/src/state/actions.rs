@@ -211,7 +211,7 @@ impl Page {
 
     /// Returns true if a message is held.
     pub fn is_held(&self, id: u64) -> bool {
-        self.with(|model| model.motion.flights.iter().any(|flight| flight.id == id && flight.held))
+        self.world(|world| world.flights().iter().any(|flight| flight.id == id && flight.held.is_some()))
     }
 }
 

@@ -13,12 +13,16 @@ use raft_core::{ServerId, Time};
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::kv_store::ClientId;
-use raft_sim_scenario::{Scenario, Site};
+use raft_sim_picture::Arrangement;
+use raft_sim_picture::geometry::Rect;
+use raft_sim_picture::marks::Columns;
+use raft_sim_picture::mentions::Mention;
+use raft_sim_scenario::Scenario;
 
-use super::arrangement::is_arranged;
 use super::embed_options::{Figure, Part};
 use super::first_run;
-use super::layout::{Layout, diagram_is_kept};
+use super::fixed_times::is_arranged;
+use super::layout::{Layout, diagram_is_kept, kept_arrangement};
 use super::lens::Lens;
 use super::playback::{Pace, Playback};
 use super::popover::Popover;
@@ -32,10 +36,10 @@ use crate::dom::element::El;
 use crate::dom::signal::{RwSignal, assert_unsealed};
 use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
-use crate::scene::geometry::Ring;
+use crate::scene::ClusterState;
 use crate::scene::highlight::{Focus, Highlight};
 use crate::scene::painter::Painter;
-use crate::scene::{ClusterState, Logs, Motion};
+use crate::scene::screen::Screen;
 
 /// The id of the element that describes the ring in words.
 pub const RING_SUMMARY: &str = "ring-summary";
@@ -57,6 +61,15 @@ impl Chosen {
     /// Returns the server, if it is one.
     pub fn server(self) -> Option<ServerId> {
         if let Chosen::Server(id) = self { Some(id) } else { None }
+    }
+
+    /// Moves the keyboard focus to a server or message.
+    pub fn focus(self) {
+        match self {
+            Chosen::Server(id) => browser::focus(&format!("server-{}", id.0)),
+            Chosen::Message(id) => browser::focus(&format!("flight-{id}")),
+            Chosen::Client(_) | Chosen::Link(..) => {}
+        }
     }
 
     /// Returns the message, if it is one.
@@ -185,6 +198,8 @@ pub struct Target {
     pub id: u64,
     /// The name for screen readers.
     pub name: Text,
+    /// Its area in the picture.
+    pub area: Rect,
 }
 
 /// The part of the state that no component listens to.
@@ -192,8 +207,14 @@ pub struct Target {
 pub struct Model {
     /// The run.
     pub playback: Playback,
-    /// The moving parts as they were last painted.
-    pub motion: Motion,
+    /// The picture of the cluster.
+    pub(crate) stage: Screen,
+    /// The picture of the logs, beside a ring.
+    pub(crate) logs: Screen,
+    /// True if the pictures must be drawn again although the run has not changed.
+    pub(crate) is_stale: bool,
+    /// The link under the pointer.
+    pub(crate) pointed_link: Option<(ServerId, ServerId)>,
     pub(crate) painter: Painter,
     /// The places where the fact under the pointer appears.
     pub(crate) highlight: Highlight,
@@ -233,14 +254,16 @@ pub struct Page {
     pub(crate) model: StoredValue<Model, LocalStorage>,
     /// The servers, clients and links, as far as they change with an event.
     pub cluster: RwSignal<ClusterState>,
-    /// The visible part of the logs.
-    pub logs: RwSignal<Logs>,
+    /// The indexes that the logs show.
+    pub columns: RwSignal<Columns>,
     /// The servers and clients of the run. They change only with another run.
     pub roster: RwSignal<Roster>,
-    /// The positions of servers and clients.
-    pub ring: RwSignal<Ring>,
-    /// The width of the logs.
-    pub logs_width: RwSignal<f64>,
+    /// The arrangement that the reader has chosen for the layout with all tools.
+    pub chosen_arrangement: RwSignal<Arrangement>,
+    /// The sentences that lead the picture, each with a number and with the things that it names.
+    pub sentences: RwSignal<Vec<(u32, Vec<Mention>)>>,
+    /// True if the reader has asked to draw a wall. A finger then draws, and does not scroll.
+    pub is_drawing: RwSignal<bool>,
     /// The first visible index of the logs; `None` if they follow the latest entries.
     pub logs_from: RwSignal<Option<u64>>,
     /// True while time runs.
@@ -321,10 +344,11 @@ impl Page {
             hooks,
             model: StoredValue::new_local(model),
             cluster: RwSignal::default(),
-            logs: RwSignal::default(),
+            columns: RwSignal::default(),
             roster: RwSignal::default(),
-            ring: RwSignal::default(),
-            logs_width: RwSignal::new(600.0),
+            chosen_arrangement: RwSignal::new(kept_arrangement()),
+            sentences: RwSignal::default(),
+            is_drawing: RwSignal::new(false),
             logs_from: RwSignal::new(None),
             playing: RwSignal::new(false),
             pace: RwSignal::new(Pace::DEFAULT),
@@ -422,6 +446,8 @@ impl Page {
             model.untouched = false;
             model.playback = Playback::new(scenario);
             model.painter.forget();
+            model.stage.settle();
+            model.logs.settle();
             model.written = 0;
             model.story_pages = 0;
             model.announced = usize::MAX;
@@ -454,18 +480,8 @@ impl Page {
         self.title.set_if_new(scenario.title.clone());
         self.about.set_if_new(scenario.about.clone());
         self.fixed_times.set_if_new(is_arranged(scenario));
-        // The run can have other servers, and the size of the ring stays.
-        let (width, height) = self.ring.with_untracked(|ring| (ring.width, ring.height));
-        if width > 0.0 {
-            self.ring.set_if_new(ring_of(playback, width, height));
-        }
         let roster: Roster = (world.ids().collect(), world.clients().iter().map(|client| client.id).collect());
-        if self.roster.with_untracked(|known| *known != roster) {
-            self.roster.set(roster);
-            // Other servers have their own elements.
-            let page = *self;
-            scheduler::soon(move || page.repaint());
-        }
+        self.roster.set_if_new(roster);
     }
 
     /// Clears the selection: the selected object may not exist in the new run.
@@ -485,21 +501,15 @@ impl Page {
         self.refresh(true);
     }
 
-    /// Adapts the ring to a new size of its box.
-    pub fn fit(&self, width: f64, height: f64) {
-        self.ring.set_if_new(self.read(|playback| ring_of(playback, width, height)));
-        self.refresh(true);
-    }
-
-    /// Adapts the logs to a new width of their box.
-    pub fn fit_logs(&self, width: f64) {
-        self.logs_width.set_if_new(width);
-        self.refresh(true);
+    /// Draws the pictures again with the next frame.
+    pub fn redraw_soon(&self) {
+        self.try_update(|model| model.is_stale = true);
+        scheduler::wake();
     }
 
     /// Scrolls the logs to an index. At the end they follow the latest entries again.
     pub fn show_logs_from(&self, first: u64) {
-        let tail = self.logs.with_untracked(|logs| (logs.last + 2).saturating_sub(logs.columns as u64));
+        let tail = self.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
         self.logs_from.set(Some(first.max(1)).filter(|first| *first < tail));
         self.refresh(true);
     }
@@ -559,15 +569,6 @@ impl Page {
         self.dispatch(Task::ReportError(notice.clone()));
         self.notice.set(Some(notice));
     }
-}
-
-/// Returns the positions of the servers and clients of a run in a box.
-fn ring_of(playback: &Playback, width: f64, height: f64) -> Ring {
-    let (world, scenario) = (playback.world(), playback.scenario());
-    let place = |id: &ServerId| world.servers().iter().position(|server| server.id == *id);
-    let places = |site: &Site| (site.name.clone(), site.servers.iter().filter_map(place).collect());
-    let sites: Vec<_> = scenario.sites.iter().map(places).collect();
-    Ring::fit_sites(width, height, world.servers().len(), world.clients().len(), &sites)
 }
 
 /// The part of a link that says that a program ran on the servers. No link contains a program.

@@ -13,7 +13,9 @@ mod table;
 pub enum Part {
     /// The ring.
     Ring,
-    /// The legend of the messages.
+    /// The whole picture in rows, in place of the ring and the logs.
+    Rows,
+    /// The line that explains the signs of the picture.
     Legend,
     /// The scenario's title.
     Title,
@@ -45,8 +47,9 @@ pub enum Control {
 }
 
 /// The names of the parts in the query.
-pub const PARTS: [(&str, Part); 6] = [
+pub const PARTS: [(&str, Part); 7] = [
     ("ring", Part::Ring),
+    ("rows", Part::Rows),
     ("legend", Part::Legend),
     ("title", Part::Title),
     ("logs", Part::Logs),
@@ -115,6 +118,13 @@ impl Figure {
             poster: if raftscope { on("poster") } else { !off("poster") },
             raftscope,
         };
+        if figure.parts == u8::MAX {
+            // `all` is the ring with the logs beside it.
+            figure.parts &= !(1 << Part::Rows as u8);
+        } else if figure.shows(Part::Rows) {
+            // The rows stand in the place of the ring, and have the logs.
+            figure.parts = (figure.parts | 1 << Part::Ring as u8) & !(1 << Part::Logs as u8);
+        }
         if exam {
             figure.parts &= !(1 << Part::Title as u8 | 1 << Part::Story as u8);
         }
@@ -175,6 +185,7 @@ impl Figure {
         let side = shows(Part::Logs, 290) + shows(Part::Story, 260);
         let beside = width >= WIDE && side > 0 && self.shows(Part::Ring);
         let ring = shows(Part::Ring, (if beside { width / 2 } else { width }) * 62 / 100) + shows(Part::Legend, 30);
+        let ring = ring.max(shows(Part::Rows, 440));
         let middle = if beside { ring.max(side) } else { ring + side };
         let bar = if self.has_bar() { 48 } else { 0 };
         shows(Part::Title, 40) + middle + shows(Part::Time, 220) + bar

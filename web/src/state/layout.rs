@@ -1,6 +1,9 @@
 //! The layouts of the page: how much of it a reader sees at once.
 
+use raft_sim_picture::Arrangement;
+
 use super::app_state::Page;
+use super::embed_options::Part;
 use crate::dom::browser;
 
 /// The name under which the browser stores the choice of the reader; `boot.js` reads it.
@@ -57,6 +60,14 @@ pub fn diagram_is_kept() -> bool {
     browser::stored(DIAGRAM).as_deref() == Some("open")
 }
 
+/// The name under which the browser stores the arrangement that the reader has chosen.
+const ARRANGEMENT: &str = "arrangement";
+
+/// Returns the arrangement that the reader had chosen.
+pub fn kept_arrangement() -> Arrangement {
+    if browser::stored(ARRANGEMENT).as_deref() == Some("ring") { Arrangement::Ring } else { Arrangement::Rows }
+}
+
 fn prefers_tools() -> bool {
     browser::stored(STORED).as_deref() == Some(Layout::Tools.name())
 }
@@ -68,6 +79,24 @@ impl Page {
         let is_lesson = self.study.with_untracked(|study| study.is_some_and(|study| study.lesson.is_some()));
         // Without the tools, an open lesson has its own layout.
         self.layout.set_if_new(if is_lesson && layout == Layout::Start { Layout::Lesson } else { layout });
+    }
+
+    /// Returns the arrangement of the servers, and subscribes to it.
+    pub fn arrangement(&self) -> Arrangement {
+        let has_rows = match self.layout.get() {
+            _ if self.embed => self.figure.shows(Part::Rows),
+            Layout::Tools => return self.chosen_arrangement.get(),
+            Layout::Start => self.tried.get().write,
+            Layout::Lesson | Layout::Answer | Layout::Present => true,
+        };
+        if has_rows { Arrangement::Rows } else { Arrangement::Ring }
+    }
+
+    /// Arranges the servers in the layout with all tools, now and at the next visit.
+    pub fn choose_arrangement(&self, arrangement: Arrangement) {
+        browser::store(ARRANGEMENT, if arrangement == Arrangement::Ring { "ring" } else { "rows" });
+        self.menu.set(false);
+        self.chosen_arrangement.set(arrangement);
     }
 
     /// Shows or hides the space-time diagram, now and at the next visit.

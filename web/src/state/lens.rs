@@ -27,3 +27,12 @@ impl Lens {
         true
     }
 }
+
+/// The words that a lens adds to the picture.
+#[derive(Default)]
+pub struct LensNotes {
+    /// Words beside servers.
+    pub servers: Vec<(ServerId, String)>,
+    /// Words above columns of the logs, by their index.
+    pub columns: Vec<(u64, String)>,
+}

@@ -2,7 +2,7 @@
 //!
 //! State that only one feature uses is in the folder of the feature.
 
-pub mod arrangement;
+pub mod fixed_times;
 pub mod first_run;
 pub mod progress;
 pub mod embed_options;
@@ -28,6 +28,8 @@ pub(crate) mod popover;
 pub(crate) mod rule_failure;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod selection;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod sentence;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod settings;
 #[cfg(target_arch = "wasm32")]

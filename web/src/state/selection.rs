@@ -5,11 +5,12 @@ use super::lens::Lens;
 use super::quiz::Halt;
 use super::side_panel::DETAILS;
 use super::tasks::Task;
-use crate::dom::{browser, scheduler};
-use crate::scene::geometry::Point;
+use crate::dom::scheduler;
 use crate::scene::highlight::Fact;
 use crate::scene::links::next_link;
 use raft_core::ServerId;
+use raft_sim_picture::Picture;
+use raft_sim_picture::geometry::Rect;
 
 impl Page {
     /// Selects an object. `open` also opens its menu.
@@ -43,38 +44,23 @@ impl Page {
         self.refresh(true);
     }
 
-    /// Returns the position of the selected object.
-    pub fn whereabouts(&self, chosen: Chosen) -> Option<Point> {
-        match chosen {
-            Chosen::Server(id) => {
-                let place =
-                    self.roster.with_untracked(|(servers, _)| servers.iter().position(|server| *server == id))?;
-                self.ring.with_untracked(|ring| ring.servers.get(place).copied())
+    /// Returns the area of a server or message in the picture.
+    pub fn whereabouts(&self, chosen: Chosen) -> Option<Rect> {
+        self.with(|model| {
+            let Picture { seating, messages, .. } = &model.stage.picture;
+            match chosen {
+                Chosen::Server(id) => seating.seat(id).map(|seat| seating.body(seat)),
+                Chosen::Message(id) => messages.iter().find(|(other, _)| *other == id).map(|(_, area)| *area),
+                Chosen::Client(_) | Chosen::Link(..) => None,
             }
-            Chosen::Client(id) => {
-                let place = self.roster.with_untracked(|(_, clients)| clients.iter().position(|one| *one == id))?;
-                self.ring.with_untracked(|ring| ring.clients.get(place).copied())
-            }
-            Chosen::Link(..) => None,
-            Chosen::Message(id) => self.with(|model| model.motion.flights.iter().find(|f| f.id == id).map(|f| f.at)),
-        }
-    }
-
-    /// Returns the positions of the servers.
-    pub fn server_places(&self) -> Vec<(ServerId, Point)> {
-        let servers = self.roster.get_untracked().0;
-        self.ring.with_untracked(|ring| servers.into_iter().zip(ring.servers.iter().copied()).collect())
+        })
     }
 
     /// Closes the menu and returns the focus to its server or message.
     pub fn close_menu(&self) {
         if self.menu.get_untracked() {
             self.menu.set(false);
-            match self.chosen.get_untracked() {
-                Some(Chosen::Server(id)) => browser::focus(&format!("server-{}", id.0)),
-                Some(Chosen::Message(id)) => browser::focus(&format!("flight-{id}")),
-                Some(Chosen::Client(_) | Chosen::Link(..)) | None => {}
-            }
+            self.chosen.get_untracked().into_iter().for_each(Chosen::focus);
         }
     }
 
@@ -120,13 +106,14 @@ impl Page {
     pub(crate) fn choose_next_message(&self) {
         self.pause();
         let chosen = self.chosen.get_untracked().and_then(Chosen::message).unwrap_or(0);
-        let next = self.with(|model| {
-            let mut ids = model.motion.flights.iter().filter(|f| !f.lost).map(|f| f.id);
+        let next = self.world(|world| {
+            let flights = world.flights();
+            let mut ids = flights.iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.id);
             ids.clone().find(|id| *id > chosen).or_else(|| ids.next())
         });
         if let Some(id) = next {
             self.choose(Chosen::Message(id), false);
-            scheduler::soon(move || browser::focus(&format!("flight-{id}")));
+            scheduler::soon(move || Chosen::Message(id).focus());
         }
     }
 

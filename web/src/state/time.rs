@@ -51,6 +51,11 @@ impl Model {
         self.jump.is_some() || self.playback.searches()
     }
 
+    /// Returns true if the next frame shows another picture although the run may be the same.
+    fn is_unsettled(&self) -> bool {
+        self.is_stale || self.stage.is_sliding() || self.logs.is_sliding()
+    }
+
     /// Continues a jump or a search. Returns the result of a search that has ended.
     fn go_on(&mut self) -> Option<Progress> {
         if let Some(to) = self.jump {
@@ -105,7 +110,7 @@ impl Page {
                 has_arrived = !model.under_way();
                 return true;
             }
-            model.run_on(real)
+            model.run_on(real) | model.is_unsettled()
         });
         if moved == Some(true) {
             // No frame may follow the end of a jump or a search, so the texts cannot wait for their turn.
@@ -117,7 +122,7 @@ impl Page {
         if self.read(Playback::needs_program) {
             self.dispatch(Task::AskProgram);
         }
-        !self.embed || self.with(|model| model.playback.playing || model.under_way())
+        !self.embed || self.with(|model| model.playback.playing || model.under_way() || model.is_unsettled())
     }
 
     /// Starts to play.

@@ -1,21 +1,19 @@
-//! The description of a moment in a few sentences, for readers who do not see the ring.
+//! The description of a moment in a few sentences, for readers who do not see the picture.
 
-use raft_core::{RoleName, ServerId, Time};
+use raft_core::{Index, RoleName, ServerId};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
-use crate::scene::{ClusterState, Logs, ServerScene, partition};
+use crate::scene::{ClusterState, ServerScene, partition};
 use crate::text::common;
 
-/// Describes the ring: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
+/// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
 /// separate, because each is translated separately.
-pub fn summary(
-    cluster: &ClusterState,
-    logs: &Logs,
-    now: Time,
-    flights: impl Iterator<Item = MessageKind>,
-) -> Vec<Text> {
+pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
+    let (now, commit) = (world.now(), world.checker().committed());
+    let last = world.servers().iter().map(|server| server.log().last_index()).max().unwrap_or_default();
     let mut says = vec![text!("Time: {moment}.", moment = common::moment(now))];
     let leader = cluster.leader.and_then(|id| cluster.server(id));
     says.push(match leader {
@@ -45,11 +43,11 @@ pub fn summary(
             side => text!("{who} are connected.", who = common::list(side)),
         })),
     }
-    says.push(match logs.last {
-        0 => "The logs are empty.".into(),
-        last => text!("Committed up to entry {index} of {last}.", index = logs.commit, last),
+    says.push(match last {
+        Index(0) => "The logs are empty.".into(),
+        last => text!("Committed up to entry {index} of {last}.", index = commit, last),
     });
-    says.extend(in_transit(flights));
+    says.extend(in_transit(world.flights().iter().map(|flight| flight.kind())));
     says
 }
 
@@ -95,16 +93,7 @@ mod tests {
         let mut playback = Playback::new(scenario::parse(text).expect("a scenario").scenario);
         playback.seek(to);
         let world = playback.world();
-        summary(
-            &ClusterState::of(world),
-            &Logs::of(world, 8, None),
-            world.now(),
-            world.flights().iter().map(|flight| flight.kind()),
-        )
-        .iter()
-        .map(|text| text.as_str())
-        .collect::<Vec<_>>()
-        .join(" ")
+        summary(&ClusterState::of(world), world).iter().map(|text| text.as_str()).collect::<Vec<_>>().join(" ")
     }
 
     #[test]

@@ -13,12 +13,7 @@ use crate::text::common;
 /// The description of the ring. It is updated while time stands still.
 pub fn described(page: Page) -> El {
     let says = move || {
-        let (now, kinds) = page.watch(|playback| {
-            let world = playback.world();
-            (world.now(), world.flights().iter().map(|flight| flight.kind()).collect::<Vec<_>>())
-        });
-        let sentences =
-            page.cluster.with(|cluster| page.logs.with(|logs| summary(cluster, logs, now, kinds.into_iter())));
+        let sentences = page.cluster.with(|cluster| page.watch(|playback| summary(cluster, playback.world())));
         Some(sentences.iter().fold(html("span"), |all, sentence| all.text(sentence).verbatim(" ")))
     };
     html("p").class("unseen").attr("id", RING_SUMMARY).slot(says)

@@ -1,6 +1,6 @@
 //! The texts that several features use. The texts about the run are in `raft_sim_explain::narration`.
 
-use raft_core::{Index, RoleName, ServerId, Time};
+use raft_core::{RoleName, ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
@@ -147,34 +147,12 @@ fn without<'t>(text: &'t str, sign: &str) -> &'t str {
     text.strip_suffix(sign).unwrap_or(text)
 }
 
-/// Returns the lines of a text in a cell of the logs. A text with more than five characters has two lines: a key and its
-/// value, or an operation and its key.
-pub fn in_a_cell(text: &str) -> [String; 2] {
-    match text.find([' ', '=']).filter(|at| *at > 0 && text.chars().count() > 5) {
-        Some(at) => [cut(&text[..at], 8), cut(text[at..].trim_start(), 5)],
-        None => [String::new(), cut(text, 5)],
-    }
-}
-
 /// Cuts a text that has more letters than there is room for.
 pub fn cut(text: &str, most: usize) -> String {
     match text.chars().count() > most {
         true => text.chars().take(most.saturating_sub(1)).chain(['…']).collect(),
         false => text.to_owned(),
     }
-}
-
-/// Shortens a text to the number of characters in a client's box. The sign for the result stays at the end.
-pub fn short(text: &Text, most: usize) -> Text {
-    if text.chars().count() <= most {
-        return text.clone();
-    }
-    Text::verbatim(match text.rsplit_once(' ') {
-        Some((asked, sign)) if sign.chars().count() == 1 => {
-            format!("{}… {sign}", asked.chars().take(most - 3).collect::<String>().trim_end())
-        }
-        _ => text.chars().take(most - 1).chain(['…']).collect(),
-    })
 }
 
 /// Returns the name of a kind of message.
@@ -216,39 +194,6 @@ pub const LATER_ENTRIES: &str = "Later entries";
 
 /// The label of the field for an entry.
 pub const GO_TO_ENTRY: &str = "Go to entry";
-
-/// Returns the text of an entry with a configuration.
-pub fn that_names(entry: Text, members: Text) -> Text {
-    text!("{entry}. Members: {members}", entry, members)
-}
-
-/// Returns the index of the next entry that a leader sends to a follower.
-pub fn next(index: u64) -> Text {
-    text!("next {index}", index)
-}
-
-/// Returns the text about the entries that a snapshot has replaced.
-pub fn folded(last: Index) -> Text {
-    text!("entries 1 to {last} are in a snapshot", last)
-}
-
-/// The description of an empty log for screen readers.
-pub const EMPTY_LOG: &str = "log empty";
-
-/// Returns the text for a log whose entries are all before the visible ones.
-pub fn ends_at(last: u64) -> Text {
-    text!("ends at {last}", last)
-}
-
-/// Returns the numbers of committed and applied entries.
-pub fn known_of(committed: usize, shown: usize, applied: u64) -> Text {
-    text!("{committed} of {shown} shown entries are committed, applied up to {applied}", committed, shown, applied)
-}
-
-/// Returns the leader's `nextIndex` and `matchIndex` for a log.
-pub fn led(next: u64, matched: u64) -> Text {
-    text!("matchIndex {matched}, nextIndex {next}", matched, next)
-}
 
 /// Returns the text of a cell for screen readers.
 pub fn said(caption: &str) -> Text {

@@ -24,6 +24,12 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
         add_name_and_value(&mut marks, sheet, server, is_lit);
         sheet.solid.push(seating.body(seat));
+        // A pointer reaches the server on its words, too.
+        let reach = seating.half.x + seating.word_gap() + seating.words.x * 0.6;
+        marks.insert(
+            0,
+            Shape::plate(Rect::around(point(seat.side * reach / 2.0, 0.0), reach, 24.0), 0.0).named("hit").into(),
+        );
         add_words(&mut marks, sheet, seat, words(sheet, server, place, is_lit));
         sheet.add(Layer::Servers, Group::new(Subject::Server(server.id), seat.at, marks).into());
     }

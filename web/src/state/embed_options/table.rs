@@ -7,8 +7,8 @@ pub type Row = &'static [&'static str];
 pub const OPTIONS: &[Row] = &[
     &[
         "view",
-        "`ring`, `legend`, `title`, `logs`, `story`, `time`, or `all`; several with commas",
-        "visible parts. The button \"Why?\" works only with `story`, because its answer replaces the story",
+        "`ring`, `rows`, `legend`, `title`, `logs`, `story`, `time`, or `all`; several with commas",
+        "visible parts. `rows` is the whole picture with a row for each server, in place of `ring` and `logs`; `logs` are these rows without messages. The button \"Why?\" works only with `story`, because its answer replaces the story",
         "`ring,legend`",
     ],
     &[

@@ -5,12 +5,13 @@ use std::cell::{Cell, RefCell};
 
 use leptos::web_sys::{Element, PointerEvent};
 use raft_core::ServerId;
+use raft_sim_picture::Arrangement;
 use raft_sim_scenario::{Action, Who};
 
 use super::text as say;
 use crate::dom::browser;
 use crate::scene::geometry::{Point, draw, tenths};
-use crate::scene::links::{Cutting, cutting};
+use crate::scene::links::{Cutting, cutting, levelled, places};
 use crate::scene::painter::{Painter, Place, overlay};
 use crate::scene::partition;
 use crate::state::app_state::Page;
@@ -18,16 +19,14 @@ use crate::state::app_state::Page;
 thread_local! {
     /// The current line.
     static LINE: RefCell<Option<DrawnLine>> = const { RefCell::new(None) };
-    /// True if the next finger draws a line.
-    static ASKED: Cell<bool> = const { Cell::new(false) };
     /// True if the last press was a line and not a click.
     static DRAWN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// A line, its pointer, and the position of the ring at its start.
+/// A line, its pointer, and the position of the picture at its start.
 struct DrawnLine {
     pointer: i32,
-    ring: Place,
+    picture: Place,
     points: Vec<Point>,
 }
 
@@ -38,8 +37,8 @@ const STILL: f64 = 8.0;
 const LONGEST: usize = 1_000;
 
 /// Sets the mode in which the next finger draws a line.
-pub fn ask(asked: bool) {
-    ASKED.set(asked);
+pub fn ask(page: Page, asked: bool) {
+    page.is_drawing.set_if_new(asked);
     browser::mark_app("data-draw", asked.then_some(""));
 }
 
@@ -54,26 +53,26 @@ pub fn take_drawn() -> bool {
 }
 
 /// Starts a line at a free place.
-pub fn begin(page: Page, ring: &Element, event: &PointerEvent) {
+pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
     DRAWN.set(false);
     let finger = event.pointer_type() == "touch";
-    if event.button() != 0 || page.embed || (finger && !ASKED.get()) {
+    if event.button() != 0 || page.embed || (finger && !page.is_drawing.get_untracked()) {
         return;
     }
-    let place = Place::of(ring);
+    let place = Place::of(picture);
     let at = place.point(event.client_x(), event.client_y());
-    if !finger && page.with(|model| model.motion.nearest(at, 18.0).is_some()) {
+    if !finger && page.with(|model| model.stage.picture.message_at(at, 0.0).is_some()) {
         return;
     }
-    LINE.set(Some(DrawnLine { pointer: event.pointer_id(), ring: place, points: vec![at] }));
+    LINE.set(Some(DrawnLine { pointer: event.pointer_id(), picture: place, points: vec![at] }));
 }
 
 /// Continues the line. Returns false if there is none.
 pub fn go_on(page: Page, event: &PointerEvent) -> bool {
     let drawing = LINE.with_borrow_mut(|line| {
         let ours = line.as_mut().filter(|line| line.pointer == event.pointer_id());
-        let Some(DrawnLine { pointer, ring, points }) = ours else { return false };
-        let at = ring.point(event.client_x(), event.client_y());
+        let Some(DrawnLine { pointer, picture, points }) = ours else { return false };
+        let at = picture.point(event.client_x(), event.client_y());
         // The button was released outside the window.
         if event.buttons() == 0 {
             *line = None;
@@ -82,9 +81,9 @@ pub fn go_on(page: Page, event: &PointerEvent) -> bool {
         let far = points.first().is_some_and(|first| first.distance(at) > STILL);
         if far
             && !DRAWN.replace(true)
-            && let Some(ring) = browser::find("svg.ring")
+            && let Some(picture) = browser::find(".picture")
         {
-            let _ = ring.set_pointer_capture(*pointer);
+            let _ = picture.set_pointer_capture(*pointer);
         }
         if points.last().is_none_or(|last| last.distance(at) > 2.0) && points.len() < LONGEST {
             points.push(at);
@@ -101,20 +100,29 @@ pub fn go_on(page: Page, event: &PointerEvent) -> bool {
 pub fn end(page: Page, event: &PointerEvent) {
     let Some(DrawnLine { points, .. }) = LINE.take().filter(|line| line.pointer == event.pointer_id()) else { return };
     if event.type_() == "pointerup" && drawn() {
-        ask(false);
-        cut(page, &cutting(&page.server_places(), &points));
+        ask(page, false);
+        cut(page, &effect(page, &points));
     }
     paint(page);
 }
 
 /// Cancels the line. Returns false if there is none.
 pub fn forget(page: Page) -> bool {
-    let was = LINE.take().is_some() | ASKED.get();
+    let was = LINE.take().is_some() | page.is_drawing.get_untracked();
     if was {
-        ask(false);
+        ask(page, false);
         paint(page);
     }
     was
+}
+
+/// Returns the links that a line cuts in the present picture.
+fn effect(page: Page, line: &[Point]) -> Cutting {
+    page.with(|model| {
+        let seating = &model.stage.picture.seating;
+        let line = if seating.arrangement == Arrangement::Ring { line.to_vec() } else { levelled(line, seating.width) };
+        cutting(&places(seating), &line)
+    })
 }
 
 fn cut(page: Page, cutting: &Cutting) {
@@ -151,23 +159,23 @@ fn paint(page: Page) {
     for (n, point) in points.iter().enumerate() {
         draw(&mut d, &[(if n == 0 { "M" } else { "L" }, point.x), (" ", point.y)], "");
     }
-    let said = match cutting(&page.server_places(), &points) {
+    let said = match effect(page, &points) {
         Cutting::Nothing => String::new(),
         Cutting::Groups(groups) => partition::names(&groups),
         Cutting::Links(links) => say::links(&links),
     };
     page.update(|model| {
-        model.painter.draw_above("svg.ring", "stroke", d);
-        tell(&mut model.painter, page, said, points.last().copied());
+        model.painter.draw_above(".picture", "stroke", d);
+        tell(&mut model.painter, model.stage.picture.seating.width, said, points.last().copied());
     });
 }
 
-fn tell(painter: &mut Painter, page: Page, said: String, at: Option<Point>) {
+fn tell(painter: &mut Painter, width: f64, said: String, at: Option<Point>) {
     const ID: &str = "stroke-words";
     if !said.is_empty() {
-        overlay("text", "svg.ring", ID);
+        overlay("text", ".picture", ID);
     }
-    let (width, at) = (page.ring.with_untracked(|ring| ring.width), at.unwrap_or_default());
+    let at = at.unwrap_or_default();
     painter.write(ID, "x", tenths(at.x.clamp(80.0, (width - 80.0).max(80.0))));
     painter.write(ID, "y", tenths((at.y - 14.0).max(16.0)));
     painter.say(ID, said);

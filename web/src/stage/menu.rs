@@ -3,27 +3,29 @@
 use std::cell::Cell;
 
 use leptos::prelude::event_target_value;
-use leptos::web_sys::Event;
+use leptos::web_sys::{Event, HtmlElement};
 use raft_core::{RoleName, ServerId, Time};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::why::Question;
+use raft_sim_picture::geometry::{Point, Rect, tenths};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Set, Who};
 
-use super::text;
+use super::{menu_place, text};
 use crate::dom::browser;
 use crate::dom::element::{El, html};
+use crate::dom::resize::watch_size;
 use crate::dom::signal::{Memo, RwSignal};
 use crate::dom::widgets::close_button;
 use crate::scene::{ServerScene, VotingRole};
 use crate::state::actions::message_action;
-use crate::state::app_state::{Chosen, Page};
+use crate::state::app_state::{Chosen, Model, Page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
 use crate::text::common;
 
-/// The menu of the selected server or message. It stands under the ring, where it covers no server.
+/// The menu of the selected server or message. It stands as near to it as it can without covering a server.
 pub fn menu(page: Page) -> Option<El> {
     let chosen = page.chosen.get()?;
     let more = RwSignal::new(false);
@@ -51,13 +53,28 @@ pub fn menu(page: Page) -> Option<El> {
         Some(html("div").class("items").children(items))
     };
     let close = close_button("Close", move || page.close_menu());
-    // A figure has no room under its ring, so the menu is at the other end of the picture.
-    let is_low = page.whereabouts(chosen).is_some_and(|at| page.ring.with_untracked(|ring| at.y > ring.height / 2.0));
+    let corner = RwSignal::new(Point::default());
     let menu = html("div")
-        .class(if is_low { "menu low" } else { "menu" })
+        .class("menu")
+        .style("left", move || tenths(corner.get().x) + "px")
+        .style("top", move || tenths(corner.get().y) + "px")
         .attr("role", "dialog")
         .follow("aria-label", move || raft_sim_scenario::text!("Actions for {title}", title = title.get()))
         .on("keydown", move |event| menu_key(page, &event));
+    let element: HtmlElement = menu.as_node();
+    watch_size(&menu.as_node(), move |width, height| {
+        let frame = element.parent_element().and_then(|parent| parent.first_element_child());
+        let scrolled = frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
+        if let Some(target) = page.whereabouts(chosen) {
+            // A figure has no room under its picture.
+            let free = |model: &Model| {
+                let (size, below) = (model.stage.size, if page.embed { 0.0 } else { height });
+                let room = Rect::new(0.0, scrolled, size.0, scrolled + size.1 + below);
+                menu_place::nearest_free(&model.stage.picture.seating, target, room, width + 2.0, height + 2.0)
+            };
+            corner.set(page.with(free).plus(0.0, -scrolled));
+        }
+    });
     Some(menu.child(html("h3").say(move || title.get())).slot(items).child(close))
 }
 
@@ -276,7 +293,7 @@ fn message_items(page: Page, id: u64) -> Vec<El> {
 }
 
 fn is_lost(page: Page, id: u64) -> bool {
-    page.with(|model| model.motion.flights.iter().any(|flight| flight.id == id && flight.lost))
+    page.world(|world| world.flights().iter().any(|flight| flight.id == id && flight.lost.is_some()))
 }
 
 fn message_title(page: Page, id: u64) -> Text {

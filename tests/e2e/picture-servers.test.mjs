@@ -1,4 +1,4 @@
-// Servers in the ring: their menu, their role in the configuration, and faults of one server.
+// Servers in the picture: their menu, their role in the configuration, and faults of one server.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -29,14 +29,18 @@ async function choose(page, id, ...names) {
 }
 const of = (id, holds) => (now) => holds(now.servers.find((server) => server.id === id));
 
-test("the menu of a server covers no server, and the tabs stay where they are", async (t) => {
+/** Returns the gap between two boxes; it is negative if they overlap. */
+const distance = (a, b) => Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
+
+test("the menu of a server is beside it and covers no server, and the tabs stay where they are", async (t) => {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 1024, height: 640 }, { width: 390, height: 844 }]) {
     const page = await openPage(t, { hash: RUN, viewport });
     const menu = await (await choose(page, "S3")).boundingBox();
     for (const face of await page.locator(".server .face").all()) {
       const server = await face.boundingBox();
-      assert.ok(server.y + server.height <= menu.y + 1, `at ${viewport.width}: ${JSON.stringify({ server, menu })}`);
+      assert.ok(distance(server, menu) > 0, `at ${viewport.width}: ${JSON.stringify({ server, menu })}`);
     }
+    assert.ok(distance(await page.locator("#server-3 .face").boundingBox(), menu) < 30, `at ${viewport.width}`);
     if (viewport.width < 900) continue;
     await page.keyboard.press("Escape");
     const tab = page.getByRole("tab", { name: "Rules", exact: true });
@@ -102,32 +106,6 @@ test("a wiped disk is empty, and what that breaks is said", async (t) => {
   await page.getByText("S2's disk is wiped.").first().waitFor();
 });
 
-test("the word under a name stays inside its circle, and off its cross", async (t) => {
-  const words = {
-    "split-vote&at=165ms": /candidate/,
-    "leader-crash&at=585ms": /crashed/,
-    "read-without-quorum&at=9s": /old [Ll]/,
-  };
-  for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
-    for (const [at, word] of Object.entries(words)) {
-      const page = await openPage(t, { hash: `#demo=${at}`, viewport });
-      const name = `${at}, ${viewport.width} px`;
-      await page.locator(".server .role").filter({ hasText: word }).first().waitFor({ timeout: 5_000 });
-      const out = await page.locator(".server").evaluateAll((servers) => servers.flatMap((server) => {
-        const [role, face, cross] = [".role", ".face", ".cross"].map((what) => server.querySelector(what)?.getBoundingClientRect());
-        const middle = { x: face.left + face.width / 2, y: face.top + face.height / 2 };
-        // At the height of small letters: where the letters are, not the line that they stand on.
-        const low = role.top + role.height * 0.6 - middle.y;
-        const room = Math.sqrt((face.width / 2 - 2) ** 2 - low ** 2);
-        const inside = Math.max(middle.x - role.left, role.right - middle.x) <= room + 1;
-        const free = !cross || cross.top >= role.bottom - role.height * 0.25;
-        return inside && free ? [] : [`${server.id}: ${role.width} px, ${room * 2} px there`];
-      }));
-      assert.deepEqual(out, [], name);
-    }
-  }
-});
-
 test("a server is paused and goes on", async (t) => {
   const page = await openPage(t, { hash: RUN });
   await choose(page, "S1", /^Pause/);
@@ -181,11 +159,11 @@ test("servers of a site are side by side, with the name of the site", async (t) 
     const box = await page.locator(`#server-${id}`).boundingBox();
     return [box.x + box.width / 2, box.y + box.height / 2];
   };
-  const distance = async (a, b) => {
+  const apart = async (a, b) => {
     const [from, to] = [await place(a), await place(b)];
     return Math.hypot(from[0] - to[0], from[1] - to[1]);
   };
-  assert.ok((await distance(1, 4)) < (await distance(4, 2)));
-  assert.ok((await distance(2, 5)) < (await distance(5, 3)));
+  assert.ok((await apart(1, 4)) < (await apart(1, 2)));
+  assert.ok((await apart(2, 5)) < (await apart(2, 3)));
   assert.deepEqual(await page.locator(".site-name").allTextContents(), ["east", "west", "north"]);
 });

@@ -64,22 +64,22 @@ const SCREENS = {
   "a figure of 640x400": { viewport: { width: 640, height: 400 }, query: "?embed=1&poster=0" },
 };
 
-/** The ring's share of the height, and what cannot be seen of the servers and of the first answer. */
+/** The picture's share of the height, and what cannot be seen of the servers and of the first answer. */
 const look = (page) =>
   page.evaluate(() => {
     const box = (element) => element.getBoundingClientRect();
-    const ring = box(document.querySelector(".ring"));
-    const discs = [...document.querySelectorAll(".ring .server .face")].map((face) => {
-      const { x, y, width } = box(face);
-      return { x: x + width / 2, y: y + width / 2, r: width / 2 };
+    const frame = box(document.querySelector(".picture-box"));
+    const discs = [...document.querySelectorAll(".picture .server .face")].map((face) => {
+      const { x, y, width, height } = box(face);
+      return { x: x + width / 2, y: y + height / 2, r: height / 2 };
     });
     const overlap = (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < a.r + b.r;
-    const inside = ({ x, y, r }) => x - r >= ring.left && x + r <= ring.right && y - r >= ring.top && y + r <= ring.bottom;
+    const inside = ({ x, y, r }) => x - r >= frame.left && x + r <= frame.right && y - r >= frame.top && y + r <= frame.bottom;
     const notes = document.querySelector(".notes, .talk");
     const buttons = [...notes.querySelectorAll(".stop-card button, .fall > button, .talk-buttons button")];
     const first = buttons.find((button) => box(button).height > 0);
     return {
-      share: ring.height / box(document.querySelector("main")).height,
+      share: frame.height / box(document.querySelector("main")).height,
       overlapping: discs.some((a, n) => discs.slice(n + 1).some((b) => overlap(a, b))),
       outside: discs.filter((disc) => !inside(disc)).length,
       hidden: first && box(first).bottom > box(notes).bottom ? first.innerText : "",
@@ -87,12 +87,12 @@ const look = (page) =>
   });
 
 for (const [screen, options] of Object.entries(SCREENS)) {
-  describe(`at ${screen} the ring has half of the height`, () => {
+  describe(`at ${screen} the picture has half of the height`, () => {
     for (const [name, { hash, act }] of Object.entries(STATES)) {
       test(name, async (t) => {
         const page = await openPage(t, { ...options, hash });
         await act?.(page);
-        // The ring fits itself to a box that has changed.
+        // The picture fits itself to a box that has changed.
         await page.waitForTimeout(150);
         const { share, ...seen } = await look(page);
         assert.ok(share >= 0.5, `${Math.round(share * 100)} % of the height`);

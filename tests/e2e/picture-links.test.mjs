@@ -1,20 +1,16 @@
-// Links in the ring: a drawn line cuts them, and each direction has its own faults.
+// Links in the picture: a drawn line cuts them, and each direction has its own faults.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { arrange, centreOf } from "./lib/picture.mjs";
 import { goTo, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const text = (lines, at) => `#text=${encodeURIComponent(lines.join("\n") + "\n")}&at=${at}`;
 const RUN = text(["raft 1", "servers 5", "set latency 10ms", "at 0ms timeout S1", "at 400ms note the end"], "300ms");
-
-const middle = async (page, name) => {
-  const box = await page.getByRole("button", { name: new RegExp(`^${name} `) }).first().boundingBox();
-  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-};
 
 async function drawLine(page, from, to) {
   await page.mouse.move(from.x, from.y);
@@ -26,12 +22,13 @@ async function drawLine(page, from, to) {
 
 test("a line drawn across the ring parts it, and says so while it is drawn", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  const [s1, s3, s4] = [await middle(page, "S1"), await middle(page, "S3"), await middle(page, "S4")];
-  const y = (s1.y + s3.y) / 2 + 60;
-  await drawLine(page, { x: s4.x - 110, y }, { x: s3.x + 110, y });
-  assert.equal(await page.locator("#stroke-words").textContent(), "S1 S2 S5 | S3 S4");
+  await arrange(page, "Ring");
+  const [s2, s3, s4] = [await centreOf(page, "S2"), await centreOf(page, "S3"), await centreOf(page, "S4")];
+  const y = (s3.y + s4.y) / 2;
+  await drawLine(page, { x: s2.x - 90, y }, { x: s3.x + 70, y });
+  assert.equal(await page.locator("#stroke-words").textContent(), "S1 S2 S3 | S4 S5");
   await page.mouse.up();
-  assert.match(await scenario(page), /at 300ms partition S1 S2 S5 \| S3 S4/);
+  assert.match(await scenario(page), /at 300ms partition S1 S2 S3 \| S4 S5/);
   assert.equal(await page.locator("#stroke-words").textContent(), "");
   await page.keyboard.press("e");
   assert.match(await scenario(page), /heal/);
@@ -39,24 +36,25 @@ test("a line drawn across the ring parts it, and says so while it is drawn", asy
 
 test("a short line cuts the link that it goes through, and a click on a link chooses it", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  const [s3, s4] = [await middle(page, "S3"), await middle(page, "S4")];
-  const x = (s3.x + s4.x) / 2;
-  await drawLine(page, { x, y: s3.y - 16 }, { x, y: s3.y + 24 });
+  await arrange(page, "Ring");
+  const [s2, s4] = [await centreOf(page, "S2"), await centreOf(page, "S4")];
+  const y = (s2.y + s4.y) / 2;
+  await drawLine(page, { x: s2.x - 24, y }, { x: s2.x + 16, y });
   await page.mouse.up();
-  assert.match(await scenario(page), /cut S3-S4/);
-  await page.mouse.click(x + 16, s3.y);
-  await page.getByRole("heading", { name: "Link S3 – S4" }).waitFor();
+  assert.match(await scenario(page), /cut S2-S4/);
+  await page.mouse.click(s2.x - 4, y);
+  await page.getByRole("heading", { name: "Link S2 – S4" }).waitFor();
   await page.getByRole("button", { name: "Heal both directions" }).click();
-  assert.match(await scenario(page), /heal S3-S4/);
+  assert.match(await scenario(page), /heal S2-S4/);
 });
 
 test("by finger: only once it is asked for", async (t) => {
   const page = await openPage(t, { hash: RUN, viewport: { width: 390, height: 844 }, touch: true });
-  const action = () => page.locator("svg.ring").evaluate((ring) => getComputedStyle(ring).touchAction);
+  const action = () => page.locator(".picture").evaluate((ring) => getComputedStyle(ring).touchAction);
   assert.notEqual(await action(), "none");
   await page.getByRole("button", { name: "Actions …" }).tap();
   await page.getByRole("button", { name: "Partition …" }).tap();
-  await page.getByRole("button", { name: "Draw a partition line across the ring" }).tap();
+  await page.getByRole("button", { name: "Draw a wall between the servers" }).tap();
   assert.equal(await action(), "none");
   await page.keyboard.press("Escape");
 });
@@ -129,7 +127,7 @@ test("what piles up on a link that holds it does not stop the page", async (t) =
   await page.keyboard.press("2");
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done)))));
   // Messages at the same position are drawn once. Each shape starts with a move command.
-  const shapes = await page.locator("svg.ring path.body").evaluateAll((paths) =>
+  const shapes = await page.locator(".picture .token").evaluateAll((paths) =>
     paths.reduce((sum, path) => sum + (path.getAttribute("d")?.match(/M/gi)?.length ?? 0), 0),
   );
   assert.ok(shapes > 0 && shapes < 1_000, `${shapes} shapes`);

@@ -1,0 +1,70 @@
+// The picture of the cluster, as the browser has laid it out.
+
+/** Waits until the servers have come to rest. */
+export async function atRest(page) {
+  await page.locator(".picture .server").first().waitFor();
+  await page.evaluate(async () => {
+    const frame = () => new Promise(requestAnimationFrame);
+    await frame();
+    await frame();
+    while (document.querySelector("[data-sliding]")) await frame();
+  });
+}
+
+/** Chooses "Ring" or "Rows" in the layout with all tools. */
+export async function arrange(page, name) {
+  await page.getByRole("group", { name: "Arrangement of the servers" }).getByRole("button", { name }).click();
+  await atRest(page);
+}
+
+/** Returns the centre of a server in the window. */
+export async function centreOf(page, server) {
+  const box = await page.locator(`#server-${server.slice(1)} .face`).boundingBox();
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+/** Returns "ring" or "rows": in rows, all servers are above each other. */
+export async function arrangement(page) {
+  await atRest(page);
+  const [first, second] = [await centreOf(page, "S1"), await centreOf(page, "S2")];
+  return Math.abs(first.x - second.x) < 1 ? "rows" : "ring";
+}
+
+/** Returns the texts with a class in the element of a server, a client or a log. */
+export const wordsOf = (page, id, name) => page.locator(`#${id} .${name}`).allTextContents();
+
+/** Returns what is wrong with the measured texts of the picture, and their number. */
+export const measure = (page, smallest) =>
+  page.evaluate((smallest) => {
+    const svg = document.querySelector(".picture");
+    const whole = svg.getBoundingClientRect();
+    // The box of a text is as high as its font wants a line to be. Letters take one em of it.
+    const measured = (text) => {
+      const { left, right, top, height } = text.getBoundingClientRect();
+      const { a, b } = text.getScreenCTM();
+      const size = parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+      const middle = top + height / 2;
+      return { text, words: text.textContent, size, left, right, top: middle - size / 2, bottom: middle + size / 2 };
+    };
+    const texts = [...svg.querySelectorAll("text")].filter((text) => text.textContent).map(measured);
+    const overlap = (a, b) => a.left < b.right - 0.5 && b.left < a.right - 0.5 && a.top < b.bottom - 0.5 && b.top < a.bottom - 0.5;
+    const faults = texts.flatMap((one, n) => [
+      ...(one.size < smallest - 0.05 ? [`"${one.words}" has ${one.size} px`] : []),
+      ...(one.left < whole.left || one.right > whole.right || one.top < whole.top || one.bottom > whole.bottom
+        ? [`"${one.words}" leaves the picture`]
+        : []),
+      ...texts.slice(n + 1).filter((other) => overlap(one, other)).map((other) => `"${one.words}" overlaps "${other.words}"`),
+    ]);
+    const data = texts.filter(({ text }) => text.closest(".server, .client, .cell"));
+    const capsules = [...svg.querySelectorAll(".capsule > .face")].map((face) => face.getBoundingClientRect());
+    const tokens = [...svg.querySelectorAll(".messages .token")].flatMap((path) => {
+      const radius = path.getAttribute("stroke-width") / 2;
+      return [...path.getAttribute("d").matchAll(/M(\S+) ([^h]+)/g)].map(([, x, y]) => {
+        const at = new DOMPoint(x, y).matrixTransform(path.getScreenCTM());
+        return { left: at.x - radius, right: at.x + radius, top: at.y - radius, bottom: at.y + radius };
+      });
+    });
+    const messages = [...capsules, ...tokens];
+    faults.push(...data.filter((one) => messages.some((it) => overlap(one, it))).map((one) => `a message covers "${one.words}"`));
+    return { faults, texts: texts.length, messages: messages.length };
+  }, smallest);

@@ -1,0 +1,137 @@
+// The picture shows the data: values, entries, counts, clients and walls, as a ring or in rows.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { arrange, arrangement, atRest, centreOf, wordsOf } from "./lib/picture.mjs";
+import { button, goTo, scenario } from "./lib/play.mjs";
+
+const openPage = pages({ before, after });
+
+const run = (steps, at) => {
+  const lines = ["raft 1", "servers 5", "clients 2", "set latency 10ms", "at 0ms timeout S1", "at 100ms write x=1", ...steps];
+  return `#text=${encodeURIComponent(`${lines.join("\n")}\n`)}&at=${at}`;
+};
+
+const PARTITION = [
+  "at 300ms partition S1 S2 | S3 S4 S5",
+  "at 300ms write x=7 to S1 by C1",
+  "at 310ms timeout S4",
+  "at 400ms write x=2 to S4 by C2",
+  "at 600ms heal",
+];
+
+const texts = (page, selector) => page.locator(`.picture ${selector}`).allTextContents();
+
+test("a write travels in AppendEntries, its copies are counted, and then the client hears that it is saved", async (t) => {
+  const page = await openPage(t, { hash: run([], "115ms") });
+  await atRest(page);
+  assert.deepEqual(await texts(page, ".server .value"), Array(5).fill("no x"));
+  assert.deepEqual(await texts(page, ".capsule .kind"), ["AppendEntries"], "rows name a broadcast once");
+  assert.ok((await texts(page, ".capsule .cmd")).includes("x=1"));
+  assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies"]);
+  assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["waiting"]);
+  await goTo(page, 145_000);
+  assert.deepEqual(await texts(page, ".count .standing"), ["committed"]);
+  assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["saved"]);
+  assert.deepEqual(await wordsOf(page, "server-1", "value"), ["x=1"]);
+  await button(page, /^S1 leader, term 1, x=1/).waitFor();
+});
+
+test("a partition is a wall with a count on each side, and after it the minority's entry falls out", async (t) => {
+  const page = await openPage(t, { hash: run(PARTITION, "550ms") });
+  await atRest(page);
+  assert.equal(await page.locator(".picture .wall").count(), 1);
+  assert.equal(await page.locator(".picture .cut").count(), 0, "no line crosses the wall");
+  assert.deepEqual(await texts(page, ".majority"), ["2 of 5 · no majority", "3 of 5 · a majority"]);
+  assert.deepEqual(await texts(page, ".server .value"), ["x=1", "x=1", "x=2", "x=2", "x=2"]);
+  assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies", "committed"]);
+  assert.deepEqual(await texts(page, ".client .heard"), ["waiting", "saved"]);
+  await axe(page);
+  await goTo(page, 690_000);
+  await atRest(page);
+  assert.equal(await page.locator(".picture .wall").count(), 0);
+  assert.deepEqual(await texts(page, ".replaced .cmd"), ["x=7", "x=7"]);
+});
+
+test("the reader chooses ring or rows, the servers slide, and the browser remembers", async (t) => {
+  const page = await openPage(t, { hash: run([], "300ms") });
+  assert.equal(await arrangement(page), "rows");
+  assert.equal(await page.getByRole("region", { name: "Logs", exact: true }).count(), 0);
+  const places = page.evaluate(async () => {
+    const seen = new Set();
+    while (!document.querySelector("[data-sliding]")) await new Promise(requestAnimationFrame);
+    do {
+      seen.add(document.querySelector("#server-3").getAttribute("transform"));
+      await new Promise(requestAnimationFrame);
+    } while (document.querySelector("[data-sliding]"));
+    return seen.add(document.querySelector("#server-3").getAttribute("transform")).size;
+  });
+  await arrange(page, "Ring");
+  assert.ok((await places) > 1, "S3 is somewhere on its way");
+  assert.equal(await arrangement(page), "ring");
+  assert.equal(await page.locator(".picture .cell").count(), 0);
+  assert.equal(await page.getByRole("region", { name: "Logs", exact: true }).locator(".cell").count(), 10);
+  await axe(page);
+  await page.reload();
+  assert.equal(await arrangement(page), "ring");
+});
+
+test("with reduced motion, the servers jump to their places", async (t) => {
+  const page = await openPage(t, { hash: run([], "300ms"), reducedMotion: "reduce" });
+  await atRest(page);
+  await page.evaluate(() => {
+    globalThis.slid = false;
+    new MutationObserver(() => (globalThis.slid = true)).observe(document.querySelector(".picture"), { attributeFilter: ["data-sliding"] });
+  });
+  await arrange(page, "Ring");
+  assert.equal(await arrangement(page), "ring");
+  assert.equal(await page.evaluate(() => globalThis.slid), false);
+});
+
+test("the page offers to draw a wall, and a line across the logs makes one", async (t) => {
+  const page = await openPage(t, { hash: run([], "300ms") });
+  await atRest(page);
+  await button(page, "Draw a wall").click();
+  await page.getByRole("button", { name: "Drag a line between the servers", pressed: true }).waitFor();
+  const [s2, s3] = [await centreOf(page, "S2"), await centreOf(page, "S3")];
+  const y = (s2.y + s3.y) / 2;
+  await page.mouse.move(s2.x + 200, y);
+  await page.mouse.down();
+  await page.mouse.move(s2.x + 320, y + 4, { steps: 6 });
+  await page.mouse.up();
+  await page.locator(".picture .wall").waitFor();
+  assert.match(await scenario(page), /at 300ms partition S1 S2 \| S3 S4 S5/);
+  await page.getByRole("button", { name: "Draw a wall", pressed: false }).waitFor();
+});
+
+test("a question hides the facts of the cluster that would answer it", async (t) => {
+  const page = await openPage(t, { hash: "#demo=figure-8&at=0ms", reducedMotion: "reduce" });
+  const question = page.getByText("Is it committed?");
+  await page.getByRole("combobox", { name: /speed/i }).selectOption("1×");
+  while (!(await question.isVisible())) await button(page, /^(Play|Continue)$/).click({ timeout: 1_000 }).catch(() => {});
+  await atRest(page);
+  assert.deepEqual(await texts(page, ".count .standing"), []);
+  await page.getByRole("button", { name: "No", exact: true }).click();
+  await button(page, /^Continue/).click();
+  await page.locator(".picture .count").getByText("not committed").waitFor();
+});
+
+test("the parts of a figure keep their meaning, and `rows` is the whole picture", async (t) => {
+  const parts = {
+    ring: { arrangement: "ring", cells: 0 },
+    "ring,logs": { arrangement: "ring", cells: 10 },
+    all: { arrangement: "ring", cells: 10 },
+    rows: { arrangement: "rows", cells: 10 },
+  };
+  for (const [view, expected] of Object.entries(parts)) {
+    const page = await openPage(t, { query: `?embed=1&poster=0&view=${view}`, hash: run([], "300ms") });
+    assert.deepEqual({ arrangement: await arrangement(page), cells: await page.locator(".cell").count() }, expected, view);
+  }
+  const many = await openPage(t, { query: "?embed=1&poster=0&view=ring", hash: "#demo=first-election&servers=15&at=0ms" });
+  assert.equal(await arrangement(many), "ring");
+  const logs = await openPage(t, { query: "?embed=1&view=logs", hash: run([], "115ms") });
+  await logs.locator(".logs-picture .cell").first().waitFor();
+  assert.equal(await logs.locator(".logs-picture :is(.capsule, .token, .client)").count(), 0);
+});

@@ -1,0 +1,65 @@
+//! The controls of the logs: the way to any entry of a long log, and the question about a selected entry.
+
+use leptos::prelude::*;
+
+use super::log_keys;
+use crate::dom::element::El;
+use crate::scene::highlight::Fact;
+use crate::state::app_state::Page;
+use crate::text::common;
+use crate::text::language::Say;
+
+/// The controls that the logs need now. `ask` creates the button with the question about the selected entry.
+#[component]
+pub fn LogTools(page: Page, ask: fn(Page) -> El) -> impl IntoView {
+    let is_long = move || page.columns.with(|columns| columns.count > 0 && columns.count < columns.last);
+    view! {
+        <div class="log-tools">
+            <Show when=is_long>
+                <Paging page />
+            </Show>
+            <Show when=move || matches!(page.focus.get().pinned, Some(Fact::Entry(_)))>{untrack(|| ask(page)).view()}</Show>
+        </div>
+    }
+}
+
+/// The field for the index of an entry, and the buttons for the earlier and the later entries.
+#[component]
+fn Paging(page: Page) -> impl IntoView {
+    let go = move |event| {
+        let Ok(index) = event_target_value(&event).trim().parse::<u64>() else { return };
+        let there = log_keys::go_to(page, index.max(1));
+        page.point(None);
+        if page.focus.with_untracked(|focus| focus.pinned != there) {
+            page.pin(there);
+        }
+    };
+    let turned = move |step: i64| {
+        let columns = page.columns.get();
+        let latest = (columns.last + 1).saturating_sub(columns.count).max(1);
+        let to = columns.first.saturating_add_signed(step * (columns.count as i64 - 1).max(1)).clamp(1, latest);
+        (to != columns.first).then_some(to)
+    };
+    let turn = move |name: &'static str, sign: &'static str, step| {
+        view! {
+            <button
+                class="quiet turn"
+                aria-label=name.said()
+                disabled=move || turned(step).is_none()
+                on:click=move |_| turned(step).into_iter().for_each(|to| page.show_logs_from(to))
+            >
+                {sign}
+            </button>
+        }
+    };
+    // With each new limit, the browser lays out and paints the field again. So it has none while time runs.
+    let last = move || (!page.playing.get()).then(|| page.columns.get().last.to_string());
+    view! {
+        <label class="go-to">
+            <span>{common::GO_TO_ENTRY.said()}</span>
+            <input type="number" min="1" step="1" inputmode="numeric" max=last on:change=go />
+        </label>
+        {turn(common::EARLIER_ENTRIES, "‹", -1)}
+        {turn(common::LATER_ENTRIES, "›", 1)}
+    }
+}

@@ -1,0 +1,20 @@
+//! The picture of the run on the page, and everything that the reader can do in it.
+
+pub mod text;
+pub mod menu_place;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod paint;
+#[cfg(target_arch = "wasm32")]
+mod names;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod menu;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod wall_gesture;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod log_keys;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod log_tools;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod tools;

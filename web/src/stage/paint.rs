@@ -1,0 +1,123 @@
+//! The drawing of the present moment: the page's choices become a view, and its screens show the result.
+
+use leptos::prelude::untrack;
+use raft_core::ServerId;
+use raft_sim_engine::world::network::Place;
+use raft_sim_picture::{Arrangement, Moment, Picture, View};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::{names, text as words};
+use crate::dom::browser;
+use crate::scene::highlight::{Fact, Highlight};
+use crate::scene::screen::Pass;
+use crate::scene::translated;
+use crate::state::app_state::{Chosen, Model, Page, Target};
+use crate::state::embed_options::Part;
+use crate::state::layout::Layout;
+use crate::state::lens::{Lens, LensNotes};
+use crate::state::playback::Playback;
+use crate::state::quiz::Halt;
+use crate::state::scenarios;
+use crate::text::common;
+
+/// The maximum number of messages that the keyboard can reach.
+const TARGETS: usize = 60;
+
+/// The width of a picture below which its reader has a phone, if the window is as narrow.
+const PHONE: f64 = 480.0;
+
+/// Draws the present moment. `anew` also updates the names for screen readers.
+pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew: bool) {
+    let Model { playback, stage, logs, highlight, pointed_link, .. } = model;
+    let mut moment = Moment::of(playback.world(), playback.records());
+    moment.sites = &playback.scenario().sites;
+    let (chosen, focus) = (page.chosen.get_untracked(), page.focus.get_untracked().shown());
+    let mentions = page.sentences.with_untracked(|all| {
+        all.iter().rev().map(|(_, mentions)| mentions).find(|it| !it.is_empty()).cloned().unwrap_or_default()
+    });
+    let (links, message_notes) = (links(highlight, chosen, *pointed_link), message_notes(playback, chosen, focus));
+    let mut view = choices(page, playback);
+    (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
+    (view.circled, view.links, view.message_notes) = (&highlight.messages, &links, &message_notes);
+    for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
+        if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
+            (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
+            view.is_phone = view.width < PHONE && browser::width() < PHONE;
+            screen.show(&moment, &view, pass);
+        }
+    }
+    let columns = if logs.is_visible() { logs.picture.columns } else { stage.picture.columns };
+    page.columns.set_if_new(columns);
+    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &stage.picture) });
+    if anew {
+        names::write(&mut model.painter, page, &moment, columns, !playback.playing);
+    }
+}
+
+/// Returns the parts of the picture that the page shows now.
+fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
+    let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
+    let has_tools = layout == Layout::Tools;
+    // The signs for nextIndex would only disturb before a lesson explains it.
+    let explains_progress = || {
+        let scenario = page.study.get_untracked().and_then(|study| scenarios::find(study.name));
+        layout == Layout::Lesson && scenario.is_some_and(|scenario| scenario.text.contains("nextIndex"))
+    };
+    let knower = page.lens.with_untracked(|lens| match lens {
+        Some(Lens::Knowledge(id)) => Some(*id),
+        _ => None,
+    });
+    let is_asked = matches!(playback.waits, Some(Halt::Asked(_)));
+    view.has_key = page.figure.shows(Part::Legend) || page.figure.shows(Part::Logs);
+    view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
+    view.has_facts = !is_asked && !page.figure.exam && knower.is_none();
+    view.has_progress =
+        (has_tools || explains_progress()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
+    view.has_idle_clients = has_tools && !page.embed;
+    view.first_column = page.logs_from.get_untracked();
+    view.translate = translated;
+    view
+}
+
+/// Returns the links that are drawn although they may be empty: the selected one, the one under the pointer, and those
+/// of highlighted messages that have ended.
+fn links(highlight: &Highlight, chosen: Option<Chosen>, pointed: Option<(ServerId, ServerId)>) -> Vec<(Place, Place)> {
+    let chosen = match chosen {
+        Some(Chosen::Link(a, b)) => Some((a, b)),
+        _ => None,
+    };
+    let mut links = Vec::new();
+    links.extend(chosen.into_iter().chain(pointed).map(|(a, b)| (Place::Server(a), Place::Server(b))));
+    if !matches!(highlight.fact, Some(Fact::Entry(_) | Fact::Client(_))) {
+        links.extend(highlight.ended_messages.iter().map(|message| (message.trip.from, message.trip.to)));
+    }
+    links
+}
+
+/// Returns the words beside the selected message and the one under the pointer.
+fn message_notes(playback: &Playback, chosen: Option<Chosen>, focus: Option<Fact>) -> Vec<(u64, String)> {
+    let is_noted = |id: u64| chosen == Some(Chosen::Message(id)) || focus == Some(Fact::Message(id));
+    if chosen.and_then(Chosen::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
+        return Vec::new();
+    }
+    let flights = playback.world().flights().into_iter().filter(|flight| is_noted(flight.id));
+    flights.map(|flight| (flight.id, translated(words::label(flight)))).collect()
+}
+
+/// Returns the messages that keyboard and pointer can select while time is paused.
+fn targets(playback: &Playback, picture: &Picture) -> Vec<Target> {
+    let flights = playback.world().flights();
+    let target = |(id, area): &(u64, _)| {
+        let flight = flights.iter().find(|flight| flight.id == *id)?;
+        let message = Text::from(common::kind(flight.kind())).capital();
+        let name = text!("{message}, from {from} to {to}", message, from = flight.from, to = flight.to);
+        let name = match (flight.lost, flight.held) {
+            (Some(_), _) => text!("{message}, lost", message = name),
+            (None, Some(_)) => text!("{message}, held", message = name),
+            (None, None) => name,
+        };
+        Some(Target { id: *id, name, area: *area })
+    };
+    picture.messages.iter().take(TARGETS).filter_map(target).collect()
+}

@@ -1,0 +1,178 @@
+//! The texts of the picture's controls, its menus and its names for screen readers.
+
+use raft_core::{Index, Message, Payload, Position, RoleName, ServerId};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::caption;
+use raft_sim_engine::world::network::{Flight, Parcel, Reply};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::narration::{members, vote_content};
+use raft_sim_picture::marks::Columns;
+use raft_sim_picture::moment::{ClientState, ServerState};
+use raft_sim_picture::{Moment, text as drawn};
+use raft_sim_scenario::programs::contract::kind;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::text::common;
+
+/// The name of the picture with only the logs.
+pub const LOGS: &str = "Logs";
+
+/// The name of the choice between ring and rows.
+pub const ARRANGEMENT: &str = "Arrangement of the servers";
+/// The arrangement with the servers on a ring.
+pub const RING: &str = "Ring";
+/// The arrangement with a row for each server.
+pub const ROWS: &str = "Rows";
+
+/// The button that offers to draw a wall.
+pub const DRAW_WALL: &str = "Draw a wall";
+/// The same button while the page waits for the line.
+pub const DRAW_NOW: &str = "Drag a line between the servers";
+/// The hint of this button.
+pub const HOW_TO_DRAW: &str =
+    "A line between the servers partitions the network. With a mouse, you can always draw one.";
+
+/// The label of a server's clock rate in its menu.
+pub const CLOCK_RATE: &str = "Clock rate";
+
+/// The item that opens the links of a server.
+pub const NEXT: &str = "Its links …";
+
+/// The text beside the sign for fixed times.
+pub const FIXED_TIMES: &str = "fixed times";
+/// The meaning of the sign for set timers.
+pub const FIXED_TIMES_MEAN: &str = "The author of this run fixed some of its timers or delays. The servers follow the protocol, but the times are not random.";
+
+/// Returns the links that a line would cut without a partition.
+pub fn links(links: &[(ServerId, ServerId)]) -> String {
+    links.iter().map(|(a, b)| format!("{a}–{b}")).collect::<Vec<_>>().join(", ")
+}
+
+/// Joins texts with commas, and leaves empty ones out.
+fn listed(parts: Vec<Text>) -> Text {
+    let parts = parts.into_iter().filter(|part| !part.is_empty());
+    parts.reduce(|seen, more| text!("{seen}, {more}", seen, more)).unwrap_or_default()
+}
+
+/// Returns the accessible name of a server: everything that the picture shows of it. `place` is its place in the
+/// configuration.
+pub fn server_name(moment: &Moment<'_>, server: &ServerState<'_>, place: Option<&'static str>) -> Text {
+    let is_voteless = matches!(place, Some("learner" | "outside"));
+    let role = match (server.condition, server.role, place) {
+        (Condition::Up, RoleName::Follower, Some(place)) if is_voteless => place,
+        (condition, role, _) => common::role(role, condition),
+    };
+    let is_outdated = |other: &ServerState<'_>| other.role == RoleName::Leader && other.term > server.term;
+    let state = match (server.condition, server.role) {
+        (Condition::Up, RoleName::Leader) if moment.servers.iter().any(is_outdated) => "does not know the newer term",
+        (Condition::Paused, role) => common::role(role, Condition::Up),
+        _ => "",
+    };
+    listed(vec![
+        text!("{server} {role}, term {term}", server = server.id, role, term = server.term),
+        server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
+        place.filter(|_| !is_voteless).map(|side| text!("{side} voter", side)).unwrap_or_default(),
+        server.votes.map(|votes| text!("{n} of {all} votes", n = votes.have, all = votes.of)).unwrap_or_default(),
+        state.into(),
+        server.pace.as_ref().map(|pace| text!("clock {pace}", pace = Text::verbatim(pace))).unwrap_or_default(),
+    ])
+}
+
+/// Returns the accessible name of a client.
+pub fn client_name(client: &ClientState<'_>) -> Text {
+    let Some(operation) = client.operation else { return text!("{client} client, no request yet", client = client.id) };
+    let (request, state) = (drawn::operation(operation), drawn::heard(client));
+    let name = text!("{client} {request}, client, {state}", client = client.id, request, state);
+    if client.is_paused { text!("{name}, paused", name) } else { name }
+}
+
+/// Returns the accessible name of a log: its entries in these columns.
+pub fn log_name(server: &ServerState<'_>, columns: Columns) -> Text {
+    let Some(log) = server.log else { return server.id.into() };
+    let snapshot = Some(log.base().index).filter(|last| *last > Index(0));
+    let head = listed(vec![
+        server.id.into(),
+        snapshot.map(|last| text!("entries 1 to {last} are in a snapshot", last)).unwrap_or_default(),
+    ]);
+    let shown =
+        (columns.first..columns.first + columns.count).filter_map(|index| Some((index, log.entry(Index(index))?)));
+    let committed = shown.clone().filter(|(index, _)| *index <= server.commit.0).count();
+    let entries: Vec<Text> =
+        shown.map(|(_, it)| text!("{entry} of term {term}", entry = drawn::caption(it), term = it.term)).collect();
+    if entries.is_empty() {
+        let entries =
+            if log.last_index() == Index(0) { "log empty".into() } else { drawn::ends_at(log.last_index().0) };
+        return text!("{row}: {entries}", row = head, entries);
+    }
+    let known = text!("it knows that {committed} of these {shown} are committed", committed, shown = entries.len());
+    let led = server.progress.map(|(next, matched)| text!("matchIndex {matched}, nextIndex {next}", matched, next));
+    let progress = listed(vec![known, led.unwrap_or_default()]);
+    text!("{row}: {entries}; {progress}", row = head, entries = listed(entries), progress)
+}
+
+/// Returns the description of an entry with the servers that have it. For a configuration, it adds the members.
+pub fn entry_on(world: &World, at: Position) -> Option<Text> {
+    let holders =
+        world.servers().iter().filter(|server| server.log().entry(at.index).is_some_and(|it| it.term == at.term));
+    let payload = &holders.clone().next()?.log().entry(at.index)?.payload;
+    let who = common::list(&holders.map(|server| server.id).collect::<Vec<_>>());
+    let (index, term, entry) = (at.index, at.term, common::said(&caption(payload)));
+    let entry = text!("Entry {index} of term {term}, {entry}, on {who}", index, term, entry, who);
+    Some(match payload {
+        Payload::Membership(membership) => text!("{entry}. Members: {members}", entry, members = members(membership)),
+        _ => entry,
+    })
+}
+
+/// Returns the label of a message.
+pub fn label(flight: &Flight) -> Text {
+    if let Some(body) = flight.parcel.of_program() {
+        return Text::verbatim(kind(body));
+    }
+    if let Some(vote) = &flight.vote {
+        return text!("yes, with {content}", content = vote_content(vote.first, vote.last(), vote.snapshot.is_some()));
+    }
+    match &flight.parcel {
+        Parcel::Raft(envelope) => match &envelope.message {
+            Message::RequestPreVote { next, .. } => {
+                text!("pre-vote for {candidate}, term {term}?", candidate = envelope.from, term = next)
+            }
+            Message::TimeoutNow => "start an election".into(),
+            Message::RequestVote { .. } => {
+                text!("vote for {candidate}, term {term}?", candidate = envelope.from, term = envelope.term)
+            }
+            Message::PreVoteReply { refused, .. } | Message::RequestVoteReply { refused } => {
+                if refused.is_none() { "yes" } else { "no" }.into()
+            }
+            Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
+                let first = previous.index.0 + 1;
+                match entries.len() {
+                    0 => text!("heartbeat, term {term}", term = envelope.term),
+                    1 => text!("append entry {index}", index = first),
+                    n => text!("append entries {first}–{last}", first, last = first + n as u64 - 1),
+                }
+            }
+            Message::AppendAccepted { matched: Index(0), .. } => "ok".into(),
+            Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
+                text!("ok up to {index}", index = matched)
+            }
+            Message::AppendRefused { previous, .. } => text!("no entry {position}", position = previous),
+            Message::InstallSnapshot { last, .. } => text!("snapshot up to {position}", position = last),
+            Message::PieceAccepted { received, .. } => text!("{n} bytes", n = *received as u64),
+            Message::ReadIndex { .. } => "ReadIndex?".into(),
+            Message::ReadIndexReply { index: Some(index), .. } => text!("read at {index}", index),
+            Message::ReadIndexReply { index: None, .. } => "not the leader".into(),
+            Message::Heartbeat { .. } => text!("heartbeat, term {term}", term = envelope.term),
+            Message::HeartbeatReply { .. } => "ok".into(),
+            Message::StreamOpen { last, .. } => text!("stream after {position}?", position = last),
+            Message::StreamReset { at, .. } => text!("retry after {position}", position = at),
+        },
+        Parcel::Request { operation, .. } => operation.into(),
+        Parcel::Answer { reply, .. } => match reply {
+            Reply::Outcome(_) => "done".into(),
+            Reply::NotLeader(Some(leader)) => text!("ask {server}", server = leader),
+            Reply::NotLeader(None) => "not the leader".into(),
+        },
+    }
+}

@@ -1,0 +1,104 @@
+//! Sentences that point: their words look like the things in the picture, and the picture lights what they name.
+
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use leptos::prelude::*;
+use raft_core::Term;
+use raft_sim_picture::Moment;
+use raft_sim_picture::marks::hue;
+use raft_sim_picture::mentions::{Look, mentions};
+
+use crate::dom::element::{El, react};
+use crate::dom::signal::Memo;
+use crate::scene::highlight::Fact;
+use crate::state::app_state::Page;
+use crate::text::common;
+use crate::text::language::Say;
+
+/// Returns a sentence that leads the picture: the things that it names keep their colour, and the rest turns pale.
+///
+/// Of several such sentences, the one that was created last and names something leads. A sentence that should lead only
+/// at times is created only then.
+pub fn pointing<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
+    sentence(page, Box::new(move || text().said()), true)
+}
+
+/// Returns a sentence whose words look like their things, and which leaves the picture as it is.
+pub fn with_words<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
+    sentence(page, Box::new(move || text().said()), false)
+}
+
+fn sentence(page: Page, said: Box<dyn Fn() -> String>, leads: bool) -> El {
+    let said = Memo::new(said);
+    if leads {
+        lead(page, said);
+    }
+    El::of(view! { <Sentence page said /> })
+}
+
+/// Keeps the things of a sentence in the page's list while the sentence exists.
+fn lead(page: Page, said: Memo<String>) {
+    static NUMBER: AtomicU32 = AtomicU32::new(0);
+    let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+    react(Box::new(move || {
+        let named = said.with(|said| mentions(said).into_iter().map(|(_, mention)| mention).collect());
+        page.sentences.update(|all| match all.iter_mut().find(|(other, _)| *other == number) {
+            Some((_, known)) => *known = named,
+            None => all.push((number, named)),
+        });
+    }));
+    on_cleanup(move || page.sentences.update(|all| all.retain(|(other, _)| *other != number)));
+}
+
+/// A piece of a sentence: plain words, or the name of a thing.
+#[derive(Clone, PartialEq, Default)]
+struct Piece {
+    words: String,
+    class: Option<String>,
+    fact: Option<Fact>,
+}
+
+#[component]
+fn Sentence(page: Page, said: Memo<String>) -> impl IntoView {
+    let pieces = Memo::new(move || said.with(|said| pieces(page, said)));
+    let piece = |Piece { words, class, fact }| {
+        view! { <span class=class.unwrap_or_default() data-fact=fact.map(|fact| fact.to_string())>{words}</span> }
+    };
+    view! { <span class="sentence">{move || pieces.get().into_iter().map(piece).collect_view()}</span> }
+}
+
+/// Splits a sentence at the names of things that the present moment has.
+fn pieces(page: Page, said: &str) -> Vec<Piece> {
+    let plain = |words: &str| Piece { words: words.into(), ..Piece::default() };
+    let (named, mut pieces, mut end) = (mentions(said), Vec::new(), 0);
+    if !named.is_empty() {
+        page.cluster.track();
+        page.watch(|playback| {
+            let moment = Moment::of(playback.world(), &[]);
+            for (words, mention) in named {
+                let Some((class, fact)) = mention.look(&moment).and_then(appearance) else { continue };
+                pieces.push(plain(&said[end..words.start]));
+                end = words.end;
+                pieces.push(Piece { words: said[words].into(), class: Some(class), fact });
+            }
+        });
+    }
+    pieces.push(plain(&said[end..]));
+    pieces
+}
+
+/// Returns the classes of a word, and the fact that pointing at it highlights.
+fn appearance(look: Look) -> Option<(String, Option<Fact>)> {
+    let (kind, state, term, fact) = match look {
+        Look::Server(id, term, role, condition) => {
+            ("server", common::role_class(role, condition), term, Some(Fact::Server(id)))
+        }
+        Look::Client(id) => ("client", "", Term(0), Some(Fact::Client(id))),
+        Look::Entry(at, is_known) => ("entry", if is_known { "known" } else { "" }, at.term, Some(Fact::Entry(at))),
+        Look::Message(latest) => {
+            ("message", "", latest.map_or(Term(0), |(_, term)| term), latest.map(|(id, _)| Fact::Message(id)))
+        }
+        _ => return None,
+    };
+    Some((format!("word word-{kind} is-{state} hue{}", hue(term)), fact))
+}
