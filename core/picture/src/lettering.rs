@@ -76,6 +76,25 @@ impl Font {
         text
     }
 
+    /// Returns a text such as `key=value` that fits into a width. A long key gives way before its value.
+    pub(crate) fn fit_pair(self, text: String, width: f64) -> String {
+        match text.find('=') {
+            Some(at @ 3..) if self.width(&text) > width => self.fit_long_key(text, at, width),
+            _ => self.fit(text, width),
+        }
+    }
+
+    // Apart from its caller: a first visit of the page does not load this code.
+    #[inline(never)]
+    fn fit_long_key(self, text: String, at: usize, width: f64) -> String {
+        let (key, value) = text.split_at(at);
+        let beside = width - self.width(value);
+        let key = self.fit(key.into(), if beside >= self.size { beside } else { (width * 0.4).max(self.size * 1.7) });
+        let key = if key.is_empty() { "…".into() } else { key };
+        let value = self.fit(value.into(), width - self.width(&key));
+        if value.is_empty() || value == "=…" { self.fit(text, width) } else { key + &value }
+    }
+
     /// Returns the largest font down to a size in which a text fits into a width.
     pub(crate) fn shrunk(mut self, text: &str, width: f64, smallest: f64) -> Font {
         while self.size > smallest && self.width(text) > width {
@@ -96,6 +115,13 @@ mod tests {
             [("x=1", 21.0, "x=1"), ("x=12345", 32.0, "x=1…"), ("领导者", 25.0, "领…"), ("x=1", 12.0, "")]
         {
             assert_eq!(font.fit(text.into(), width), fitted);
+        }
+    }
+
+    #[test]
+    fn a_long_key_gives_way_before_its_value() {
+        for (width, fitted) in [(90.0, "temperature=21"), (48.0, "te…=21"), (32.0, "…=21"), (26.0, "te…")] {
+            assert_eq!(Font::regular(10.0).fit_pair("temperature=21".into(), width), fitted);
         }
     }
 }

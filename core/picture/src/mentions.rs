@@ -63,7 +63,10 @@ const ENTRY_WORDS: [&str; 7] = ["entry ", "entries ", "index ", "条目 ", "条�
 const RANGE_WORDS: [&str; 5] = [" to ", "–", " 到 ", "到", " 至 "];
 
 /// The words between an index and its term.
-const TERM_WORDS: [&str; 4] = [" of term ", " from term ", "（任期 ", " 来自任期 "];
+const TERM_WORDS: [&str; 4] = [" of term ", " from term ", " 属于任期 ", " 来自任期 "];
+
+/// The words around a term that stands before its entry.
+const TERM_BEFORE: (&str, &str) = ("任期 ", " 的");
 
 /// The words for a no-op.
 const NO_OP_WORDS: [&str; 2] = [text::NO_OP, "空操作"];
@@ -123,14 +126,16 @@ fn value(text: &str) -> Option<(Mention, &str)> {
 }
 
 fn entries(text: &str) -> Option<(Mention, &str)> {
-    let named = after(text, &ENTRY_WORDS);
+    let before = text.strip_prefix(TERM_BEFORE.0).and_then(number);
+    let before = before.and_then(|(term, rest)| Some((term, rest.strip_prefix(TERM_BEFORE.1)?)));
+    let named = after(before.map_or(text, |(_, rest)| rest), &ENTRY_WORDS);
     let (first, rest) = number(named.unwrap_or(text))?;
     if let Some((term, rest)) = rest.strip_prefix('@').and_then(number) {
         return Some((Mention::Entries(first, first, Some(Term(term))), rest));
     }
     named?;
     let (last, rest) = after(rest, &RANGE_WORDS).and_then(number).unwrap_or((first, rest));
-    let term = after(rest, &TERM_WORDS).and_then(number).map(|(term, _)| Term(term));
+    let term = after(rest, &TERM_WORDS).and_then(number).or(before).map(|(term, _)| Term(term));
     Some((Mention::Entries(first, last, term), rest))
 }
 
@@ -245,6 +250,7 @@ mod tests {
         check_mentions("no entry 4@2", &[("entry 4@2", Mention::Entries(4, 4, Some(Term(2))))]);
         check_mentions("entries 3 to 5.", &[("entries 3 to 5", Mention::Entries(3, 5, None))]);
         check_mentions("提交条目 3 到 5。", &[("条目 3 到 5", Mention::Entries(3, 5, None))]);
+        check_mentions("存储任期 3 的条目 2。", &[("任期 3 的条目 2", Mention::Entries(2, 2, Some(Term(3))))]);
         check_mentions("its heartbeats", &[("heartbeats", Mention::Messages(MessageKind::Heartbeat))]);
         check_mentions("发送RequestVote", &[("RequestVote", Mention::Messages(MessageKind::Vote))]);
     }

@@ -88,6 +88,9 @@ pub(crate) struct Island {
 /// The height of a wall.
 pub(crate) const WALL: f64 = 18.0;
 
+/// The width for a term that has the role beside it.
+pub(crate) const TERM_COLUMN: f64 = 64.0;
+
 /// The space between a wall and the first row below it.
 const UNDER_WALL: f64 = 4.0;
 
@@ -116,7 +119,7 @@ impl Seating {
         let (column, strip) = clients::room(moment, view, width);
         let groups = groups(moment);
         let margins = seating.divide_height(moment, view, &groups, strip);
-        seating.size_servers(moment, view, column);
+        seating.size_servers(view, column);
         seating.stack(moment, groups, margins);
         match is_ring {
             true => seating.spread_ring(column),
@@ -145,7 +148,7 @@ impl Seating {
         let foot = if has_room(high_foot, 0.0) { high_foot } else { low_foot };
         let key = if view.has_key && !is_key_in_foot && has_room(foot, KEY) { KEY } else { 0.0 };
         self.height = view.height.max(frame(foot, key) + rows * lowest);
-        self.key = (view.has_key && (is_key_in_foot || key > 0.0)).then_some(self.height - 17.0);
+        self.key = (view.has_key && (is_key_in_foot || key > 0.0)).then_some(self.height - 15.0);
         let room = self.height - frame(foot, key);
         self.pitch = (room / rows).min(if self.arrangement == Arrangement::Logs { 70.0 } else { 124.0 });
         let largest = if self.width < TIGHT { 29.0 } else { 39.0 + 7.0 * self.ring };
@@ -167,28 +170,33 @@ impl Seating {
     }
 
     /// Sets the width of a server and the room for its words, which fits every role.
-    fn size_servers(&mut self, moment: &Moment<'_>, view: &View<'_>, column: f64) {
+    fn size_servers(&mut self, view: &View<'_>, column: f64) {
         let (is_ring, is_tight) = (self.arrangement == Arrangement::Ring, self.width < TIGHT);
         self.half.x = match () {
             () if self.is_round => self.half.y,
             () if is_tight => 40.0,
-            () => 50.0,
+            () if is_ring && self.width < 600.0 => 48.0,
+            () => 52.0,
         };
         let is_large = self.is_round && self.width - column >= if is_ring { 600.0 } else { 800.0 };
         self.word_size = if is_large { 15.0 } else { view.smallest() };
         let font = Font::bold(self.word_size);
         let role = |role| font.width(&view.say(text::role(role, Condition::Up)));
         let notes = view.server_notes.iter().map(|(_, note)| Font::regular(self.word_size).width(note).min(110.0));
-        let mut wide = notes.fold(role(RoleName::Candidate).max(role(RoleName::Leader) + 17.0), f64::max);
+        // A sign stands before "leader" and "paused". The least width is that of a high term, or of five pips.
+        let roles = role(RoleName::Candidate).max(role(RoleName::Leader) + 17.0).max(self.word_size * 5.5);
+        let wide = notes.fold(roles, f64::max);
         let high = match is_ring {
             true => (2.0 * self.pitch - 4.0).min(2.0 * self.half.y + 14.0).max(33.0),
             false => self.pitch - 1.0,
         };
-        if high < 32.0 {
-            // The term and the role stand side by side.
-            wide += 62.0;
-        }
-        self.words = point(wide.max(if moment.members.is_some_and(|it| it.is_joint()) { 68.0 } else { 0.0 }), high);
+        self.words.y = high;
+        self.words.x = wide + if self.has_one_line() { TERM_COLUMN } else { 0.0 };
+    }
+
+    /// Returns true if the term and the role of a server stand side by side.
+    pub(crate) fn has_one_line(&self) -> bool {
+        self.words.y < 32.0
     }
 
     /// Gives each server its row, from the top.

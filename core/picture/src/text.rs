@@ -12,7 +12,7 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::programs::contract;
 use raft_sim_scenario::text::Text;
 
-use crate::moment::{ClientState, MessageState, Standing, request_of};
+use crate::moment::{ClientState, Counted, MessageState, Standing, request_of};
 
 pub(crate) const COMMITTED: &str = "committed";
 pub(crate) const IN_CLUSTER: &str = "committed in the cluster";
@@ -22,6 +22,10 @@ pub(crate) const SNAPSHOT: &str = "snapshot";
 pub(crate) const REPLACED: &str = "replaced";
 pub(crate) const NO_OP: &str = "no-op";
 pub(crate) const HEARTBEAT: &str = "heartbeat";
+
+// The sets of voters in joint consensus.
+pub(crate) const OLD: &str = "old";
+pub(crate) const NEW: &str = "new";
 
 // The key.
 pub(crate) const STORED: &str = "stored";
@@ -49,9 +53,9 @@ pub fn role(role: RoleName, condition: Condition) -> &'static str {
 pub fn seat(id: ServerId, members: &Membership) -> Option<&'static str> {
     match (members.voters.contains(&id), members.outgoing.contains(&id)) {
         (true, true) => Some("old + new"),
-        (true, false) if members.is_joint() => Some("new"),
+        (true, false) if members.is_joint() => Some(NEW),
         (true, false) => None,
-        (false, true) => Some("old"),
+        (false, true) => Some(OLD),
         (false, false) if members.listens(id) => Some("learner"),
         (false, false) => Some("outside"),
     }
@@ -74,6 +78,7 @@ pub fn payload(payload: &Payload) -> Text {
     match payload {
         Payload::Noop => NO_OP.into(),
         Payload::Membership(members) if members.is_joint() => "old + new".into(),
+        Payload::Membership(members) if members.voters.len() == 1 => "1 voter".into(),
         Payload::Membership(members) => text!("{n} voters", n = members.voters.len()),
         Payload::Command(_) => match kv_store::caption(payload) {
             unknown if unknown == "?" => Text::default(),
@@ -117,16 +122,25 @@ pub(crate) fn tally(tally: Tally) -> Text {
     text!("{have} of {all}", have = tally.have, all = tally.of)
 }
 
-/// Returns the size of a group of a partition, and whether it can decide.
-pub(crate) fn majority(count: Tally) -> Text {
-    let have = tally(count);
-    if count.agreed { text!("{have} · a majority", have) } else { text!("{have} · no majority", have) }
+/// Returns the size of a group of a partition, and whether it can decide: in long words, and in short ones.
+pub(crate) fn majority(count: Counted) -> [Text; 2] {
+    let new = tally(count.voters);
+    let have = match count.old {
+        Some(old) => text!("{old} old, {new} new", old = tally(old), new),
+        None => new,
+    };
+    match count.agreed {
+        true => [text!("{have} · a majority", have), "a majority".into()],
+        false => [text!("{have} · no majority", have), "no majority".into()],
+    }
 }
 
-pub(crate) fn standing(standing: Standing, copies: Tally) -> Text {
+pub(crate) fn standing(standing: Standing, copies: Counted) -> Text {
     match standing {
-        Standing::Few if copies.need == 1 => "needs 1 copy".into(),
-        Standing::Few => text!("needs {n} copies", n = copies.need),
+        Standing::Few if copies.old.is_some() => "needs both majorities".into(),
+        Standing::Few if copies.voters.need == 1 => "needs 1 copy".into(),
+        Standing::Few => text!("needs {n} copies", n = copies.voters.need),
+        Standing::Enough => "enough copies".into(),
         Standing::Replaceable => "not committed".into(),
         Standing::OnMajority => "on a majority".into(),
         Standing::Committed => COMMITTED.into(),

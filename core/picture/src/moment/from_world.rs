@@ -3,13 +3,13 @@
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Membership, Message, Note, Payload, RoleName, ServerId, State, Time, View};
+use raft_core::{Entry, Index, Membership, Message, Note, Payload, RoleName, ServerId, State, Time, View};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::kv_store::Request;
+use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_engine::world::node_host::Server;
 
@@ -31,7 +31,7 @@ impl<'a> Moment<'a> {
             protocol: world.protocol(),
             servers: world.servers().iter().map(|server| server_state(world, server, leader.as_ref())).collect(),
             clients: Vec::new(),
-            messages: world.flights().into_iter().map(|flight| message_state(world, flight, leader.as_ref())).collect(),
+            messages: world.flights().into_iter().map(|flight| message_state(world, flight)).collect(),
             cuts: world.network().cuts.iter().copied().collect(),
             streams: leader.as_ref().map(|leader| streams(world, leader)).unwrap_or_default(),
             sites: &[],
@@ -75,11 +75,23 @@ pub fn members(world: &World) -> Option<&Membership> {
     Some(world.leader().and_then(|id| world.server(id)).and_then(Server::view).or_else(ahead)?.members)
 }
 
-/// Returns the key of the latest request. Before the first one, it is the first key of any server.
+/// Returns the key of the latest request. Before the first one, it is that of the latest entry.
 fn key(world: &World) -> &str {
     let latest = world.clients().iter().filter_map(Client::last_call).max_by_key(|call| call.invoked);
-    let stored = || world.servers().iter().filter_map(|server| Some(server.store()?.iter().next()?.0)).min();
-    latest.map(|call| &**call.operation.key()).or_else(stored).unwrap_or("x")
+    latest.map(|call| &**call.operation.key()).or_else(|| logged_key(world)).unwrap_or("x")
+}
+
+/// Returns the key of one of the last entries of the latest log, or else any key that a server has.
+fn logged_key(world: &World) -> Option<&str> {
+    let log = world.servers().iter().map(Server::log).max_by_key(|log| log.last())?;
+    let logged = (0..=log.last_index().0).rev().take(8).find_map(|index| {
+        let Payload::Command(command) = &log.entry(Index(index))?.payload else { return None };
+        let request = Request::decode(command)?;
+        // The moment borrows from the world, so it takes the key from the bytes of the command.
+        let key = request.operation.key().as_bytes();
+        core::str::from_utf8(command.bytes().windows(key.len().max(1)).find(|bytes| *bytes == key)?).ok()
+    });
+    logged.or_else(|| world.servers().iter().find_map(|server| Some(server.store()?.iter().next()?.0)))
 }
 
 fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'_>>) -> ServerState<'a> {
@@ -127,30 +139,42 @@ fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record])
             _ => None,
         })
     };
-    let is_wronged = call.zip(result).is_some_and(|(call, (ended, verdict))| {
-        let violations = moment.history.map_or(&[][..], |history| history.violations());
-        let is_stale = violations.iter().any(|violation| {
+    let asked = client.waits_for().map(|attempt| attempt.asked).or_else(|| call.and_then(|_| asked_earlier()));
+    let is_wronged = call.zip(result).is_some_and(|(call, (ended, verdict))| match verdict {
+        Verdict::Ok(Outcome::Value(_)) => moment.history.iter().flat_map(|it| it.violations()).any(|violation| {
+            // The stale answer of another server has not arrived.
             (call.invoked..=*ended).contains(&violation.at)
-                && matches!(violation.clash, Conflict::StaleRead { client: reader, .. } if reader == client.id)
-        });
-        let is_its = |payload: &Payload| {
-            let Payload::Command(command) = payload else { return false };
-            Request::decode(command).is_some_and(|it| it.client == Some(client.id) && it.serial == call.serial)
-        };
-        let is_lost = || moment.lost().any(|(_, entry)| is_its(&entry.payload));
-        matches!(verdict, Verdict::Ok(_)) && if call.operation.is_read() { is_stale } else { is_lost() }
+                && matches!(violation.clash, Conflict::StaleRead { client: reader, server, .. }
+                    if reader == client.id && asked.is_none_or(|asked| asked == server))
+        }),
+        Verdict::Ok(Outcome::Done | Outcome::Token(_)) => {
+            moment.lost().next().is_some() && is_write_lost(moment, client.id, call.serial)
+        }
+        _ => false,
     });
     ClientState {
         id: client.id,
         operation: call.map(|call| &call.operation),
         verdict: result.map(|(_, verdict)| verdict),
-        asked: client.waits_for().map(|attempt| attempt.asked).or_else(|| call.and_then(|_| asked_earlier())),
+        asked,
         is_paused: client.is_paused(),
         is_wronged,
     }
 }
 
-fn message_state<'a>(world: &World, flight: &'a Flight, leader: Option<&View<'_>>) -> MessageState<'a> {
+/// Returns true if a committed write is lost, and no retry has put it into a log again.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
+fn is_write_lost(moment: &Moment<'_>, client: ClientId, serial: u64) -> bool {
+    let is_its = |entry: &Entry| {
+        let Payload::Command(command) = &entry.payload else { return false };
+        Request::decode(command).is_some_and(|it| it.client == Some(client) && it.serial == serial)
+    };
+    moment.lost().any(|(_, entry)| is_its(entry))
+        && !moment.servers.iter().filter_map(|server| server.log).any(|log| log.iter().any(is_its))
+}
+
+fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageState<'a> {
     let mut state = MessageState::new(flight.id, flight.kind(), flight.from, flight.to);
     let (passed, whole) = (flight.held.unwrap_or(world.now()).since(flight.sent), flight.ends().since(flight.sent));
     if whole > Time::ZERO {
@@ -160,7 +184,7 @@ fn message_state<'a>(world: &World, flight: &'a Flight, leader: Option<&View<'_>
     match &flight.parcel {
         Parcel::Raft(envelope) => {
             state.term = envelope.term;
-            describe(&mut state, &envelope.message, leader);
+            describe(&mut state, &envelope.message, world);
         }
         Parcel::Request { operation, .. } => match flight.parcel.of_program() {
             Some(body) => {
@@ -178,7 +202,7 @@ fn message_state<'a>(world: &World, flight: &'a Flight, leader: Option<&View<'_>
 }
 
 /// Adds what a message between servers says.
-fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, leader: Option<&View<'_>>) {
+fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &World) {
     match message {
         Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
             state.load = Load::Entries(previous.index.next(), entries);
@@ -189,8 +213,10 @@ fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, leader: Opti
             state.agrees = Some(refused.is_none());
         }
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
-            let followers = leader.filter(|leader| state.to.server() == Some(leader.id)).map(|it| it.followers);
-            let known = followers.into_iter().flatten().find(|progress| state.from.server() == Some(progress.server));
+            // The receiver can be an old leader behind a wall.
+            let receiver = state.to.server().and_then(|id| world.server(id)).and_then(Server::view);
+            let followers = receiver.map_or(&[][..], |view| view.followers);
+            let known = followers.iter().find(|progress| state.from.server() == Some(progress.server));
             state.agrees = Some(true);
             state.is_routine = known.is_none_or(|progress| progress.matched >= *matched);
         }

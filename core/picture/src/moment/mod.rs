@@ -19,7 +19,7 @@ use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::{MessageKind, Protocol, Site};
 
 pub use from_world::members;
-pub(crate) use standing::Standing;
+pub(crate) use standing::{Counted, Standing};
 
 /// A moment of a cluster.
 #[derive(Clone, Debug, Default)]
@@ -209,7 +209,7 @@ impl MessageState<'_> {
 
     /// Returns true for a reply, which is hollow.
     pub(crate) fn is_reply(&self) -> bool {
-        request_of(self.kind) != self.kind
+        self.agrees.is_some() || request_of(self.kind) != self.kind
     }
 }
 

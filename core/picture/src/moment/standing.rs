@@ -1,6 +1,6 @@
 //! The facts of the cluster about an entry: its copies, and whether it is committed.
 
-use raft_core::{Entry, Index, Membership, Position, ServerId, Tally, Term};
+use raft_core::{Entry, Index, Membership, Position, RuleSet, ServerId, Tally, Term};
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::rule::RuleTable;
 
@@ -16,19 +16,40 @@ pub(crate) enum Standing {
     /// Enough voters store it, and no server has committed it yet. The logs do not show whether it is committed in the
     /// sense of the paper, because they do not show in which term each server stored it.
     OnMajority,
+    /// The changed rules of the run need no more copies, although these are no majority.
+    Enough,
     /// A server has committed it.
     Committed,
+}
+
+/// A count of voters. Joint consensus counts two sets (§6).
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Counted {
+    /// The voters; in joint consensus the new ones.
+    pub voters: Tally,
+    /// The old voters in joint consensus.
+    pub old: Option<Tally>,
+    /// True if they are enough.
+    pub agreed: bool,
+}
+
+impl Counted {
+    /// Counts the voters that agree on something.
+    pub fn of(members: &Membership, rules: &RuleTable, agrees: &dyn Fn(ServerId) -> bool) -> Counted {
+        let count = |set: &[ServerId]| {
+            let (have, need) = (set.iter().filter(|id| agrees(**id)).count(), rules.majority(set.len()));
+            Tally { have, need, of: set.len(), agreed: have >= need }
+        };
+        let (voters, old) = (count(&members.voters), members.is_joint().then(|| count(&members.outgoing)));
+        let agreed = old.map_or(voters.agreed, |old| rules.joint_agreement(voters.agreed, old.agreed));
+        Counted { voters, old, agreed }
+    }
 }
 
 /// The number of latest committed entries among which a lost one is looked for.
 const SEARCHED: u64 = 64;
 
 impl Moment<'_> {
-    /// Counts the voters that agree on something, by the rules of the run.
-    pub(crate) fn tally(&self, members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> Tally {
-        members.tally(self.rules.unwrap_or(&RuleTable::PAPER), agrees)
-    }
-
     /// Returns true if two entries at one index are the same. In Multi-Paxos, an entry gets a new term from each leader.
     fn is_same(&self, one: &Entry, other: &Entry) -> bool {
         one.payload == other.payload
@@ -50,20 +71,33 @@ impl Moment<'_> {
     }
 
     /// Returns the number of voters that have an entry on their disks, and its state.
-    pub(crate) fn standing(&self, members: &Membership, index: Index, entry: &Entry) -> (Tally, Standing) {
-        let stores = |id| self.server(id).is_some_and(|one| one.durable >= index && self.has(one, index, entry));
-        let copies = self.tally(members, &stores);
+    pub(crate) fn standing(&self, members: &Membership, index: Index, entry: &Entry) -> (Counted, Standing) {
+        let is_committed = self.is_committed(index, entry);
+        // Multi-Paxos, too, commits only with a majority of copies that have one term.
+        let has = |server: &ServerState<'_>| match is_committed {
+            true => self.has(server, index, entry),
+            false => server.entry(index.0) == Some(entry),
+        };
+        let stores = |id| self.server(id).is_some_and(|server| server.durable >= index && has(server));
+        let is_majority = |agrees: &dyn Fn(ServerId) -> bool| Counted::of(members, &RuleTable::PAPER, agrees).agreed;
         let can_win = |rival: &ServerState<'_>| {
             let votes = |id| self.server(id).is_some_and(|voter| voter.last() <= rival.last());
-            members.votes(rival.id) && !self.has(rival, index, entry) && self.tally(members, &votes).agreed
+            members.votes(rival.id) && !has(rival) && is_majority(&votes)
         };
+        let copies = Counted::of(members, self.rules.unwrap_or(&RuleTable::PAPER), &stores);
         let standing = match () {
-            () if self.is_committed(index, entry) => Standing::Committed,
+            () if is_committed => Standing::Committed,
             () if !copies.agreed => Standing::Few,
+            () if !is_majority(&stores) => Standing::Enough,
             () if self.protocol == Protocol::Raft && self.servers.iter().any(can_win) => Standing::Replaceable,
             () => Standing::OnMajority,
         };
         (copies, standing)
+    }
+
+    /// Returns true if the logs surely have the property Log Matching, and so terms that never decrease.
+    pub(crate) fn has_matching_logs(&self) -> bool {
+        self.protocol == Protocol::Raft && self.history.is_none_or(|history| history.violations().is_empty())
     }
 
     /// Returns true if no server has the committed entry at an index any more.
@@ -75,8 +109,8 @@ impl Moment<'_> {
     /// Returns the latest committed entries that no server has any more, the first one first.
     pub(crate) fn lost(&self) -> impl Iterator<Item = (Position, &Entry)> {
         let last = self.history.map_or(0, |history| history.committed().0);
-        // By Log Matching, a log with the last committed entry has all others. Only a violation breaks this.
-        let is_whole = self.history.is_none_or(|history| history.violations().is_empty()) && !self.is_lost(Index(last));
+        // By Log Matching, a log with the last committed entry has all others.
+        let is_whole = self.has_matching_logs() && !self.is_lost(Index(last));
         let first = if is_whole { last } else { last.saturating_sub(SEARCHED) };
         (first + 1..last + 1).map(Index).filter(|index| self.is_lost(*index)).filter_map(|index| {
             let entry = self.history?.committed_entry(index)?;

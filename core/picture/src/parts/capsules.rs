@@ -42,7 +42,8 @@ impl Capsule {
         let (height, size) = if is_large { (32.0, 14.0) } else { (22.0, sheet.view.smallest()) };
         let (font, is_hollow) = (Font::bold(size), message.is_reply());
         let ink = if is_hollow { colour } else { Colour::On };
-        let label = |name, words, room, colour| Label::new(name, Point::default(), font.fit(words, room), font, colour);
+        let label =
+            |name, words, room, colour| Label::new(name, Point::default(), font.fit_pair(words, room), font, colour);
         let mut line = Line::default();
         line.make_room(0.0, if detail == Detail::Brief { 3.0 } else { height / 5.0 });
         let start = line.width;
@@ -66,11 +67,12 @@ impl Capsule {
                     line.marks.push(Shape::plate(chip, 4.0).filled(Colour::Card).into());
                     line.marks.push(Label { at: chip.centre(), ..label }.into());
                 }
-                None => add_centred(
-                    &mut line,
-                    3.0,
-                    label("cmd", words, if detail == Detail::Brief { 52.0 } else { 110.0 }, ink),
-                ),
+                None => {
+                    // Indexes are never cut.
+                    let is_value = own.is_some() || matches!(message.load, Load::Operation(_));
+                    let room = if detail == Detail::Brief { 56.0 } else { 110.0 };
+                    add_centred(&mut line, 3.0, label("cmd", words, if is_value { room } else { f64::MAX }, ink));
+                }
             }
         }
         if line.width == start {
@@ -114,10 +116,14 @@ fn load(message: &MessageState<'_>, detail: Detail) -> Vec<(Text, Option<Colour>
 /// A message without words.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Token {
-    /// A heartbeat, or any request in a crowd.
+    /// A heartbeat.
     Dot,
-    /// A reply without news, or any reply in a crowd.
+    /// A reply without news.
     HollowDot,
+    /// A request in a crowd.
+    Speck,
+    /// A reply in a crowd.
+    HollowSpeck,
     /// A request for a vote.
     Ask,
     /// Another request.
@@ -128,19 +134,24 @@ pub enum Token {
 
 impl Token {
     pub fn of(message: &MessageState<'_>, is_crowd: bool) -> Token {
-        let is_plain = is_crowd || message.is_routine;
         match (message.is_reply(), message.agrees) {
             (true, Some(false)) => Token::No,
-            (true, Some(true)) if !is_plain => Token::Yes,
+            (true, _) if is_crowd => Token::HollowSpeck,
+            (true, Some(true)) if !message.is_routine => Token::Yes,
             (true, _) => Token::HollowDot,
-            _ if is_plain => Token::Dot,
+            _ if is_crowd => Token::Speck,
+            _ if message.is_routine => Token::Dot,
             _ if matches!(message.kind, MessageKind::Vote | MessageKind::PreVote) => Token::Ask,
             _ => Token::Parcel,
         }
     }
 
     pub fn diameter(self) -> f64 {
-        if matches!(self, Token::Dot | Token::HollowDot) { 10.0 } else { 20.0 }
+        match self {
+            Token::Speck | Token::HollowSpeck => 6.5,
+            Token::Dot | Token::HollowDot => 10.0,
+            _ => 20.0,
+        }
     }
 }
 
@@ -169,7 +180,7 @@ impl TokenPaths {
     pub fn add(&mut self, at: Point) {
         draw(&mut self.discs, &[("M", at.x), (" ", at.y)], "h.01");
         match self.token {
-            Token::Dot | Token::HollowDot => {}
+            Token::Dot | Token::HollowDot | Token::Speck | Token::HollowSpeck => {}
             Token::Ask => ASK.trace(&mut self.signs, at),
             Token::Parcel => draw(&mut self.signs, &[("M", at.x - 3.5), (" ", at.y - 3.0)], "h7v6h-7z"),
             Token::Yes => YES.trace(&mut self.signs, at),
@@ -179,8 +190,9 @@ impl TokenPaths {
 
     pub fn finish(self, marks: &mut Vec<Mark>) {
         let (diameter, is_hollow) =
-            (self.token.diameter(), !matches!(self.token, Token::Dot | Token::Ask | Token::Parcel));
-        let inside = is_hollow.then(|| Shape::path(self.discs.clone()).lined(Pen::new(Colour::Card, diameter - 4.0)));
+            (self.token.diameter(), !matches!(self.token, Token::Dot | Token::Speck | Token::Ask | Token::Parcel));
+        let inside =
+            is_hollow.then(|| Shape::path(self.discs.clone()).lined(Pen::new(Colour::Card, (diameter - 4.0).max(4.0))));
         marks.push(Shape::path(self.discs).named("token").lined(Pen::new(self.colour, diameter)).into());
         marks.extend(inside.map(Mark::from));
         if !self.signs.is_empty() {

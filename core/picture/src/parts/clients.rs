@@ -9,7 +9,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::text::Text;
 
 use super::glyphs::{ASK, Glyph, NO, PAUSE, PERSON, WAIT, YES};
-use super::{Layer, Sheet};
+use super::{Layer, Sheet, Solid};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
@@ -21,7 +21,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     for (id, area) in &seating.clients {
         let Some(client) = moment.clients.iter().find(|client| client.id == *id) else { continue };
         let marks = card(sheet, client, area.width(), area.height());
-        sheet.solid.push(*area);
+        sheet.solid.push(Solid { area: *area, corner: 10.0 });
         sheet.add(Layer::Clients, Group::new(Subject::Client(*id), point(area.left, area.centre().y), marks).into());
         let route = client.asked.and_then(|server| seating.route(Place::Client(*id), Place::Server(server), false));
         // A line from above the servers would cross the picture and its walls, so such a card names the server.
@@ -84,7 +84,7 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
         let mut all = with_server.into_iter().flatten().chain(choices.clone());
         all.find(|words| Font::regular(size).width(words) <= room).or(choices.into_iter().next_back())
     });
-    let asked = Font::regular(size).fit(asked.unwrap_or_default(), room);
+    let asked = Font::regular(size).fit_pair(asked.unwrap_or_default(), room);
 
     let plate = Shape::plate(Rect::new(0.0, -height / 2.0, width, height / 2.0), if is_tall { 14.0 } else { 10.0 });
     let mut marks = Vec::from([

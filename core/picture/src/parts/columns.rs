@@ -1,15 +1,24 @@
 //! The columns of the logs: one for each index, narrower in fixed steps. Entries that do not fit fold into a bar on the
 //! left.
 
+use alloc::string::ToString;
+
+use raft_core::Term;
+
 use super::Sheet;
 use crate::geometry::bounded;
+use crate::lettering::Font;
 use crate::marks::Columns;
+use crate::moment::Moment;
 
 /// The widths of a column.
-const WIDTHS: [f64; 7] = [120.0, 88.0, 64.0, 52.0, 44.0, 28.0, 23.0];
+const WIDTHS: [f64; 11] = [120.0, 88.0, 64.0, 52.0, 44.0, 41.0, 28.0, 23.0, 18.0, 15.0, 12.5];
+
+/// The width of the logs below which they get the narrowest columns before they fold, so that a phone shows Figure 7.
+const CRAMPED: f64 = 300.0;
 
 /// The width from which a column shows the content of its entries.
-const READABLE: f64 = 44.0;
+const READABLE: f64 = 41.0;
 
 /// The room after the last column, for the signs at the end of a log.
 const END: f64 = 12.0;
@@ -29,6 +38,8 @@ pub struct Grid {
     pub width: f64,
     /// The height of an entry.
     pub height: f64,
+    /// The width of the highest term as a number.
+    digits: f64,
 }
 
 impl Grid {
@@ -40,24 +51,33 @@ impl Grid {
         // A replaced entry falls out after the end of its log.
         let fallen = sheet.moment.servers.iter().filter(|server| server.replaced.is_some());
         let needed = fallen.map(|server| server.last().index.0 + 1).fold(last, u64::max);
-        let height = bounded(seating.pitch - 12.0, (seating.pitch - 5.0).min(35.0), 54.0).min(if room < 300.0 {
-            44.0
-        } else {
-            54.0
-        });
-        let widths = WIDTHS.into_iter().filter(|width| *width < 100.0 || height >= 44.0);
-        let whole = widths.into_iter().find(|width| width * needed.max(2) as f64 <= room);
+        let highest = if room < CRAMPED { 44.0 } else { 54.0 };
+        let height = bounded(seating.pitch - 12.0, (seating.pitch - 5.0).min(35.0), highest);
+        let digits = Font::regular(sheet.view.smallest()).width(&highest_term(sheet.moment).0.to_string());
+        let is_allowed = |step: f64| {
+            (step < 100.0 || height >= 44.0) && (step > 20.0 || room < CRAMPED) && entry_width(step) >= digits + 2.0
+        };
+        let whole = WIDTHS.into_iter().find(|step| is_allowed(*step) && step * needed.max(2) as f64 <= room);
         let (step, fold) = match whole {
             Some(step) => (step, 0.0),
-            None if room >= 480.0 && height >= 34.0 => (52.0, 150.0),
-            None => (if room < 200.0 { 23.0 } else { 28.0 }, (room * 0.34).min(150.0)),
+            None if room >= 480.0 && height >= 34.0 => (52.0_f64.max(digits + 8.0), 150.0),
+            None => ((digits + 6.0).max(if room < 200.0 { 23.0 } else { 28.0 }), (room * 0.34).min(150.0)),
         };
+        let height = if step < 20.0 { height.min(24.0) } else { height };
         let count = (((room - fold) / step) as u64).max(1);
         let latest = (needed + 1).saturating_sub(count).max(1);
         let first = sheet.view.first_column.unwrap_or(latest).min(latest).max(1);
         let (fold, count) = if first == 1 { (0.0, count.max((room / step) as u64)) } else { (fold, count) };
-        let width = step - if step > 60.0 { step / 11.0 } else { 4.0 };
-        Grid { columns: Columns { first, count, last }, left, right, fold, step, width, height }
+        Grid {
+            columns: Columns { first, count, last },
+            left,
+            right,
+            fold,
+            step,
+            width: entry_width(step),
+            height,
+            digits,
+        }
     }
 
     /// Returns the last index that has a column.
@@ -86,6 +106,22 @@ impl Grid {
 
     /// Returns true if an entry has room for its content beside its term.
     pub fn shows_content(&self) -> bool {
-        self.step >= READABLE && (self.height >= 34.0 || self.step >= 64.0)
+        self.step >= READABLE && (self.height >= 34.0 || self.width >= 40.0 + 2.0 * self.digits)
     }
+}
+
+/// Returns the width of an entry in a column.
+fn entry_width(step: f64) -> f64 {
+    match step {
+        60.0.. => step - step / 11.0,
+        20.0.. => step - 4.0,
+        _ => step - 2.0,
+    }
+}
+
+/// Returns a term that no entry exceeds.
+fn highest_term(moment: &Moment<'_>) -> Term {
+    let is_ordered = moment.has_matching_logs();
+    let terms = moment.servers.iter().map(|it| if is_ordered { it.last().term } else { it.last().term.max(it.term) });
+    terms.max().unwrap_or_default()
 }

@@ -19,7 +19,9 @@ pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
     let (strong, tint) = (Colour::Term(colour), Colour::Tint(colour));
     let is_large = area.height() >= 40.0;
     let plate = Shape::plate(area.grown(-0.75), (area.height().min(area.width()) / 5.0).min(8.0)).named("face");
-    let pen = Pen::new(strong, if is_lit && is_large { 2.0 } else { 1.3 }).pale(!is_lit);
+    // In the narrowest columns, a strong line would look like a part of the number.
+    let is_narrow = area.width() < 14.0 && area.height() > 14.0;
+    let pen = Pen::new(strong, if is_lit && is_large { 2.0 } else { 1.3 }).pale(!is_lit || is_narrow);
     match state {
         EntryState::Committed => plate.filled(if is_lit { strong } else { tint }).lined(pen),
         EntryState::Stored if is_large => plate.filled(Colour::Card).lined(pen.dashed(4.0, 5.0)),
@@ -39,16 +41,16 @@ pub fn entry(sheet: &Sheet<'_>, grid: &Grid, at: Position, caption: Text, state:
     let area = Rect::around(Point::default(), grid.width, grid.height);
     let mut marks = Vec::with_capacity(3);
     marks.push(plate(area, crate::marks::hue(at.term), state, is_lit).into());
-    let (room, small) = (grid.width - 5.0, Font::regular(sheet.view.smallest()));
+    let (room, small) = (grid.width - if grid.step < 52.0 { 2.0 } else { 5.0 }, Font::regular(sheet.view.smallest()));
     let number = |room| small.fit(at.term.0.to_string(), room);
     if !grid.shows_content() || caption.is_empty() {
-        let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(grid.width - 2.0));
+        let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(grid.width));
         marks.push(Label::new("num", Point::default(), term, small, ink).into());
     } else if grid.height >= 34.0 {
         let largest = if caption == text::NO_OP { 15.0 } else { bounded(grid.height * 0.37, 14.0, 19.0) };
         let apart = bounded(grid.height * 0.2, 8.2, 10.5);
         marks.push(content(sheet, caption, point(0.0, -apart), largest, room, ink, is_lit).into());
-        let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(room));
+        let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(grid.width));
         marks.push(Label::new("num", point(0.0, apart + 0.5), term, small, ink).into());
     } else {
         let term =
@@ -72,17 +74,19 @@ fn content(sheet: &Sheet<'_>, caption: Text, at: Point, size: f64, room: f64, in
     let words = sheet.view.say(caption);
     let mut font = Font { size, is_bold }.shrunk(&words, room - 4.0, sheet.view.smallest());
     font.is_bold &= font.width(&words) <= room;
-    Label::new("cmd", at, font.fit(words, room), font, ink)
+    Label::new("cmd", at, font.fit_pair(words, room), font, ink)
 }
 
 /// Returns an entry that falls out of its log, struck out. `left` is the end of this log.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
 pub fn replaced(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -> Option<Mark> {
     let (pitch, small) = (sheet.seating.pitch, Font::regular(sheet.view.smallest()));
     let width = (grid.right - left - 4.0).min(grid.width.max(84.0));
-    if width < 18.0 {
+    if width < small.width(&replaced.at.term.0.to_string()) + 4.0 {
         return None;
     }
-    let (room, area) = (width - 6.0, Rect::around(Point::default(), width, grid.height));
+    let (room, area) = (width - 4.0, Rect::around(Point::default(), width, grid.height));
     let plate = Shape::plate(area, 6.0).named("face").filled(Colour::FaultTint).lined(Pen::new(Colour::Fault, 1.5));
     let word = sheet.view.say(text::replaced(replaced.count));
     let has_word = grid.height >= 34.0 && small.width(&word) <= room;

@@ -12,7 +12,7 @@ use super::{Layer, Line, Sheet};
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::{ServerState, Standing};
+use crate::moment::{Counted, ServerState, Standing};
 use crate::seating::Island;
 use crate::text;
 
@@ -80,26 +80,46 @@ fn worth_counting<'s>(
 /// The copies of an entry.
 struct Count {
     caption: Text,
-    copies: Tally,
+    copies: Counted,
     standing: Standing,
 }
 
-fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count) {
-    let (view, x, size) = (sheet.view, grid.middle(at.index.0), sheet.view.smallest());
-    let word = |name, words, font: Font, colour| Label::new(name, Point::default(), words, font, colour);
-    let mut line = Line::default();
-    let caption = Font::bold(size).fit(view.say(count.caption), 64.0);
-    line.add_text(0.0, word("cmd", caption, Font::bold(size), Colour::of(at.term)));
-    if count.copies.of <= MOST_PIPS {
-        let step = PIP.min(66.0 / count.copies.of as f64);
-        let centre = line.make_room(4.0, glyphs::pips_width(count.copies, step));
-        glyphs::add_pips(&mut line.marks, centre, count.copies, step, Colour::of(at.term));
-    } else {
-        line.add_text(6.0, word("copies", view.say(text::tally(count.copies)), Font::regular(size), Colour::Ink));
+/// Adds the copies in one set of voters to a line: as pips, or in words if they are many.
+fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tally, colour: Colour) {
+    let font = Font::regular(sheet.view.smallest());
+    if !set.is_empty() {
+        line.add_text(7.0, Label::new("set", Point::default(), sheet.view.say(set), font, Colour::Soft));
     }
+    if copies.of <= MOST_PIPS {
+        let step = PIP.min(66.0 / copies.of as f64);
+        let centre = line.make_room(4.0, glyphs::pips_width(copies, step));
+        glyphs::add_pips(&mut line.marks, centre, copies, step, colour);
+    } else {
+        line.add_text(
+            6.0,
+            Label::new("copies", Point::default(), sheet.view.say(text::tally(copies)), font, Colour::Ink),
+        );
+    }
+}
+
+fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count) {
+    let (view, x, font) = (sheet.view, grid.middle(at.index.0), Font::bold(sheet.view.smallest()));
+    let (mut line, colour) = (Line::default(), Colour::of(at.term));
+    // The band under the column also names the entry.
+    if count.copies.old.is_none() || sheet.seating.width >= 600.0 {
+        line.add_text(
+            0.0,
+            Label::new("cmd", Point::default(), font.fit_pair(view.say(count.caption), 76.0), font, colour),
+        );
+    }
+    if let Some(old) = count.copies.old {
+        add_copies(&mut line, sheet, text::OLD, old, colour);
+    }
+    add_copies(&mut line, sheet, count.copies.old.map_or("", |_| text::NEW), count.copies.voters, colour);
     let standing = view.say(text::standing(count.standing, count.copies));
-    let standing = word("standing", standing, Font::bold(size), Colour::Ink);
-    let is_in_column = grid.step >= 120.0 && island.foot > 40.0 && line.width <= grid.step;
+    let standing = Label::new("standing", Point::default(), standing, font, Colour::Ink);
+    let is_in_column =
+        grid.step >= 120.0 && island.foot > 40.0 && line.width.max(font.width(&standing.words)) <= grid.step;
     let (left, y) = if is_in_column {
         line.marks.push(Label { at: point(line.width / 2.0, 21.0), ..standing }.into());
         (x - line.width / 2.0, island.rows_bottom + 10.0)
@@ -136,8 +156,11 @@ pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Some(island) = seating.islands.iter().max_by_key(copies).filter(|island| copies(island) > 0) else { return };
     let (y, margin) = (island.rows_bottom + 5.0, (grid.step - grid.width) / 2.0);
     let (left, mut right) = (grid.left + margin, grid.edge(last.0) - margin);
-    // A count in the last column says the same.
-    if grid.shows(last.0) && !sheet.is_free(Rect::around(point(grid.middle(last.0), y), 2.0, 2.0)) {
+    // A count of the last entry in its column says the same.
+    let counted = Subject::Count(Position { term: entry.term, index: last });
+    let is_counted =
+        |mark: &Mark| matches!(mark, Mark::Group(it) if it.subject == counted && (it.at.y - y).abs() < 6.0);
+    if sheet.layers[Layer::Facts as usize].iter().any(is_counted) {
         right = grid.edge(last.0 - 1) - margin;
     }
     if right <= left || !sheet.is_free(Rect::new(left, y - 1.0, right - 8.0, y)) {

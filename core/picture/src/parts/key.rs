@@ -35,7 +35,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>) {
     for (sign, choices) in items(sheet, grid) {
         let (gap, wide) = (if line.width > 0.0 { 16.0 } else { 0.0 }, sign.width());
         let area =
-            |words: &String| Rect::new(14.0, y - 7.0, 19.0 + line.width + gap + wide + font.width(words), y + 7.0);
+            |words: &String| Rect::new(14.0, y - 8.0, 19.0 + line.width + gap + wide + font.width(words), y + 8.0);
         let Some(words) = choices.map(|words| sheet.view.say(words)).into_iter().find(|it| sheet.is_free(area(it)))
         else {
             continue;

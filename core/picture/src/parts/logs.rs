@@ -14,11 +14,14 @@ use super::{Layer, Sheet, entries};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
-use crate::moment::ServerState;
+use crate::moment::{Moment, ServerState};
 use crate::text;
 
 /// The greatest number of stripes in the folded part of a log.
 const MOST_STRIPES: usize = 10;
+
+/// The greatest number of folded entries whose terms are read one by one, in a log whose terms can decrease.
+const SCANNED: u64 = 256;
 
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let (moment, seating) = (sheet.moment, sheet.seating);
@@ -32,45 +35,43 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     }
 }
 
+/// Writes the notes and indexes above the columns, as far as they have room.
 fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
     let (view, font, columns) = (sheet.view, Font::regular(sheet.view.smallest()), grid.columns);
     let y = sheet.seating.islands.first().map_or(0.0, |island| island.rows_top) - 12.0;
-    let mut headings = Vec::new();
-    let mut add = |name, x, words: String| headings.push(Label::new(name, point(x, y), words, font, Colour::Soft));
-    if columns.last == 0 && sheet.moment.servers.iter().any(|server| server.log.is_some()) {
-        let words = font.fit(view.say(text::EMPTY_LOG), grid.right - grid.left);
-        add("", grid.left + font.width(&words) / 2.0, words);
-    }
-    let last = columns.last.min(grid.last_shown());
-    let heading = |index: u64| {
-        let note = view.column_notes.iter().find(|(noted, _)| *noted == index);
-        match note {
-            Some((_, note)) if grid.step >= 88.0 => alloc::format!("{index}: {note}"),
-            Some((_, note)) => note.clone(),
-            None if index == 1 && grid.step >= 52.0 => view.say(text::entry(1)),
-            None => index.to_string(),
+    let is_empty = columns.last == 0 && sheet.moment.servers.iter().any(|server| server.log.is_some());
+    let (mut headings, known) = (Vec::new(), sheet.taken.len());
+    let mut add = |name, x, anchor, words: String| {
+        let label = Label::new(name, point(x, y), words, font, Colour::Soft).anchored(anchor);
+        let area = label.area();
+        if sheet.is_free(area) {
+            sheet.taken.push(Rect { left: area.left - 3.0, right: area.right + 3.0, ..area });
+            headings.push(Mark::from(label));
         }
     };
+    if is_empty {
+        add("", grid.left, Anchor::Start, view.say(text::EMPTY_LOG));
+    }
+    let last = columns.last.min(grid.last_shown());
+    for (index, note) in view.column_notes.iter().filter(|(index, _)| (columns.first..=last).contains(index)) {
+        let words = if grid.step >= 88.0 { alloc::format!("{index}: {note}") } else { note.clone() };
+        add("col", grid.middle(*index), Anchor::Middle, font.fit(words, (grid.step - 4.0).max(60.0)));
+    }
     // Long numbers stand above every second or third column.
-    let widest = (columns.first..=last).map(|index| font.width(&heading(index))).fold(0.0, f64::max);
-    let every =
-        if columns.first == 1 && view.column_notes.is_empty() { 1 } else { ((widest + 3.0) / grid.step) as u64 + 1 };
-    let mut free = grid.left + grid.fold;
+    let every = ((font.width(&last.to_string()) + 3.0) / grid.step) as u64 + 1;
     for index in (columns.first..=last).filter(|index| (index - columns.first).is_multiple_of(every)) {
-        let words = heading(index);
-        let half = font.width(&words) / 2.0;
-        if grid.middle(index) + half <= sheet.seating.width - 2.0 {
-            free = free.min(grid.middle(index) - half);
-            add("col", grid.middle(index), words);
-        }
+        let words = if index == 1 && grid.step >= 52.0 { view.say(text::entry(1)) } else { index.to_string() };
+        add("col", grid.middle(index), Anchor::Middle, words);
     }
-    let folded = [view.say(text::entries(1, columns.first - 1)), text::range(1, columns.first - 1)];
-    if let Some(words) = folded.into_iter().find(|words| grid.fold > 0.0 && grid.left + font.width(words) + 6.0 <= free)
-    {
-        add("", grid.left + font.width(&words) / 2.0, words);
+    if grid.fold > 0.0 {
+        add("", grid.left, Anchor::Start, view.say(text::entries(1, columns.first - 1)));
+        add("", grid.left, Anchor::Start, text::range(1, columns.first - 1));
     }
-    sheet.taken.push(Rect::new(grid.left - 4.0, y - 8.0, grid.right, y + 8.0));
-    sheet.add(Layer::Facts, Group::part("headings", headings.into_iter().map(Mark::from).collect()).into());
+    sheet.taken.truncate(known);
+    let left = headings.iter().filter_map(|mark| if let Mark::Label(it) = mark { Some(it.area().left) } else { None });
+    let left = left.fold(grid.left, f64::min) - 4.0;
+    sheet.taken.push(Rect::new(left, y - 8.0, sheet.seating.width, y + 8.0));
+    sheet.add(Layer::Facts, Group::part("headings", headings).into());
 }
 
 /// Returns the marks of a log, whose middle line is at the height 0.
@@ -84,8 +85,8 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
         None => Some(Text::from(text::NO_LOG)),
         Some(_) => (last > 0 && last + 1 < grid.columns.first).then(|| text::ends_at(last)),
     };
-    if let Some(words) = words.filter(|_| server.replaced.is_none()) {
-        let words = font.fit(sheet.view.say(words), grid.right - end - 8.0);
+    let words = words.filter(|_| server.replaced.is_none()).map(|words| sheet.view.say(words));
+    if let Some(words) = words.filter(|words| end + 8.0 + font.width(words) <= grid.right) {
         let label = Label::new("end", point(end + 8.0, 0.0), words, font, Colour::Soft).anchored(Anchor::Start);
         end = label.area().right;
         signs.push(label.into());
@@ -98,20 +99,25 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
         let guide = Shape::path(path(&[("M", (end + 6.0).min(grid.right)), (" 0H", grid.right)], ""));
         signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
     }
-    signs.extend(progress(sheet, grid, server));
+    if sheet.view.has_progress {
+        signs.extend(progress(sheet, grid, server));
+    }
+    let folded = server.log.filter(|log| grid.columns.first > 1 || log.base().index > Index(0));
     Vec::from([
         hit.into(),
-        Group::part("fold", server.log.map(|log| fold(sheet, grid, server, log)).unwrap_or_default()).into(),
+        Group::part("fold", folded.map(|log| fold(sheet, grid, server, log)).unwrap_or_default()).into(),
         Group::part("cells", cells(sheet, grid, server)).into(),
         Group::part("signs-of-log", signs).into(),
     ])
 }
 
-fn state(server: &ServerState<'_>, index: Index, term: Term) -> EntryState {
+fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
     match () {
-        () if term == Term(0) || index > server.durable.max(server.commit) => EntryState::Unsaved,
-        () if index <= server.commit => EntryState::Committed,
-        () => EntryState::Stored,
+        // A hole of Multi-Paxos.
+        () if server.entry(index).is_some_and(|entry| entry.term == Term(0)) => EntryState::Unsaved,
+        () if index <= server.commit.0 => EntryState::Committed,
+        () if index <= server.durable.0 => EntryState::Stored,
+        () => EntryState::Unsaved,
     }
 }
 
@@ -126,12 +132,14 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> 
             [] => at.index >= server.commit && server.condition != Condition::Down,
             mentions => mentions.iter().any(|mention| mention.names_entry(at, &caption)),
         };
-        Some(entries::entry(sheet, grid, at, caption, state(server, at.index, at.term), is_lit).into())
+        Some(entries::entry(sheet, grid, at, caption, state_at(server, index), is_lit).into())
     };
     (grid.columns.first..=grid.last_shown()).filter_map(cell).collect()
 }
 
 /// Returns the snapshot of a log, and its folded entries as one stripe for each term.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
 fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> Vec<Mark> {
     let (view, font, base) = (sheet.view, Font::regular(sheet.view.smallest()), log.base());
     let half = if grid.fold > 0.0 { (grid.height / 2.0).min(11.0) } else { grid.height / 2.0 };
@@ -155,14 +163,10 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         marks.push(Group::new(subject, Point::default(), block).into());
     }
     let (mut after, end) = (base.index.0, log.last_index().0.min(grid.columns.first - 1));
-    let is_ordered =
-        sheet.moment.protocol == Protocol::Raft && sheet.moment.history.is_none_or(|it| it.violations().is_empty());
     while after < end {
-        let limit = if after < server.commit.0 { end.min(server.commit.0) } else { end };
-        let term = log.term(Index(after + 1)).filter(|_| is_ordered && marks.len() < MOST_STRIPES);
-        let last = term.map_or(limit, |term| last_of_term(log, term, after + 1, limit));
+        let (last, term) = stripe(sheet.moment, server, after + 1, end, marks.len() < MOST_STRIPES);
         let (area, colour) = (area(after, last), term.map_or(0, hue));
-        marks.push(entries::plate(area, colour, state(server, Index(last), Term(1)), false).into());
+        marks.push(entries::plate(area, colour, state_at(server, last), false).into());
         if let Some(term) = term {
             let words = entries::term_words(sheet, term, area.width() - 5.0).unwrap_or_default();
             marks.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
@@ -170,6 +174,30 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         after = last;
     }
     marks
+}
+
+/// Returns the last index of the stripe that starts at an index, and its term. Its entries have one state, and a stripe
+/// without a term is grey.
+fn stripe(moment: &Moment<'_>, server: &ServerState<'_>, first: u64, end: u64, has_term: bool) -> (u64, Option<Term>) {
+    let state = state_at(server, first);
+    let limit = match state {
+        EntryState::Committed => end.min(server.commit.0),
+        EntryState::Stored => end.min(server.durable.0),
+        _ => end,
+    };
+    let term_at = |index| server.entry(index).map(|entry| entry.term);
+    let is_ordered = moment.has_matching_logs();
+    let term = term_at(first).filter(|term| has_term && *term > Term(0) && (is_ordered || limit - first < SCANNED));
+    let last = match (term, server.log) {
+        (Some(term), Some(log)) if is_ordered => last_of_term(log, term, first, limit),
+        // Only Multi-Paxos has holes, and only after the committed entries.
+        (None, _) if moment.protocol == Protocol::Raft || state == EntryState::Committed => limit,
+        _ => {
+            let differs = |index: &u64| state_at(server, *index) != state || term.is_some() && term_at(*index) != term;
+            (first..=limit).find(differs).map_or(limit, |index| index - 1)
+        }
+    };
+    (last, term)
 }
 
 /// Returns the last index in a range that has the term of its first one. The terms of the log must not decrease.
@@ -183,8 +211,10 @@ fn last_of_term(log: &Log, term: Term, mut first: u64, mut last: u64) -> u64 {
 
 /// Returns what the leader believes about a log, in the leader's colour: a bracket after `matchIndex`, and an arrowhead
 /// before `nextIndex`.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
 fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<Mark> {
-    let (next, matched) = server.progress.filter(|_| sheet.view.has_progress)?;
+    let (next, matched) = server.progress?;
     let mut path = String::new();
     if grid.shows(matched.0) {
         trace_match(&mut path, point(grid.edge(matched.0), 0.0), grid.height / 2.0);

@@ -7,13 +7,13 @@ use raft_core::Position;
 use raft_sim_engine::world::network::Place;
 
 use super::capsules::{Capsule, Detail, Token, TokenPaths};
+use super::ways::Way;
 use super::{Layer, Sheet, glyphs};
-use crate::geometry::{Curve, Point, Rect, bounded, mix, point};
+use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
 use crate::mentions::Mention;
 use crate::moment::{Load, MessageState};
-use crate::seating::WALL;
 use crate::text;
 
 /// The number of messages above which single ones cannot be followed, so that they have no words and no trails.
@@ -21,9 +21,6 @@ const CROWD: usize = 48;
 
 /// The number of messages above which only one of those at the same place is drawn.
 const OVERLAPPING: usize = 400;
-
-/// The share of its curve at which a message is lost, unless a wall stops it.
-const LOST_AT: f64 = 0.6;
 
 /// The width of a lane below which messages have no names.
 const NAMED_LANE: f64 = 130.0;
@@ -89,66 +86,49 @@ struct Traffic {
 
 impl Traffic {
     fn add(&mut self, sheet: &mut Sheet<'_>, message: &MessageState<'_>) -> Option<Rect> {
-        let mut route = sheet.seating.route(message.from, message.to, message.is_reply())?;
-        if message.is_lost {
-            route = route.split(wall(sheet, message).map_or(LOST_AT, |y| route.share_at_height(y))).0;
-        }
+        let mut way = Way::of(sheet, message)?;
         let is_lit = is_lit(sheet, message);
         let colour = if is_lit { Colour::of(message.term) } else { Colour::Edge };
-        let mut share = message.share;
-        let capsule = if self.is_crowd { None } else { self.add_capsule(sheet, message, route, &mut share, is_lit) };
-        let area = match capsule {
-            Some(area) => area,
-            None => self.add_token(sheet, message, route, &mut share, colour)?,
-        };
         if self.is_crowd {
-            return Some(area);
+            return Some(self.add_token(sheet, message, &mut way, colour));
         }
-        self.add_trail(route, share, (colour, message.is_routine || !is_lit), !message.is_lost);
-        let end = Rect::around(route.at(1.0), 18.0, 18.0);
-        if message.is_lost && !sheet.solid.iter().any(|solid| solid.overlaps(end)) {
+        let capsule = self.add_capsule(sheet, message, &mut way, is_lit);
+        let area = capsule.unwrap_or_else(|| self.add_token(sheet, message, &mut way, colour));
+        self.add_trail(way, (colour, message.is_routine || !is_lit), !message.is_lost);
+        let end = Rect::around(way.curve.at(1.0), 18.0, 18.0);
+        if message.is_lost && !sheet.covers_solid(end) {
             glyphs::add_fault(&mut self.signs, end.centre());
         }
         if message.is_held {
             self.signs.push(around(area, "held", Pen::new(Colour::Ink, 1.4).dashed(2.5, 3.5)));
         }
+        if capsule.is_some() || message.is_held {
+            sheet.taken.push(area);
+        }
         Some(area)
     }
 
-    /// Adds the largest capsule that finds free room near the message's place.
+    /// Adds the largest capsule that has free room at the message's place.
     fn add_capsule(
         &mut self,
-        sheet: &mut Sheet<'_>,
+        sheet: &Sheet<'_>,
         message: &MessageState<'_>,
-        route: Curve,
-        share: &mut f64,
+        way: &mut Way,
         is_lit: bool,
     ) -> Option<Rect> {
-        let is_ring = sheet.seating.ring > 0.5;
         let is_first = !self.named.contains(&(message.from, message.kind));
         let has_name = self.has_names
             && match message.is_routine {
                 true => {
                     is_first && !message.is_reply() && sheet.view.mentions.iter().any(|it| it.names_message(message))
                 }
-                false => is_lit && (is_ring || is_first),
+                false => is_lit && (sheet.seating.ring > 0.5 || is_first),
             };
         let details = [(Detail::Name, has_name), (Detail::Load, self.has_names), (Detail::Brief, true)];
         let colour = if is_lit { Colour::of(message.term) } else { Colour::Soft };
         for (detail, _) in details.into_iter().filter(|(_, is_allowed)| *is_allowed) {
             let Some(capsule) = Capsule::of(sheet, message, detail, colour) else { continue };
-            let place = |share: f64| {
-                let at = route.at(share);
-                // In rows, a capsule grows to the left, where no server is.
-                let server = sheet.seating.servers.first().map_or(f64::MAX, |seat| sheet.seating.body(seat).left);
-                let right = if is_ring { sheet.seating.width } else { server } - 3.0;
-                let x = bounded(at.x, 3.0 + capsule.width / 2.0, right - capsule.width / 2.0);
-                Rect::around(point(x, at.y), capsule.width, capsule.height)
-            };
-            let Some(free) = shares(message, *share).find(|share| sheet.is_free(place(*share))) else { continue };
-            let area = place(free);
-            *share = free;
-            sheet.taken.push(area);
+            let Some(area) = way.free_area(sheet, point(capsule.width, capsule.height)) else { continue };
             let at = point(area.left, area.centre().y);
             self.capsules.push(Group::new(Subject::Message(message.id), at, capsule.marks).into());
             if detail == Detail::Name {
@@ -159,41 +139,27 @@ impl Traffic {
         None
     }
 
-    fn add_token(
-        &mut self,
-        sheet: &Sheet<'_>,
-        message: &MessageState<'_>,
-        route: Curve,
-        share: &mut f64,
-        colour: Colour,
-    ) -> Option<Rect> {
+    fn add_token(&mut self, sheet: &Sheet<'_>, message: &MessageState<'_>, way: &mut Way, colour: Colour) -> Rect {
         let token = Token::of(message, self.is_crowd);
-        let place = |share: f64| Rect::around(route.at(share), token.diameter(), token.diameter());
-        let is_in_lane = sheet.seating.ring == 0.0 && message.from.server().and(message.to.server()).is_some();
-        let area = if is_in_lane && self.is_crowd && token.diameter() <= 10.0 {
-            // The lane has no servers, and its curves end a dot's radius before them.
-            place(*share)
-        } else {
-            let is_clear = |area: Rect| !sheet.solid.iter().any(|solid| solid.overlaps(area));
-            let is_alone = |area: Rect| !message.is_held || self.is_crowd || sheet.is_free(area);
-            let found = shares(message, *share).find(|share| is_clear(place(*share)) && is_alone(place(*share)));
-            *share = found.unwrap_or(*share);
-            if found.is_some() { place(*share) } else { beside_solids(sheet, place(*share))? }
-        };
-        if sheet.moment.messages.len() <= OVERLAPPING || self.is_first_at(area.centre(), sheet.seating.width) {
+        let size = point(token.diameter(), token.diameter());
+        let alone = if message.is_held && !self.is_crowd { way.free_area(sheet, size) } else { None };
+        let at = alone.map_or_else(|| way.place(sheet, size.x / 2.0), Rect::centre);
+        if sheet.moment.messages.len() <= OVERLAPPING || self.is_first_at(at, sheet.seating.width) {
             let known = self.tokens.iter().position(|paths| (paths.token, paths.colour) == (token, colour));
             let n = known.unwrap_or_else(|| {
                 self.tokens.push(TokenPaths::new(token, colour));
                 self.tokens.len() - 1
             });
-            self.tokens[n].add(area.centre());
+            self.tokens[n].add(at);
         }
-        Some(area)
+        Rect::around(at, size.x, size.y)
     }
 
-    /// Returns true for the first token in a square of 3 px.
+    /// Returns true for the first token in a square of 2 px.
+    // Apart from its caller: a first visit of the page does not load this code.
+    #[inline(never)]
     fn is_first_at(&mut self, at: Point, width: f64) -> bool {
-        let square = (at.y / 3.0) as usize * (width / 3.0) as usize + (at.x / 3.0) as usize;
+        let square = (at.y / 2.0) as usize * (width / 2.0) as usize + (at.x / 2.0) as usize;
         let (word, bit) = (square / 64, 1 << (square % 64));
         self.squares.resize(self.squares.len().max(word + 1), 0);
         let is_first = self.squares[word] & bit == 0;
@@ -201,20 +167,20 @@ impl Traffic {
         is_first
     }
 
-    fn add_trail(&mut self, route: Curve, share: f64, style: (Colour, bool), has_tip: bool) {
+    fn add_trail(&mut self, way: Way, style: (Colour, bool), has_tip: bool) {
         let n = self.trails.iter().position(|(known, ..)| *known == style).unwrap_or_else(|| {
             self.trails.push((style, String::new(), String::new()));
             self.trails.len() - 1
         });
         let (_, behind, ahead) = &mut self.trails[n];
         // Of a routine message, only the thin line is drawn.
-        let (passed, rest) = route.split(if style.1 { 0.0 } else { share });
+        let (passed, rest) = way.curve.split(if style.1 { 0.0 } else { way.share });
         if !style.1 {
             passed.trace(behind);
         }
         rest.trace(ahead);
         if has_tip {
-            route.trace_tip(ahead);
+            way.curve.trace_tip(ahead);
         }
     }
 
@@ -232,32 +198,6 @@ impl Traffic {
             sheet.layers[Layer::Messages as usize].insert(n, Group::part("", marks).into());
         }
     }
-}
-
-/// Returns the shares of its curve at which a message can stand, the best one first. It steps away from the server at
-/// either end, and a held message also from other ones.
-fn shares(message: &MessageState<'_>, share: f64) -> impl Iterator<Item = f64> {
-    let (steps, target) = if message.is_held { (12_u8, 0.8) } else { (8, 0.5) };
-    let reach = if message.is_held { 1.0 } else { (0.24 / (share - target).abs().max(0.01)).min(1.0) };
-    (0..=steps).map(move |step| mix(share, target, reach * f64::from(step) / f64::from(steps)))
-}
-
-/// Returns the nearest place beside the server or client that an area covers.
-fn beside_solids(sheet: &Sheet<'_>, area: Rect) -> Option<Rect> {
-    let Some(solid) = sheet.solid.iter().find(|solid| solid.overlaps(area)) else { return Some(area) };
-    let (up, down) = (point(0.0, solid.top - area.bottom), point(0.0, solid.bottom - area.top));
-    let (left, right) = (point(solid.left - area.right, 0.0), point(solid.right - area.left, 0.0));
-    let is_clear = |by: &Point| !sheet.solid.iter().any(|solid| solid.overlaps(area.moved(*by).grown(-0.1)));
-    let nearest = [up, down, left, right].into_iter().filter(is_clear).min_by_key(|by| (by.x + by.y).abs() as u32)?;
-    Some(area.moved(nearest))
-}
-
-/// Returns the height of the first wall on a message's way.
-fn wall(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<f64> {
-    let island = |place: Place| Some(sheet.seating.seat(place.server()?)?.island);
-    let (from, to) = (island(message.from)?, island(message.to)?);
-    let own = sheet.seating.islands.get(from).filter(|_| from != to)?;
-    Some(if from < to { own.bottom + WALL / 2.0 } else { own.top - WALL / 2.0 })
 }
 
 /// Returns true if the sentence names a message, an entry in it, or one of its ends.

@@ -10,6 +10,7 @@ mod facts;
 mod network;
 mod key;
 mod messages;
+mod ways;
 mod capsules;
 mod glyphs;
 
@@ -96,10 +97,17 @@ struct Sheet<'s> {
     /// The things that a sentence names; empty if the picture shows none of them.
     mentions: &'s [Mention],
     /// The areas of servers, their words and clients, which no message may cover.
-    solid: Vec<Rect>,
+    solid: Vec<Solid>,
     /// The areas of other texts, which no further text may cover.
     taken: Vec<Rect>,
     layers: [Vec<Mark>; Layer::ALL.len()],
+}
+
+/// An area that no message may cover.
+struct Solid {
+    area: Rect,
+    /// The radius of its corners.
+    corner: f64,
 }
 
 impl<'s> Sheet<'s> {
@@ -130,7 +138,12 @@ impl<'s> Sheet<'s> {
     /// Returns true if an area is inside the picture, and covers no text.
     fn is_free(&self, area: Rect) -> bool {
         Rect::new(2.0, 1.0, self.seating.width - 2.0, self.seating.height - 1.0).contains(area)
-            && !self.solid.iter().chain(&self.taken).any(|other| other.overlaps(area))
+            && !self.covers_solid(area)
+            && !self.taken.iter().any(|other| other.overlaps(area))
+    }
+
+    fn covers_solid(&self, area: Rect) -> bool {
+        self.solid.iter().any(|solid| solid.area.overlaps(area))
     }
 
     /// Takes an area if it is free.

@@ -4,16 +4,17 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{RuleSet, Rules, ServerId, Tally};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
 use super::{Layer, Sheet, glyphs};
 use crate::geometry::{Curve, Point, Rect, draw, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
-use crate::seating::WALL;
+use crate::moment::{Counted, Moment};
+use crate::seating::{Island, WALL};
 use crate::text;
 
 /// The greatest number of cut links that have a name.
@@ -78,25 +79,15 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
 /// Writes under each island how many of the voters run in it.
 pub fn draw_majorities(sheet: &mut Sheet<'_>) {
     let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
-    let Some(members) = moment.members.filter(|_| seating.islands.len() > 1) else { return };
-    for island in &seating.islands {
+    for island in seating.islands.iter().filter(|_| seating.islands.len() > 1) {
         let Some(first) = island.servers.first().and_then(|id| seating.seat(*id)) else { continue };
-        let runs = |id: &&ServerId| {
-            island.servers.contains(id) && moment.server(**id).is_some_and(|server| server.condition == Condition::Up)
-        };
-        let count = |voters: &[ServerId]| {
-            let (have, need) = (voters.iter().filter(runs).count(), Rules::PAPER.majority(voters.len()));
-            Tally { have, need, of: voters.len(), agreed: have >= need }
-        };
-        // In joint consensus, the set that lacks a majority decides.
-        let old = Some(count(&members.outgoing)).filter(|old| old.of > 0 && !old.agreed);
-        let count = old.unwrap_or_else(|| count(&members.voters));
+        let Some(count) = running_voters(moment, island) else { continue };
         let is_large = island.foot > 40.0 && seating.word_size >= 15.0;
         let font = Font::bold(if is_large { 17.0 } else { view.smallest() });
         let under = if seating.ring > 0.5 { 14.0 } else { first.at.x - seating.half.x };
         let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(14.0) };
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
-        let choices = [text::majority(count), text::tally(count)].into_iter().flat_map(|words: Text| {
+        let choices = text::majority(count).into_iter().flat_map(|words: Text| {
             let words = view.say(words);
             let before_logs = (seating.logs.0 - 8.0 - font.width(&words)).min(under).max(10.0);
             [before_logs, 10.0]
@@ -107,6 +98,18 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
             sheet.add(Layer::Ground, group.into());
         }
     }
+}
+
+/// Counts the running voters of an island. Only a server with its latest log can win there, so the configuration of
+/// this server counts, and not that of a leader behind a wall.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
+fn running_voters(moment: &Moment<'_>, island: &Island) -> Option<Counted> {
+    let servers = island.servers.iter().filter_map(|id| moment.server(*id));
+    let knowing = servers.filter(|server| server.members.is_some_and(|members| !members.voters.is_empty()));
+    let members = knowing.max_by_key(|server| server.last()).map_or(moment.members, |server| server.members)?;
+    let runs = |id| island.servers.contains(&id) && moment.server(id).is_some_and(|it| it.condition == Condition::Up);
+    Some(Counted::of(members, &RuleTable::PAPER, &runs))
 }
 
 pub fn draw_links(sheet: &mut Sheet<'_>) {
@@ -138,8 +141,10 @@ fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {
 }
 
 /// Draws a cut link as two loose ends with a cross between them. If only one direction is cut, it has an arrowhead.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
 fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>) {
-    let is_clear = |share: &f64| !sheet.solid.iter().any(|it| it.overlaps(Rect::around(route.at(*share), 18.0, 18.0)));
+    let is_clear = |share: &f64| !sheet.covers_solid(Rect::around(route.at(*share), 18.0, 18.0));
     let share = [0.5, 0.38, 0.62, 0.26, 0.74].into_iter().find(is_clear);
     let middle = share.unwrap_or(0.5);
     let ends = traced(&mut [route.split(middle - 0.07).0, route.split(middle + 0.07).1].into_iter());
@@ -155,10 +160,19 @@ fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>)
     }
     sheet.add(Layer::Links, Group::part("", marks).into());
     if let Some(name) = name {
-        let (words, font) = (sheet.view.say(name), Font::regular(sheet.view.smallest()));
-        let label =
-            |x, anchor| Label::new("cut-name", at.plus(x, 0.0), words.clone(), font, Colour::Fault).anchored(anchor);
-        let _ = sheet.offer(Layer::Messages, label(-13.0, Anchor::End))
-            || sheet.seating.ring > 0.0 && sheet.offer(Layer::Messages, label(13.0, Anchor::Start));
+        name_cut(sheet, route, middle, name);
     }
+}
+
+/// Writes the name of a cut link beside its cross, on a plate that keeps the curves of messages away from the words.
+fn name_cut(sheet: &mut Sheet<'_>, route: Curve, share: f64, name: Text) {
+    let (words, font) = (sheet.view.say(name), Font::regular(sheet.view.smallest()));
+    let (at, width) = (route.at(share), font.width(&words) + 8.0);
+    let aside = width / 2.0 + 11.0;
+    let places = [at.plus(-aside, 0.0), at.plus(aside, 0.0), at.plus(0.0, -20.0), at.plus(0.0, 20.0)];
+    let mut areas =
+        places.into_iter().take(if sheet.seating.ring > 0.0 { 4 } else { 1 }).map(|it| Rect::around(it, width, 18.0));
+    let Some(area) = areas.find(|area| sheet.claim(*area)) else { return };
+    sheet.add(Layer::Messages, Shape::plate(area, 6.0).filled(Colour::FaultTint).into());
+    sheet.add(Layer::Messages, Label::new("cut-name", area.centre(), words, font, Colour::Fault).into());
 }

@@ -8,12 +8,12 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
 use super::glyphs::{self, CROWN, Glyph, LARGE_NO, MOST_PIPS, NO, PAUSE};
-use super::{Layer, Sheet};
+use super::{Layer, Sheet, Solid, entries};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::ServerState;
-use crate::seating::Seat;
+use crate::seating::{Seat, TERM_COLUMN};
 use crate::text;
 
 pub fn draw(sheet: &mut Sheet<'_>) {
@@ -23,7 +23,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let place = server.members.or(moment.members).and_then(|members| text::seat(server.id, members));
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
         add_name_and_value(&mut marks, sheet, server, is_lit);
-        sheet.solid.push(seating.body(seat));
+        sheet.solid.push(Solid { area: seating.body(seat), corner: seating.half.y });
         // A pointer reaches the server on its words, too.
         let reach = seating.half.x + seating.word_gap() + seating.words.x * 0.6;
         marks.insert(
@@ -94,7 +94,10 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
     let (left, name_width) = (-half.x + 9.0, font.width(&name));
     let (name_at, value_at, room) = match (is_round, has_value) {
         (_, false) => (Point::default(), Point::default(), 0.0),
-        (true, true) => (point(0.0, -half.y * 0.38), point(0.0, half.y * 0.24), half.x * 1.72 - 3.0),
+        (true, true) => {
+            let (below, apart) = (half.y * 0.24, (half.y * 0.62).max((name_size + value_size) * 0.6));
+            (point(0.0, below - apart), point(0.0, below), half.x * 1.72 - 3.0)
+        }
         (false, true) => {
             let room = 2.0 * half.x - 18.0 - name_width;
             (point(left + name_width / 2.0, 0.0), point(half.x - 6.0 - room / 2.0, 0.0), room)
@@ -105,11 +108,13 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         let cross = if is_round { LARGE_NO } else { NO };
         marks.push(cross.lined(value_at.plus(0.0, if is_round { 2.0 } else { 0.0 }), Colour::Fault, 2.6));
     } else if has_value {
-        let (value, is_set) = values(sheet, server, &|text| Font::regular(smallest).width(text) <= room);
+        // Other keys never make the value in a disc small.
+        let least = Font::regular(value_size.min(16.0));
+        let (value, is_set) = values(sheet, server, &|text| least.width(text) <= room);
         let font = Font { size: if is_set { value_size } else { value_size.min(16.0) }, is_bold: is_set && is_round };
         let mut font = font.shrunk(&value, room, smallest);
         font.is_bold &= font.width(&value) <= room;
-        marks.push(Label::new("value", value_at, font.fit(value, room), font, ink).into());
+        marks.push(Label::new("value", value_at, font.fit_pair(value, room), font, ink).into());
     }
 }
 
@@ -120,10 +125,10 @@ fn values(sheet: &Sheet<'_>, server: &ServerState<'_>, fits: &dyn Fn(&str) -> bo
     let value = store.and_then(|store| store.value(key));
     let mut shown = sheet.view.say(text::value(key, value));
     let mut others = store.into_iter().flat_map(|store| store.iter()).filter(|(other, _)| *other != key);
-    if let Some((other, its)) = others.next() {
+    if let Some((other, its)) = others.next().filter(|_| value.is_some()) {
         let pair = if other < key { [other, "=", its, " ", &shown] } else { [&shown, " ", other, "=", its] };
         let longer = [pair.concat(), [&shown, " …"].concat()];
-        let skipped = usize::from(others.next().is_some() || value.is_none());
+        let skipped = usize::from(others.next().is_some());
         shown = longer.into_iter().skip(skipped).find(|text| fits(text)).unwrap_or(shown);
     }
     (shown, value.is_some())
@@ -158,7 +163,11 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
     let note = view.server_notes.iter().find(|(id, _)| *id == server.id).map(|(_, note)| note.clone());
     let votes = server.votes.map(|votes| match votes.of {
         ..=MOST_PIPS => Words::Votes(votes, Colour::of(server.term)),
-        _ => plain("votes", view.say(text::tally(votes)), Colour::Ink),
+        _ => {
+            let words =
+                Some(view.say(text::tally(votes))).filter(|it| Font::regular(view.smallest()).width(it) <= 60.0);
+            plain("votes", words.unwrap_or_else(|| alloc::format!("{}/{}", votes.have, votes.of)), Colour::Ink)
+        }
     });
     let more = [
         note.map(|note| plain("note", note, Colour::Ink)),
@@ -166,14 +175,16 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
         place.map(|place| plain("seat", view.say(place), Colour::Ink)),
         server.pace.clone().map(|pace| plain("pace", view.say(Text::verbatim(pace)), Colour::Fault)),
     ];
-    let mut lines = Vec::from([role, plain("term", view.say(text::term(server.term)), colour)]);
+    let room = if sheet.seating.has_one_line() { TERM_COLUMN - 3.0 } else { sheet.seating.words.x };
+    let term = entries::term_words(sheet, server.term, room).unwrap_or_else(|| server.term.0.to_string());
+    let mut lines = Vec::from([role, plain("term", term, colour)]);
     lines.extend(more.into_iter().flatten());
     let room = ((sheet.seating.words.y / line_height(sheet)) as usize).max(2);
     if is_follower && (lines.len() > room || !sheet.seating.is_round && sheet.seating.pitch < 44.0) {
         lines.remove(0);
     } else if lines.len() > room && matches!(lines[2], Words::Votes(..) | Words::Text { name: "note", .. }) {
         // Pips and the tint already say that it is a candidate.
-        lines.remove(if server.votes.is_some() && !is_fault { 0 } else { 1 });
+        lines.remove(if matches!(lines[2], Words::Votes(..)) && !is_fault { 0 } else { 1 });
     }
     lines.truncate(room);
     lines
@@ -185,17 +196,19 @@ fn line_height(sheet: &Sheet<'_>) -> f64 {
 
 fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut lines: Vec<Words>) {
     let (seating, side, step) = (sheet.seating, seat.side, line_height(sheet));
-    let is_one_line = seating.words.y < 32.0;
+    let is_one_line = seating.has_one_line();
     if is_one_line {
-        // The terms form a column.
-        let term = lines.iter().position(|line| matches!(line, Words::Text { name: "term", .. }));
-        lines.swap(0, term.unwrap_or(0));
+        // The terms form a column, and the roles the next one.
+        if let [Words::Text { name: "role", .. }, _] = lines[..] {
+            lines.swap(0, 1);
+        }
     }
     let (near, count) = (seating.half.x + seating.word_gap(), lines.len() as f64);
+    let mut far = near;
     for (n, line) in lines.into_iter().enumerate() {
         let (start, y, room) = match (is_one_line, n) {
-            (true, 0) => (near, 0.0, 58.0),
-            (true, _) => (near + 62.0, 0.0, seating.words.x - 62.0),
+            (true, 0) => (near, 0.0, TERM_COLUMN - 3.0),
+            (true, _) => (near + TERM_COLUMN, 0.0, seating.words.x - TERM_COLUMN),
             (false, _) => (near, (n as f64 - (count - 1.0) / 2.0) * step, seating.words.x),
         };
         let width = match line {
@@ -221,6 +234,9 @@ fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut line
                 width
             }
         };
-        sheet.solid.push(Rect::around(seat.at.plus(side * (start + width / 2.0), y), width, step));
+        far = far.max(start + width);
     }
+    let high = if is_one_line { step } else { count * step };
+    let area = Rect::around(seat.at.plus(side * (near + far) / 2.0, 0.0), far - near, high);
+    sheet.solid.push(Solid { area, corner: 0.0 });
 }

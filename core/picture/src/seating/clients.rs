@@ -29,9 +29,7 @@ fn visible<'m>(moment: &'m Moment<'_>, view: &View<'_>) -> Vec<&'m ClientState<'
 /// Returns true if the clients have a column.
 fn has_column(moment: &Moment<'_>, view: &View<'_>) -> bool {
     let count = visible(moment, view).len() as f64;
-    // Rows keep the column free, so that the first request moves nothing.
-    let is_needed = count > 0.0 || (view.arrangement == Arrangement::Rows && !moment.clients.is_empty());
-    view.width >= WIDE && is_needed && count * (CARDS.0 + GAP) + 64.0 <= view.height
+    view.width >= WIDE && count > 0.0 && count * (CARDS.0 + GAP) + 64.0 <= view.height
 }
 
 fn per_line(width: f64) -> usize {

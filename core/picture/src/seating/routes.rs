@@ -3,7 +3,7 @@
 use raft_sim_engine::world::network::Place;
 
 use super::{Seat, Seating};
-use crate::geometry::{Curve, Point, Rect, point};
+use crate::geometry::{Curve, Point, Rect, bounded, point};
 
 /// The distance between the end of a curve and the rim of its server.
 const CLEAR: f64 = 5.0;
@@ -25,6 +25,12 @@ impl Seating {
             }
             (Place::Client(_), Place::Client(_)) => None,
         }
+    }
+
+    /// Returns the left and right edge of the room for messages in rows.
+    pub(crate) fn lane_edges(&self) -> (f64, f64) {
+        let left = self.clients.first().filter(|_| self.has_client_column).map_or(0.0, |(_, card)| card.right);
+        (left + 3.0, self.servers.first().map_or(self.width, |seat| self.body(seat).left) - 2.0)
     }
 
     fn between(&self, from: &Seat, to: &Seat, is_reply: bool) -> Curve {
@@ -52,12 +58,27 @@ impl Seating {
     }
 
     fn across_ring(&self, from: Point, to: Point) -> Curve {
-        let heading = from.heading(to);
-        let handle = |share| from.towards(to, share).plus(-heading.y * BEND, heading.x * BEND);
-        let (start, end) = (self.rim(from, handle(0.33)), self.rim(to, handle(0.67)));
+        let (heading, inwards) =
+            (from.heading(to), if self.servers.len() > 5 { self.inwards(from, to) } else { Point::default() });
+        let handle = |start: Point, end, share, bend: f64| {
+            start.towards(end, share).plus(inwards.x - heading.y * bend, inwards.y + heading.x * bend)
+        };
+        let (start, end) = (self.rim(from, handle(from, to, 0.33, BEND)), self.rim(to, handle(from, to, 0.67, BEND)));
         let bend = (start.distance(end) / 20.0).min(BEND / 2.0);
-        let handle = |share| start.towards(end, share).plus(-heading.y * bend, heading.x * bend);
-        Curve([start, handle(0.33), handle(0.67), end])
+        Curve([start, handle(start, end, 0.33, bend), handle(start, end, 0.67, bend), end])
+    }
+
+    /// Returns how far a curve bends to the inside of the ring, so that it passes the servers between its ends.
+    // Apart from its caller: a first visit of the page does not load this code.
+    #[inline(never)]
+    fn inwards(&self, from: Point, to: Point) -> Point {
+        let (middle, centre) = (from.towards(to, 0.5), self.oval.centre());
+        let centre = if self.islands.len() > 1 { point(centre.x, middle.y) } else { centre };
+        let distance = middle.distance(centre).max(1.0);
+        // A narrow ring is free only along its middle.
+        let bend = if self.is_round { 0.2 } else { 0.35 };
+        let share = (bend * from.distance(to) / distance).min(bounded(1.2 * self.half.x / distance, 0.3, 1.2));
+        point((centre.x - middle.x) * share, (centre.y - middle.y) * share)
     }
 
     /// Returns the point just outside a server in the direction of another point.
@@ -76,14 +97,21 @@ impl Seating {
             true => point(card.left + 16.0, card.bottom),
             false => point(card.right, card.centre().y),
         };
+        if self.ring > 0.5 && seat.side < 0.0 && !is_above {
+            // The words of the server are in the way, so the curve passes over them.
+            let over = seat.at.plus(-self.half.x, -self.half.y - 44.0);
+            return Curve([start, point(start.x + 20.0, over.y), over, self.rim(seat.at, over)]);
+        }
         if self.ring > 0.5 {
             let end = self.rim(seat.at, start);
             return Curve([start, start.towards(end, 0.33), start.towards(end, 0.67), end]);
         }
         let end = seat.at.plus(-self.half.x - CLEAR, 0.0);
         if is_above {
-            let corner = point(start.x.min(end.x - self.lane * 0.7), end.y);
-            return Curve([start, point(corner.x, start.y + 12.0), corner, end]);
+            // The curve starts under all cards and above the lane, so that it crosses no card and no log.
+            let top = self.clients.last().map_or(start.y, |(_, card)| card.bottom) + 10.0;
+            let (start, x) = (point(start.x.min(end.x - 8.0), top), start.x.min(end.x - self.lane * 0.7));
+            return Curve([start, point(x, top + 12.0), point(x, end.y), end]);
         }
         let middle = start.x + (end.x - start.x) * 0.3;
         Curve([start, point(middle, start.y), point(middle, end.y), end])

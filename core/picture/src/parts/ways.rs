@@ -1,0 +1,128 @@
+//! The place of a message. It depends only on its curve, its share and the servers, so a message never jumps when
+//! another one comes near: it only closes its capsule.
+
+use raft_sim_engine::world::network::Place;
+
+use super::{Sheet, Solid};
+use crate::geometry::{Curve, Point, Rect, bounded, mix, point};
+use crate::moment::MessageState;
+use crate::seating::WALL;
+
+/// The share of its curve at which a message is lost, unless a wall stops it.
+const LOST_AT: f64 = 0.6;
+
+/// The radius of the part of a capsule that stays on the curve.
+const CORE: f64 = 10.0;
+
+/// The curve of a message, and its place on it.
+#[derive(Clone, Copy)]
+pub struct Way {
+    pub curve: Curve,
+    pub share: f64,
+    is_held: bool,
+}
+
+impl Way {
+    pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<Way> {
+        let mut curve = sheet.seating.route(message.from, message.to, message.is_reply())?;
+        if message.is_lost {
+            curve = curve.split(wall(sheet, message).map_or(LOST_AT, |y| curve.share_at_height(y))).0;
+        }
+        Some(Way { curve, share: message.share, is_held: message.is_held })
+    }
+
+    /// Returns the centre of a disc at this place, which covers no server and no client.
+    pub fn place(self, sheet: &Sheet<'_>, radius: f64) -> Point {
+        let at = self.curve.at(self.share);
+        if sheet.seating.ring == 0.0 {
+            let (left, right) = sheet.seating.lane_edges();
+            return point(bounded(at.x, left + radius, right - radius), at.y);
+        }
+        // One server can push it into the next.
+        let mut pushed = at;
+        for _ in 0..4 {
+            if is_clear(sheet, pushed, radius + 0.5) && is_inside(sheet, pushed, radius) {
+                return pushed;
+            }
+            pushed = sheet.solid.iter().fold(pushed, |at, solid| solid.push(at, radius + 1.0).unwrap_or(at));
+        }
+        clear_place_near(sheet, at, radius)
+    }
+
+    /// Returns the area of a capsule at this place, if that is free. A held message moves on until it finds room.
+    pub fn free_area(&mut self, sheet: &Sheet<'_>, size: Point) -> Option<Rect> {
+        let steps = if self.is_held { 12_u8 } else { 0 };
+        (0..=steps).find_map(|step| {
+            let further = Way { share: mix(self.share, 0.9, f64::from(step) / 12.0), ..*self };
+            let area = Some(further.area(sheet, size)).filter(|area| sheet.is_free(*area))?;
+            self.share = further.share;
+            Some(area)
+        })
+    }
+
+    fn area(self, sheet: &Sheet<'_>, size: Point) -> Rect {
+        let (seating, mut at) = (sheet.seating, self.place(sheet, CORE));
+        let (mut left, mut right) = seating.lane_edges();
+        if seating.ring > 0.5 {
+            // The capsule is ahead of its place at the start, and behind it at the end, away from both servers.
+            let (heading, lead) = (self.curve.0[0].heading(self.curve.0[3]), 1.0 - 2.0 * self.share);
+            let shift = |along: f64, size: f64| bounded(3.0 * along, -1.0, 1.0) * lead * (size / 2.0 - CORE + 4.0);
+            at = at.plus(shift(heading.x, size.x), shift(heading.y, size.y));
+            (left, right) = (3.0, seating.width - 3.0);
+        }
+        Rect::around(point(bounded(at.x, left + size.x / 2.0, right - size.x / 2.0), at.y), size.x, size.y)
+    }
+}
+
+impl Solid {
+    /// Returns the nearest place at which a disc does not cover it; `None` if the disc is already clear of it. A disc
+    /// that meets it thus slides along its edge.
+    fn push(&self, at: Point, radius: f64) -> Option<Point> {
+        if !self.area.overlaps(Rect::around(at, 2.0 * radius, 2.0 * radius)) {
+            return None;
+        }
+        let (core, reach) = (self.area.grown(-self.corner), self.corner + radius);
+        let nearest = point(bounded(at.x, core.left, core.right), bounded(at.y, core.top, core.bottom));
+        let distance = nearest.distance(at);
+        if distance > 0.01 {
+            return (distance < reach).then(|| nearest.towards(at, reach / distance));
+        }
+        Some(point(at.x, if at.y < core.centre().y { core.top - reach } else { core.bottom + reach }))
+    }
+}
+
+fn is_inside(sheet: &Sheet<'_>, at: Point, radius: f64) -> bool {
+    Rect::new(0.0, 0.0, sheet.seating.width, sheet.seating.height).contains(Rect::around(
+        at,
+        2.0 * radius,
+        2.0 * radius,
+    ))
+}
+
+fn is_clear(sheet: &Sheet<'_>, at: Point, radius: f64) -> bool {
+    sheet.solid.iter().all(|solid| solid.push(at, radius).is_none())
+}
+
+/// Searches on a spiral for a place between servers that stand close together.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
+fn clear_place_near(sheet: &Sheet<'_>, at: Point, radius: f64) -> Point {
+    let mut heading = point(1.0, 0.0);
+    let spiral = (1..600_u16).map(|step| {
+        // The golden angle spreads the places evenly.
+        heading = point(-0.737 * heading.x - 0.676 * heading.y, 0.676 * heading.x - 0.737 * heading.y);
+        let distance = libm::sqrt(f64::from(step)) * 3.0 + f64::from(step) / 3.0;
+        at.plus(heading.x * distance, heading.y * distance)
+    });
+    spiral.into_iter().find(|at| is_inside(sheet, *at, radius) && is_clear(sheet, *at, radius)).unwrap_or(at)
+}
+
+/// Returns the height of the first wall on a message's way.
+// Apart from its caller: a first visit of the page does not load this code.
+#[inline(never)]
+fn wall(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<f64> {
+    let island = |place: Place| Some(sheet.seating.seat(place.server()?)?.island);
+    let (from, to) = (island(message.from)?, island(message.to)?);
+    let own = sheet.seating.islands.get(from).filter(|_| from != to)?;
+    Some(if from < to { own.bottom + WALL / 2.0 } else { own.top - WALL / 2.0 })
+}
