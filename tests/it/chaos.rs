@@ -31,7 +31,11 @@ pub fn paxos(seed: u64) -> Scenario {
     // Without CheckQuorum, a leader that can send but not receive keeps its followers, so the cuts must end.
     let text =
         text(seed, Chance::new(seed)).replace("at 18s heal", usual).replace("at 8s expect", "at 8s heal\nexpect");
-    let raft = parse(&text).expect("the schedule is a scenario").scenario;
+    as_paxos(parse(&text).expect("the schedule is a scenario").scenario)
+}
+
+/// Returns a scenario with Multi-Paxos, and without the actions that only Raft has.
+pub fn as_paxos(raft: Scenario) -> Scenario {
     let mut scenario = raft.with_protocol(Protocol::MultiPaxos);
     scenario.servers.append(&mut scenario.learners);
     scenario.servers.append(&mut scenario.spares);

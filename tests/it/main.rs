@@ -18,6 +18,7 @@ mod liveness;
 mod locks;
 mod lost_disks;
 mod paxos;
+mod picture;
 mod properties;
 mod real_logs;
 mod real_systems;

@@ -1,0 +1,46 @@
+//! The picture of random moments: it is legible, it is true, and its messages move smoothly.
+
+mod runs;
+mod views;
+mod reading;
+mod layout;
+mod truth;
+
+use std::collections::BTreeMap;
+
+/// The results of many checks. A test goes on after a fault, so that it reports each kind of fault once.
+#[derive(Default)]
+struct Findings {
+    /// The run, time and view of the present picture.
+    place: String,
+    /// How often each claim was checked, and each kind of thing was seen.
+    seen: BTreeMap<String, usize>,
+    /// For each claim that failed: how often, and the first case.
+    faults: BTreeMap<&'static str, (usize, String)>,
+}
+
+impl Findings {
+    fn see(&mut self, thing: &str) {
+        match self.seen.get_mut(thing) {
+            Some(count) => *count += 1,
+            None => _ = self.seen.insert(thing.into(), 1),
+        }
+    }
+
+    fn check(&mut self, claim: &'static str, holds: bool, case: &dyn std::fmt::Debug) {
+        self.see(claim);
+        if !holds {
+            self.faults.entry(claim).or_insert_with(|| (0, format!("{case:?}\n    in {}", self.place))).0 += 1;
+        }
+    }
+
+    /// Fails if a claim has failed, or if the runs have not reached one of these things.
+    #[track_caller]
+    fn conclude(self, expected: &[&str]) {
+        println!("{:#?}", self.seen);
+        let faults = self.faults.iter().map(|(claim, (count, case))| format!("{count} times not: {claim}\n    {case}"));
+        let missing = expected.iter().filter(|it| !self.seen.contains_key(**it)).map(|it| format!("never seen: {it}"));
+        let all: Vec<String> = faults.chain(missing).collect();
+        assert!(all.is_empty(), "\n{}", all.join("\n"));
+    }
+}

@@ -1,0 +1,105 @@
+//! A server shows its own value, role, term, votes and place in the configuration.
+
+use raft_core::{Payload, RoleName, View};
+use raft_sim::world::kv_store::Request;
+use raft_sim::world::node_host::{Condition, Server};
+use raft_sim_picture::marks::{Colour, Group};
+
+use super::super::reading::{self, abbreviates};
+use super::{Case, Findings, hue, is_term};
+
+pub fn check(findings: &mut Findings, case: &Case<'_>) {
+    for (server, group, _) in case.servers() {
+        check_value(findings, case, server, reading::text(group, "value"));
+        check_role(findings, server, group);
+        if let Some(words) = reading::text(group, "term") {
+            findings.check("a server shows its term", is_term(words, server.term()), &(server.id, words));
+        }
+        if let Some(view) = server.view() {
+            check_votes(findings, case, &view, group);
+            check_seat(findings, &view, reading::text(group, "seat"));
+        }
+    }
+}
+
+fn check_value(findings: &mut Findings, case: &Case<'_>, server: &Server, shown: Option<&str>) {
+    findings.check("only a crashed server has no value", shown.is_some() == server.is_up(), &server.id);
+    let Some((shown, store)) = shown.zip(server.store()) else { return };
+    let (words, has_more) = shown.strip_suffix(" …").map_or((shown, false), |words| (words, true));
+    let pairs: Vec<String> = store.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    let (is_true, listed) = if shown.starts_with("no ") {
+        findings.see("no value");
+        let asked = case.world.clients().iter().filter_map(|client| Some(&**client.last_call()?.operation.key()));
+        let stored = case.world.servers().iter().filter_map(Server::store).flat_map(|it| it.iter().map(|(key, _)| key));
+        let logged = case.world.servers().iter().flat_map(|server| server.log().iter()).filter_map(|entry| {
+            let Payload::Command(command) = &entry.payload else { return None };
+            Some(Request::decode(command)?.operation.key().to_string())
+        });
+        let keys = asked.chain(stored).chain(["x"]).map(String::from).chain(logged);
+        let mut missing = keys.filter(|key| store.value(key).is_none());
+        (missing.any(|key| abbreviates(shown, &format!("no {key}"))), None)
+    } else {
+        findings.see(if words.contains(' ') { "two values" } else { "a value" });
+        (words.split(' ').all(|one| pairs.iter().any(|pair| abbreviates(one, pair))), Some(words.split(' ').count()))
+    };
+    findings.check(
+        "a server shows what it has applied",
+        is_true && listed.is_none_or(|listed| !has_more || pairs.len() > listed),
+        &(shown, pairs),
+    );
+}
+
+fn check_role(findings: &mut Findings, server: &Server, group: &Group) {
+    let role = server.view().map(|view| view.role);
+    let word = match (server.condition(), role) {
+        (Condition::Paused, _) => "paused",
+        (_, None) => "crashed",
+        (_, Some(RoleName::Leader)) => "leader",
+        (_, Some(RoleName::Candidate)) => "candidate",
+        (_, Some(RoleName::PreCandidate)) => "pre-vote",
+        (_, Some(RoleName::Follower)) => "follower",
+    };
+    let has_votes = !reading::pips(group).is_empty() || reading::text(group, "votes").is_some();
+    let shown = reading::text(group, "role");
+    let is_right = shown.map_or(word == "follower" || has_votes && server.runs(), |shown| shown == word);
+    findings.check("a server shows its role", is_right, &(server.id, shown, word));
+    let is_right = match reading::face(group).fill.unwrap() {
+        Colour::Term(colour) => role == Some(RoleName::Leader) && colour == hue(server.term()),
+        Colour::Tint(colour) => role.is_some_and(|role| role != RoleName::Follower) && colour == hue(server.term()),
+        Colour::FaultTint => role.is_none(),
+        _ => role == Some(RoleName::Follower),
+    };
+    findings.check("the colour of a server is its role and term", is_right, &server.id);
+}
+
+fn check_votes(findings: &mut Findings, case: &Case<'_>, view: &View<'_>, group: &Group) {
+    // In joint consensus, a server shows the set in which it lacks the most votes.
+    let mut expected = case.pips(view.members, &|voter| view.votes.contains(&voter.id));
+    let lack = |pips: &reading::Pips| pips.needed as i64 - pips.filled as i64;
+    let most = expected.iter().map(lack).max();
+    expected
+        .retain(|pips| Some(lack(pips)) == most && matches!(view.role, RoleName::Candidate | RoleName::PreCandidate));
+    for pips in reading::pips(group) {
+        findings.see("votes");
+        findings.check("the pips of a candidate are its votes", expected.contains(&pips), &(pips, &expected));
+    }
+    if let Some(words) = reading::text(group, "votes") {
+        findings.see("votes in words");
+        let is_right = expected.iter().any(|pips| words == format!("{} of {}", pips.filled, pips.all));
+        findings.check("a candidate says its votes", is_right, &(words, &expected));
+    }
+}
+
+fn check_seat(findings: &mut Findings, view: &View<'_>, shown: Option<&str>) {
+    let Some(shown) = shown else { return };
+    let members = view.members;
+    let (is_old, is_new) = (members.outgoing.contains(&view.id), members.voters.contains(&view.id));
+    let is_right = match shown {
+        "old + new" => is_old && is_new,
+        "old" => is_old && !is_new,
+        "new" => is_new && !is_old && !members.outgoing.is_empty(),
+        _ => !is_old && !is_new && (shown == "learner") == members.learners.contains(&view.id),
+    };
+    findings.see(shown);
+    findings.check("a server shows its place in its configuration", is_right, &(view.id, shown, members));
+}
