@@ -58,7 +58,7 @@ test("an entry lights up as cells, messages, arrows, lines of the story and its 
 
 test("a server lights up as node, row and line", async (t) => {
   const page = await openPage(t, { hash: WRITE });
-  await pointAt(page, page.getByRole("button", { name: /^S2 follower/ }));
+  await pointAt(page, page.getByRole("button", { name: /^S2 / }));
   const now = await lit(page);
   assert.deepEqual([now.servers, now.rows, now.spans], [["S2"], ["S2"], 1]);
   await away(page);

@@ -42,7 +42,8 @@ test("a short line cuts the link that it goes through, and a click on a link cho
   await drawLine(page, { x: s2.x - 24, y }, { x: s2.x + 16, y });
   await page.mouse.up();
   assert.match(await scenario(page), /cut S2-S4/);
-  await page.mouse.click(s2.x - 4, y);
+  const cross = await page.locator(".picture .links .fault").boundingBox();
+  await page.mouse.click(cross.x + cross.width / 2, cross.y + cross.height / 2);
   await page.getByRole("heading", { name: "Link S2 – S4" }).waitFor();
   await page.getByRole("button", { name: "Heal both directions" }).click();
   assert.match(await scenario(page), /heal S2-S4/);

@@ -61,11 +61,11 @@ test("a server is removed and added again from its menu", async (t) => {
   const other = first.id === "S1" ? "S2" : "S1";
   await (await rare(page, other)).getByRole("button", { name: "Remove from the cluster" }).click();
   await until(page, "four voters", (now) => leader(now)?.config.voters.length === 4);
-  await page.getByRole("button", { name: new RegExp(`^${other} outside`) }).waitFor();
+  await page.getByRole("button", { name: new RegExp(`^${other} .*outside`) }).waitFor();
   await (await rare(page, other)).getByRole("button", { name: "Add to the cluster" }).click();
   const now = await until(page, "five voters", (now) => leader(now)?.config.voters.length === 5);
   assert.ok(leader(now).config.voters.includes(other));
-  await page.getByRole("button", { name: new RegExp(`^${other} follower`) }).waitFor();
+  await page.getByRole("button", { name: new RegExp(`^${other} (?!.*(outside|learner)).*follower`) }).waitFor();
 });
 
 test("another server is let lead from its menu", async (t) => {
@@ -88,12 +88,12 @@ test("in joint consensus every server says where it votes", async (t) => {
 
 test("a learner is told from a follower, and a stream from a link", async (t) => {
   const learner = await openPage(t, { hash: "#demo=learner-promotion&at=600ms" });
-  await learner.getByRole("button", { name: /^S4 learner/ }).waitFor();
-  await learner.getByText("configuration", { exact: true }).waitFor();
+  await learner.getByRole("button", { name: /^S4 .*learner/ }).waitFor();
+  await learner.locator(".cell").getByText(/^\d (voters|vo)/).first().waitFor();
   const streams = await openPage(t, { hash: "#demo=streaming-heartbeats&at=2.950s" });
-  await streams.getByRole("listitem").filter({ hasText: "open stream" }).waitFor();
+  await streams.locator(".picture .stream").waitFor({ state: "attached" });
   const snapshots = await openPage(t, { hash: "#demo=snapshot-laggard&at=715ms" });
-  await snapshots.getByText("in a snapshot", { exact: true }).waitFor();
+  await snapshots.locator(".cell.folded").first().waitFor();
 });
 
 test("a wiped disk is empty, and what that breaks is said", async (t) => {

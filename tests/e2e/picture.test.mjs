@@ -36,7 +36,7 @@ test("a write travels in AppendEntries, its copies are counted, and then the cli
   assert.deepEqual(await texts(page, ".count .standing"), ["committed"]);
   assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["saved"]);
   assert.deepEqual(await wordsOf(page, "server-1", "value"), ["x=1"]);
-  await button(page, /^S1 leader, term 1, x=1/).waitFor();
+  await button(page, /^S1 leader term 1 x=1/).waitFor();
 });
 
 test("a partition is a wall with a count on each side, and after it the minority's entry falls out", async (t) => {
@@ -108,7 +108,7 @@ test("the page offers to draw a wall, and a line across the logs makes one", asy
 
 test("a question hides the facts of the cluster that would answer it", async (t) => {
   const page = await openPage(t, { hash: "#demo=figure-8&at=0ms", reducedMotion: "reduce" });
-  const question = page.getByText("Is it committed?");
+  const question = page.getByRole("main").getByText("Is it committed?");
   await page.getByRole("combobox", { name: /speed/i }).selectOption("1×");
   while (!(await question.isVisible())) await button(page, /^(Play|Continue)$/).click({ timeout: 1_000 }).catch(() => {});
   await atRest(page);

@@ -7,7 +7,7 @@
 //! compiled only for WebAssembly.
 //!
 //! - `dom`: elements, signals, animation frames. [`text`]: shared sentences and their translation.
-//! - [`scene`]: plain data for the pictures. [`state`]: the run, the reader's selection, and actions on both.
+//! - [`scene`]: the data and the painting of pictures. [`state`]: the run, the reader's selection, and actions on both.
 //! - The features, one folder each.
 //! - `app`: the page as a whole, and the table of its panels.
 //!
@@ -15,8 +15,8 @@
 //!
 //! # How it works
 //!
-//! - **Data flow.** A click calls a method of `Page`, which changes the `Timeline`. Then `render` computes a new
-//!   `Picture` from the world, and updates the signals that differ. `scene` writes moving parts directly to the
+//! - **Data flow.** A click calls a method of `Page`, which changes the `Timeline`. Then `render` updates the signals that
+//!   differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its differences directly to the
 //!   elements, without signals.
 //! - **Lists and versions.** The number of an event, a record or a message means something else in another branch, so a
 //!   list has no keys. `each` keeps an element while its whole item is equal, and a debug build panics if the element
@@ -26,8 +26,8 @@
 //!   by `page.dispatch(Task::…)`, which ends in one `match` in `app/tasks.rs`.
 //! - **Highlighting.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
 //!   highlighted together.
-//! - **Elements and signals.** The page uses the signals of Leptos, but not its views: these generate code for each
-//!   type, which is 383 KB for this page.
+//! - **Views.** New views are Leptos components. The others use the builder of `dom/element.rs`, and
+//!   `dom/components.rs` lets each contain the other.
 //! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`. A table
 //!   in `www/lang` has the same template in another language, and `cargo xtask translations` lists the texts without a
 //!   row, which stay in English. `?lang=ar-XB` is an artificial right-to-left language for tests.
@@ -58,8 +58,8 @@
 //!
 //! - Text of a scenario, a link or a message never becomes HTML: the code creates each element by its name, and puts
 //!   text into text nodes.
-//! - Every position in a picture follows from the simulated time alone, so the page can pause, jump to any time, and
-//!   export a picture of it.
+//! - Every position at rest follows from the simulated time alone, so the page can pause, jump to any time, and export
+//!   a picture of it. Only the slide of servers to new places takes real time.
 //! - After any actions, steps back and branches, the page shows the same as a fresh load of its link.
 //!   `tests/e2e/timeline-fresh-load.test.mjs` checks this with random moves.
 //! - The work per frame is limited. A very large scenario can play slowly, but it cannot freeze the browser tab.

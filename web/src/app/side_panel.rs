@@ -29,6 +29,7 @@ pub fn side_panel(page: Page) -> El {
     let story = move || page.panel.get() == STORY;
     let head = html("div")
         .class("panel-head")
+        .child(html("h2").class("unseen").text("Side panel"))
         .child(tabs)
         .child(html("span").class("space"))
         .when(move || story() && causality::is_offered(page), move || causality::button(page))

@@ -1,8 +1,6 @@
 //! Elements: DOM nodes with Leptos signals.
 //!
-//! The page uses the signals, memos, effects and owners of Leptos, and not its views. Views give each element its own
-//! type, and the compiler generates code for each type. For this page that code was two and a half times as large as
-//! the whole page may be. Here all elements have one type, and closures are boxed, so an attribute costs only one call.
+//! All elements have one type, and closures are boxed, so an attribute costs only one call.
 //!
 //! ```ignore
 //! html("button").class("primary").say(move || label.get()).on("click", move |_| page.play())

@@ -1,4 +1,4 @@
-//! The inspector: all fields of the selected server or message. The menu under the ring has their actions.
+//! The inspector: all fields of the selected server or message. Their menu has the actions.
 
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text;

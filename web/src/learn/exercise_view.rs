@@ -1,4 +1,4 @@
-//! The card of an exercise below the ring: its task, the link to hand in when the goal is reached, or an action that
+//! The card of an exercise below the picture: its task, the link to hand in when the goal is reached, or an action that
 //! is not allowed.
 
 use std::cell::RefCell;

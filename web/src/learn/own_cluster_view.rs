@@ -1,4 +1,4 @@
-//! The card above the ring for a problem of real clusters: the run with the fix, and a form for the numbers of the reader's
+//! The card above the picture for a problem of real clusters: the run with the fix, and a form for the numbers of the reader's
 //! own cluster. The runs with these numbers go on in slices after each frame.
 
 use std::cell::Cell;

@@ -1,4 +1,4 @@
-//! The card under the ring while the run waits: a text or a question of the scenario.
+//! The card under the picture while the run waits: a text or a question of the scenario.
 
 use raft_core::ServerId;
 

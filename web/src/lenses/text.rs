@@ -17,9 +17,10 @@ pub const LENSES: &str = "Lenses";
 pub const CLOSE: &str = "Close lens";
 /// The instruction before a server is selected.
 pub const CHOOSE: &str =
-    "Choose servers in the ring to see whether they are a majority, and which votes and entries they have.";
+    "Choose servers in the picture to see whether they are a majority, and which votes and entries they have.";
 /// The meaning of the grey parts.
-pub const GREY: &str = "The server cannot know the grey parts now. Choose another server in the ring to see its view.";
+pub const GREY: &str =
+    "The server cannot know the grey parts now. Choose another server in the picture to see its view.";
 /// The message if there is no entry yet.
 pub const NO_ENTRY: &str = "No log has an entry yet.";
 
@@ -182,7 +183,7 @@ fn believed(belief: &Belief, now: Time, leads: bool) -> Text {
     }
 }
 
-/// Returns the label of a server in the ring: `leader T2?`.
+/// Returns the label of a server in the picture: `leader T2?`.
 pub fn believed_short(belief: &Belief) -> String {
     match belief.heard.said {
         Some(said) => format!("{} T{}?", letter(said.role, Condition::Up), said.term),

@@ -7,7 +7,7 @@ use std::mem::discriminant;
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Text};
-use raft_sim_picture::marks::{EntryState, Mark, Subject};
+use raft_sim_picture::marks::{EntryState, Group, Mark, Subject};
 use raft_sim_picture::svg;
 
 use super::highlight::Fact;
@@ -35,6 +35,8 @@ struct Node {
     element: Element,
     text: Option<Text>,
     children: Vec<Node>,
+    /// True if a space stands before each child, so that the texts of a control are separate words.
+    has_spaces: bool,
 }
 
 impl Canvas {
@@ -43,7 +45,7 @@ impl Canvas {
         for (name, value) in svg::INHERITED {
             browser::set(&element, name, value);
         }
-        Canvas { root: Node { element, text: None, children: Vec::new() }, access }
+        Canvas { root: Node { element, text: None, children: Vec::new(), has_spaces: false }, access }
     }
 
     /// Returns its element.
@@ -65,7 +67,8 @@ impl Canvas {
 impl Node {
     fn new(mark: &Mark, access: Access) -> Node {
         let element = element::svg(svg::tag(mark)).node().clone();
-        let mut node = Node { element, text: None, children: Vec::new() };
+        let has_spaces = matches!(mark, Mark::Group(Group { subject: Subject::Server(_) | Subject::Client(_), .. }));
+        let mut node = Node { element, text: None, children: Vec::new(), has_spaces };
         node.paint(mark, None, access);
         node
     }
@@ -101,7 +104,11 @@ impl Node {
 
     fn paint_children(&mut self, marks: &[Mark], before: &[Mark], access: Access) {
         while self.children.len() > marks.len() {
-            self.children.pop().into_iter().for_each(|node| node.element.remove());
+            let Some(Node { element, .. }) = self.children.pop() else { break };
+            if let Some(space) = element.previous_sibling().filter(|_| self.has_spaces) {
+                let _ = self.element.remove_child(&space);
+            }
+            element.remove();
         }
         for (n, mark) in marks.iter().enumerate() {
             self.paint_child(n, mark, before.get(n), access);
@@ -118,6 +125,9 @@ impl Node {
             }
             None => {
                 let new = Node::new(mark, access);
+                if self.has_spaces {
+                    let _ = self.element.append_with_str_1(" ");
+                }
                 let _ = self.element.append_child(&new.element);
                 self.children.push(new);
             }

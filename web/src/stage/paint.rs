@@ -50,6 +50,9 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     let columns = if logs.is_visible() { logs.picture.columns } else { stage.picture.columns };
     page.columns.set_if_new(columns);
     page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &stage.picture) });
+    if stage.is_visible() && (anew || pass.has_servers) {
+        names::name_controls(&mut model.painter, &moment, &stage.picture);
+    }
     if anew {
         names::write(&mut model.painter, page, &moment, columns, !playback.playing);
     }

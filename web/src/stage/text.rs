@@ -55,36 +55,33 @@ fn listed(parts: Vec<Text>) -> Text {
     parts.reduce(|seen, more| text!("{seen}, {more}", seen, more)).unwrap_or_default()
 }
 
-/// Returns the accessible name of a server: everything that the picture shows of it. `place` is its place in the
-/// configuration.
-pub fn server_name(moment: &Moment<'_>, server: &ServerState<'_>, place: Option<&'static str>) -> Text {
-    let is_voteless = matches!(place, Some("learner" | "outside"));
-    let role = match (server.condition, server.role, place) {
-        (Condition::Up, RoleName::Follower, Some(place)) if is_voteless => place,
-        (condition, role, _) => common::role(role, condition),
-    };
-    let is_outdated = |other: &ServerState<'_>| other.role == RoleName::Leader && other.term > server.term;
+/// Returns the facts about a server for a screen reader, whether the picture has room for them or not.
+pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> {
+    let is_newer = |other: &ServerState<'_>| other.role == RoleName::Leader && other.term > server.term;
     let state = match (server.condition, server.role) {
-        (Condition::Up, RoleName::Leader) if moment.servers.iter().any(is_outdated) => "does not know the newer term",
+        (Condition::Up, RoleName::Leader) if moment.servers.iter().any(is_newer) => "does not know the newer term",
         (Condition::Paused, role) => common::role(role, Condition::Up),
         _ => "",
     };
-    listed(vec![
-        text!("{server} {role}, term {term}", server = server.id, role, term = server.term),
+    let seat = match server.members.or(moment.members).and_then(|members| drawn::seat(server.id, members)) {
+        Some(voteless @ ("learner" | "outside")) => voteless.into(),
+        side => side.map(|side| text!("{side} voter", side)).unwrap_or_default(),
+    };
+    vec![
+        drawn::role(server.role, server.condition).into(),
+        text!("term {term}", term = server.term),
         server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
-        place.filter(|_| !is_voteless).map(|side| text!("{side} voter", side)).unwrap_or_default(),
+        seat,
         server.votes.map(|votes| text!("{n} of {all} votes", n = votes.have, all = votes.of)).unwrap_or_default(),
         state.into(),
         server.pace.as_ref().map(|pace| text!("clock {pace}", pace = Text::verbatim(pace))).unwrap_or_default(),
-    ])
+    ]
 }
 
-/// Returns the accessible name of a client.
-pub fn client_name(client: &ClientState<'_>) -> Text {
-    let Some(operation) = client.operation else { return text!("{client} client, no request yet", client = client.id) };
-    let (request, state) = (drawn::operation(operation), drawn::heard(client));
-    let name = text!("{client} {request}, client, {state}", client = client.id, request, state);
-    if client.is_paused { text!("{name}, paused", name) } else { name }
+/// Returns the same for a client.
+pub fn client_facts(client: &ClientState<'_>) -> Vec<Text> {
+    let request = client.operation.map(drawn::operation).unwrap_or_default();
+    vec!["client".into(), request, drawn::heard(client), if client.is_paused { "paused" } else { "" }.into()]
 }
 
 /// Returns the accessible name of a log: its entries in these columns.

@@ -17,7 +17,7 @@ use crate::scene::canvas::Access;
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{fact_of, point_in};
 use crate::scene::screen::Screen;
-use crate::state::app_state::{Chosen, Model, Page, RING_SUMMARY, Target};
+use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target};
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -52,7 +52,7 @@ fn ClusterPicture(page: Page) -> impl IntoView {
                     class="picture"
                     role="group"
                     aria-label=label
-                    aria-describedby=move || (!page.playing.get()).then(|| RING_SUMMARY.to_owned())
+                    aria-describedby=move || (!page.playing.get()).then(|| PICTURE_SUMMARY.to_owned())
                     on:click=move |event| press(page, &event)
                     on:contextmenu=move |event| press(page, &event)
                     on:keydown=move |event| key(page, &event)

@@ -41,8 +41,8 @@ use crate::scene::highlight::{Focus, Highlight};
 use crate::scene::painter::Painter;
 use crate::scene::screen::Screen;
 
-/// The id of the element that describes the ring in words.
-pub const RING_SUMMARY: &str = "ring-summary";
+/// The id of the element that describes the picture in words.
+pub const PICTURE_SUMMARY: &str = "picture-summary";
 
 /// The selected object, shown in the inspector.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

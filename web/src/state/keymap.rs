@@ -49,7 +49,7 @@ pub enum Command {
     Faster,
     /// Reduce the speed.
     Slower,
-    /// Select the server at this position of the ring, from 1.
+    /// Select the server at this position of the picture, from 1.
     Server(usize),
     /// Select the next message in flight.
     Message,

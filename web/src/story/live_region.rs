@@ -1,4 +1,4 @@
-//! The announcements for screen readers: the state of the ring, and the effect of a step.
+//! The announcements for screen readers: the state of the picture, and the effect of a step.
 
 use raft_sim_explain::narration::line_at;
 use raft_sim_scenario::text::Text;
@@ -6,17 +6,17 @@ use raft_sim_scenario::text::Text;
 use super::description::summary;
 use crate::dom::element::{El, html};
 use crate::scene::history::told;
-use crate::state::app_state::{Model, Page, RING_SUMMARY};
+use crate::state::app_state::{Model, PICTURE_SUMMARY, Page};
 use crate::state::playback::Playback;
 use crate::text::common;
 
-/// The description of the ring. It is updated while time stands still.
+/// The description of the picture. It is updated while time stands still.
 pub fn described(page: Page) -> El {
     let says = move || {
         let sentences = page.cluster.with(|cluster| page.watch(|playback| summary(cluster, playback.world())));
         Some(sentences.iter().fold(html("span"), |all, sentence| all.text(sentence).verbatim(" ")))
     };
-    html("p").class("unseen").attr("id", RING_SUMMARY).slot(says)
+    html("p").class("unseen").attr("id", PICTURE_SUMMARY).slot(says)
 }
 
 /// Announces the events of a step. In an exam, it announces only the time, because the events explain the run.
@@ -44,7 +44,7 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
         model.announce_due = real + 1_500_000;
         let since = std::mem::replace(&mut model.announced, current);
-        // In an exam, the description of the ring has to do.
+        // In an exam, the description of the picture has to do.
         if since != usize::MAX
             && !page.figure.exam
             && let Some(news) = news(playback, since)

@@ -31,6 +31,11 @@ pub fn draw(sheet: &mut Sheet<'_>) {
             Shape::plate(Rect::around(point(seat.side * reach / 2.0, 0.0), reach, 24.0), 0.0).named("hit").into(),
         );
         add_words(&mut marks, sheet, seat, words(sheet, server, place, is_lit));
+        // The texts are in the order in which a screen reader says them.
+        if let Some(value) = marks.iter().position(|it| matches!(it, Mark::Label(Label { name: "value", .. }))) {
+            let value = marks.remove(value);
+            marks.push(value);
+        }
         sheet.add(Layer::Servers, Group::new(Subject::Server(server.id), seat.at, marks).into());
     }
 }
