@@ -39,6 +39,7 @@ impl<'a> Moment<'a> {
             members: members(world),
             rules: Some(&world.in_force().rules),
             history: Some(world.checker()),
+            caption: None,
         };
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
         moment.add_replaced(world, records);

@@ -47,6 +47,8 @@ pub struct Moment<'a> {
     pub rules: Option<&'a RuleTable>,
     /// The history of the run, which knows the committed entries. Without it, the picture states no such fact.
     pub history: Option<&'a Checker>,
+    /// Returns the text of an entry in a log of another implementation; `None` for the entries of the simulator.
+    pub caption: Option<fn(&Payload) -> String>,
 }
 
 /// A server at a moment.

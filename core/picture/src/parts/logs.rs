@@ -126,7 +126,11 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> 
     let cell = |index: u64| {
         let entry = server.entry(index)?;
         let at = Position { term: entry.term, index: Index(index) };
-        let caption = if needs_caption { text::caption(entry) } else { Text::default() };
+        let caption = match sheet.moment.caption {
+            _ if !needs_caption => Text::default(),
+            Some(foreign) => Text::verbatim(foreign(&entry.payload)),
+            None => text::caption(entry),
+        };
         let is_lit = match sheet.mentions {
             // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
             [] => at.index >= server.commit && server.condition != Condition::Down,
