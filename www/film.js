@@ -4,9 +4,6 @@
 /** A film that grows larger than this ends early. */
 const MOST_BYTES = 20_000_000;
 
-/** Between two colours lie so many. */
-const STEPS = 23;
-
 /** Draws pictures of one size, so many times as large as they say of themselves. */
 async function painter(first, scale) {
   const image = await load(first);
@@ -40,10 +37,11 @@ class Palette {
   #known = new Int16Array(1 << 18).fill(-1);
 
   constructor(colours) {
+    const steps = Math.floor(255 / colours.length);
     for (const colour of colours) {
       const rgb = [1, 3, 5].map((at) => parseInt(colour.slice(at, at + 2), 16));
-      for (let n = 1; n <= STEPS && this.#colours.length < 256; n++) {
-        this.#colours.push(rgb.map((part) => Math.round(255 + ((part - 255) * n) / STEPS)));
+      for (let n = 1; n <= steps; n++) {
+        this.#colours.push(rgb.map((part) => Math.round(255 + ((part - 255) * n) / steps)));
       }
     }
   }

@@ -40,6 +40,8 @@ test("the share dialog gives what raftlab gives, and a file of it", async (t) =>
     ["space-time diagram, as SVG", "space-time.svg", "svg"],
     ["logs at the end, as SVG", "logs.svg", "svg", "--view", "log"],
     ["servers at the end, as SVG", "ring.svg", "svg", "--view", "ring"],
+    ["servers with their logs at the end, as SVG", "rows.svg", "svg", "--view", "rows"],
+    ["animated servers with their logs, as SVG", "moving-rows.svg", "svg", "--view", "moving-rows"],
     ["client requests and responses, as SVG", "history.svg", "svg", "--view", "history"],
     ["metrics until the end, as SVG", "metrics.svg", "svg", "--view", "metrics"],
     ["animated servers, as SVG", "moving.svg", "svg", "--view", "moving"],
@@ -64,7 +66,7 @@ test("the share dialog gives what raftlab gives, and a file of it", async (t) =>
 test("each picture opens without a script, and stands still for who wants that", async (t) => {
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
-  for (const format of ["space-time diagram", "logs at the end", "servers at the end", "client requests and responses", "metrics until the end", "animated servers"]) {
+  for (const format of ["space-time diagram", "logs at the end", "servers at the end", "servers with their logs at the end", "client requests and responses", "metrics until the end", "animated servers"]) {
     const text = await textOf(page, `${format}, as SVG`);
     for (const [reducedMotion, count] of [["no-preference", "infinite"], ["reduce", "1"]]) {
       const context = await openPage.browser.newContext({ javaScriptEnabled: false, reducedMotion });

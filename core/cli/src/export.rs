@@ -76,14 +76,18 @@ enum SvgView {
     Spacetime,
     /// Logs of all servers
     Log,
-    /// Cluster
+    /// Servers on a ring, with clients and messages
     Ring,
+    /// Servers in rows, with clients, messages and logs
+    Rows,
     /// Client operations
     History,
     /// Charts
     Metrics,
-    /// Animated cluster
+    /// Animated ring
     Moving,
+    /// Animated rows
+    MovingRows,
 }
 
 impl Export {
@@ -125,9 +129,11 @@ impl Export {
             (_, SvgView::Spacetime) => export::space_time(excerpt),
             (_, SvgView::Log) => export::log(excerpt),
             (_, SvgView::Ring) => export::ring(excerpt),
+            (_, SvgView::Rows) => export::rows(excerpt),
             (_, SvgView::History) => export::history(excerpt),
             (_, SvgView::Metrics) => export::metrics(excerpt),
             (_, SvgView::Moving) => export::moving(excerpt, self.slower()),
+            (_, SvgView::MovingRows) => export::moving_rows(excerpt, self.slower()),
         }
     }
 

@@ -17,11 +17,12 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::Time;
+use raft_core::{Note, ServerId, Term, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, Trace};
+use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::run::{Failure, Run};
+use raft_sim_picture::Moment;
 use raft_sim_scenario::Scenario;
 
 use crate::intervals::Intervals;
@@ -34,11 +35,14 @@ pub use report::report;
 pub use sequence::{mermaid, plantuml};
 #[doc(hidden)]
 pub use svg::escaped;
-pub use svg::{COLOURS, history, log, metrics, moving, ring, space_time};
+pub use svg::{COLOURS, history, log, metrics, moving, moving_rows, ring, rows, space_time};
 pub use transcript::{millis, transcript, transcript_line, transcript_line_at};
 
 /// The maximum number of stored records. The export names the number of the others.
 pub const MOST_RECORDS: usize = 100_000;
+
+/// The number of earlier requests, removals and elections that a part remembers at least.
+const REMEMBERED: usize = 4_096;
 
 /// A part of a run, and the world at its end.
 #[derive(Clone, Debug)]
@@ -54,6 +58,10 @@ pub struct Excerpt {
     /// The intervals since the start of the run.
     pub lanes: Intervals,
     run: Run,
+    /// The latest requests of clients and removals of entries since the start of the run, which a picture shows.
+    recent: Vec<Record>,
+    /// The latest times at which a server became the candidate or leader of a term.
+    terms: Vec<(Time, ServerId, Term)>,
 }
 
 impl Excerpt {
@@ -79,12 +87,22 @@ impl Excerpt {
 
     fn empty(run: Run, from: Time, to: Option<Time>) -> Excerpt {
         let to = to.unwrap_or(Time(u64::MAX));
-        Excerpt { from, to, records: Vec::new(), left_out: 0, lanes: Intervals::default(), run }
+        let (records, lanes) = (Vec::new(), Intervals::default());
+        Excerpt { from, to, records, left_out: 0, lanes, run, recent: Vec::new(), terms: Vec::new() }
     }
 
     fn take(&mut self, trace: &mut Trace) {
         for record in trace.drain() {
             self.lanes.read(&record);
+            match record.what {
+                What::Asks { .. } | What::Decided(_, Note::Truncates { .. }) => {
+                    remember(&mut self.recent, record.clone())
+                }
+                What::Decided(id, Note::Campaigns { term, .. } | Note::Leads { term, .. }) => {
+                    remember(&mut self.terms, (record.at, id, term));
+                }
+                _ => {}
+            }
             if record.at < self.from || record.at > self.to {
                 continue;
             }
@@ -99,6 +117,13 @@ impl Excerpt {
     /// Returns the world at the end.
     pub fn world(&self) -> &World {
         self.run.world()
+    }
+
+    /// Returns everything that a picture shows of the end.
+    fn moment(&self) -> Moment<'_> {
+        let mut moment = Moment::of(self.world(), &self.recent);
+        moment.sites = &self.run.scenario().sites;
+        moment
     }
 
     /// Returns the steps and expectations that failed until the end.
@@ -119,6 +144,14 @@ impl Excerpt {
         let servers = self.world().servers().iter().map(|server| Place::Server(server.id));
         servers.chain(self.world().clients().iter().map(|client| Place::Client(client.id)))
     }
+}
+
+/// Adds an item to a list, which forgets its older half when it is full.
+fn remember<T>(list: &mut Vec<T>, item: T) {
+    if list.len() == 2 * REMEMBERED {
+        list.drain(..REMEMBERED);
+    }
+    list.push(item);
 }
 
 /// Returns the label of a message on an arrow, such as `vote request, term 2`. For a client's message it is the

@@ -15,7 +15,7 @@
 //!
 //! - [`moment`]: what there is to show; [`view`]: the size, the arrangement and the parts.
 //! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
-//! - [`marks`]: the result; [`svg`]: its elements and attributes.
+//! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
 //! - [`mentions`]: the things that a sentence names.
 //!
 //! # Rules of the picture

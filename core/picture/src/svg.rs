@@ -1,7 +1,14 @@
 //! The SVG elements of marks. The page creates these elements, and an export writes them as text.
 
+mod file;
+mod animation;
+mod flights;
+
 use crate::geometry::{Point, draw, path, tenths, translate};
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Shape};
+
+pub use animation::Animation;
+pub use file::{elements, escaped, roomy_rows, size};
 
 /// The attributes of the element around all marks, which these inherit.
 pub const INHERITED: [(&str, &str); 4] =
@@ -127,14 +134,21 @@ pub fn themed(colour: Colour) -> &'static str {
 }
 
 /// Returns the value of a colour in the light theme.
-pub fn light(colour: Colour) -> &'static str {
+pub const fn light(colour: Colour) -> &'static str {
     values(colour).1
+}
+
+/// Returns the values of all colours in the light theme.
+pub fn all_light() -> impl Iterator<Item = &'static str> {
+    use Colour::{Card, Edge, Faint, Fault, FaultTint, Ink, Line, Term, Tint};
+    let terms = (0..=6).flat_map(|hue| [Term(hue), Tint(hue)]);
+    [Card, Faint, Line, Edge, Ink, Fault, FaultTint].into_iter().chain(terms).map(light)
 }
 
 /// Returns the custom property of a colour, and its light value. Readers with any kind of colour blindness can tell the
 /// colours of two terms in a row apart.
 #[inline(always)]
-fn values(colour: Colour) -> (&'static str, &'static str) {
+const fn values(colour: Colour) -> (&'static str, &'static str) {
     match colour {
         Colour::Card => ("var(--card)", "#ffffff"),
         Colour::Faint => ("var(--faint)", "#f4f3ef"),

@@ -39,13 +39,15 @@ enum Make {
 /// An export: its label, its file name, its kind.
 type Format = (&'static str, &'static str, Make);
 
-const FORMATS: [Format; 14] = [
+const FORMATS: [Format; 16] = [
     (says::SPACE_TIME, "space-time.svg", Make::Picture(export::space_time)),
     (says::LOGS, "logs.svg", Make::Picture(export::log)),
     (says::RING, "ring.svg", Make::Picture(export::ring)),
+    (says::ROWS, "rows.svg", Make::Picture(export::rows)),
     (says::HISTORY, "history.svg", Make::Picture(export::history)),
     (says::METRICS, "metrics.svg", Make::Picture(export::metrics)),
     (says::MOVING, "moving.svg", Make::Picture(|excerpt| export::moving(excerpt, SLOWER))),
+    (says::MOVING_ROWS, "moving-rows.svg", Make::Picture(|excerpt| export::moving_rows(excerpt, SLOWER))),
     (says::GIF, "moving.gif", Make::Film),
     (says::MERMAID, "run.mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
     (says::PLANTUML, "run.puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),

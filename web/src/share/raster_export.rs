@@ -9,7 +9,8 @@ use leptos::prelude::on_cleanup;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
-use raft_sim_explain::export::{COLOURS, FRAME, Reel};
+use raft_sim_explain::export::{FRAME, Reel};
+use raft_sim_picture::svg::all_light;
 use raft_sim_scenario::Scenario;
 
 use super::export::{MOST_EVENTS, SLOWER};
@@ -72,7 +73,7 @@ pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) 
     let make = move || {
         let mut reel = Reel::new(Arc::clone(&scenario), from, to, SLOWER, MOST_EVENTS);
         let next = Closure::new(move || reel.next_frame().map_or(JsValue::UNDEFINED, JsValue::from));
-        let colours: Array = COLOURS.into_iter().map(JsValue::from).collect();
+        let colours: Array = all_light().map(JsValue::from).collect();
         let delay = (FRAME.0 / 10_000) as u32;
         let order =
             js::object(&[("next", next.as_ref().clone()), ("colours", colours.into()), ("delay", delay.into())]);

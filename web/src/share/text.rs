@@ -30,12 +30,16 @@ pub const SPACE_TIME: &str = "space-time diagram, as SVG";
 pub const LOGS: &str = "logs at the end, as SVG";
 /// The ring.
 pub const RING: &str = "servers at the end, as SVG";
+/// The whole picture in rows.
+pub const ROWS: &str = "servers with their logs at the end, as SVG";
 /// The requests of clients.
 pub const HISTORY: &str = "client requests and responses, as SVG";
 /// The metrics.
 pub const METRICS: &str = "metrics until the end, as SVG";
 /// The animated ring as SVG.
 pub const MOVING: &str = "animated servers, as SVG";
+/// The animated rows.
+pub const MOVING_ROWS: &str = "animated servers with their logs, as SVG";
 /// The animated ring as GIF.
 pub const GIF: &str = "animated servers, as GIF";
 /// The sequence diagram for Mermaid.

@@ -8,7 +8,8 @@ use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::Scenario;
 
-use super::{Excerpt, ring};
+use super::Excerpt;
+use super::svg::frame;
 
 /// The maximum number of pictures.
 pub const MOST_FRAMES: u64 = 300;
@@ -51,9 +52,12 @@ impl Reel {
         }
         let (at, mut trace) = (self.moment(self.next), Trace::new());
         let there = self.excerpt.run.advance(at, self.budget, &mut trace);
+        self.excerpt.take(&mut trace);
+        // A frame tells no story.
+        self.excerpt.records.clear();
         self.next += 1;
         let end = core::mem::replace(&mut self.excerpt.to, at);
-        let picture = there.then(|| ring(&self.excerpt));
+        let picture = there.then(|| frame(&self.excerpt));
         self.excerpt.to = end;
         picture
     }

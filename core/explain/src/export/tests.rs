@@ -1,6 +1,6 @@
 //! Tests of the exports against the formats of other tools.
 
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::{format, vec};
 
 use raft_sim_scenario::parse;
@@ -115,9 +115,8 @@ fn check_well_formed(text: &str) {
 #[test]
 fn pictures_are_well_formed_and_hold_no_script_and_no_address() {
     let excerpt = excerpt(STORY);
-    for picture in
-        [space_time, log, ring, history, metrics].map(|draw| draw(&excerpt)).into_iter().chain([moving(&excerpt, 20)])
-    {
+    let stills = [space_time, log, ring, rows, history, metrics].map(|draw| draw(&excerpt));
+    for picture in stills.into_iter().chain([moving, moving_rows].map(|draw| draw(&excerpt, 20))) {
         check_well_formed(&picture);
         assert!(picture.starts_with("<svg xmlns=") && picture.contains("<title>A &lt;b&gt;bold&lt;/b&gt; &quot;title"));
         assert!(!picture.contains("<script") && !picture.contains("href") && !picture.contains("url("), "{picture}");
@@ -125,13 +124,93 @@ fn pictures_are_well_formed_and_hold_no_script_and_no_address() {
     }
 }
 
+/// Returns the texts of a picture in the order of the alphabet. Of an animation, these are the visible ones at a
+/// percentage of its time, or without motion.
+fn texts(picture: &str, percent: Option<u64>) -> Vec<&str> {
+    let is_visible = |tag: &str| {
+        let Some((percent, name)) = percent.zip(between(tag, "class=\"s\" style=\"animation-name:", "\"")) else {
+            return !tag.contains(" opacity=\"0\"");
+        };
+        let keyframes = between(picture, &format!("@keyframes {name}{{"), "}}").expect("its keyframes").split('}');
+        let has_passed = |keyframe: &&str| {
+            let time = keyframe.split('%').next().expect("a time");
+            let whole: u64 = time.split('.').next().and_then(|whole| whole.parse().ok()).expect("a number");
+            whole + u64::from(time.contains('.')) <= percent
+        };
+        keyframes.filter(has_passed).last().expect("one at the start").ends_with('1')
+    };
+    let (mut around, mut texts) = (vec![], vec![]);
+    for (tag, text) in picture.split('<').filter_map(|piece| piece.split_once('>')) {
+        match tag.split(' ').next() {
+            Some("g") => around.push(is_visible(tag)),
+            Some("/g") => _ = around.pop(),
+            Some("text") if !around.is_empty() && !around.contains(&false) => texts.push(text),
+            _ => {}
+        }
+    }
+    texts.sort_unstable();
+    texts
+}
+
+fn between<'t>(text: &'t str, start: &str, end: &str) -> Option<&'t str> {
+    Some(text.split_once(start)?.1.split_once(end)?.0)
+}
+
+fn until(text: &str, from: u64, to: u64) -> Excerpt {
+    let scenario = Arc::new(parse(text).expect("a scenario").scenario);
+    Excerpt::of(scenario, Time::millis(from), Some(Time::millis(to)), 1_000_000).expect("it ends")
+}
+
+const FAULTS: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n\
+    at 200ms isolate S1\nat 210ms write x=2 to S1\nat 700ms heal\nat 900ms crash S1\n";
+
+#[test]
+fn each_picture_of_the_cluster_has_its_parts() {
+    let part = until(FAULTS, 0, 115);
+    // The value of a server, the name of a message, a client, and an entry.
+    let parts = ["no x", "AppendEntries", "waiting", "no-op"];
+    for (picture, expected) in
+        [(ring(&part), [true, true, true, false]), (log(&part), [true, false, false, true]), (rows(&part), [true; 4])]
+    {
+        assert_eq!(parts.map(|part| texts(&picture, None).contains(&part)), expected, "{picture}");
+    }
+}
+
+#[test]
+fn a_picture_of_logs_grows_with_them() {
+    let writes: String = (1..40).map(|n| format!("after 100ms write x={n}\n")).collect();
+    let picture = log(&excerpt(&format!("raft 1\nservers 3\nat 1s\n{writes}after 1s\n")));
+    assert!((1..40).all(|n| picture.matches(&format!(">x={n}</text>")).count() >= 3), "{picture}");
+}
+
+#[test]
+fn an_animation_has_the_texts_of_the_picture_at_each_moment() {
+    let picture = moving(&until(FAULTS, 0, 1_000), 20);
+    let mut compared = 0;
+    for percent in 0..100 {
+        let part = until(FAULTS, 0, 10 * percent);
+        // A message keeps one shape for its whole flight, and a change can be 2 ms late.
+        let is_calm = part.records.last().is_some_and(|last| last.at + Time::millis(2) < part.to);
+        if is_calm && part.moment().messages.iter().all(|message| message.is_routine) {
+            assert_eq!(texts(&picture, Some(percent)), texts(&ring(&part), None), "at {}", part.to);
+            compared += 1;
+        }
+    }
+    assert!(compared > 30, "{compared}");
+    assert!(texts(&picture, Some(1)).contains(&"vote"), "the votes are on their way");
+}
+
 #[test]
 fn an_animation_stops_with_reduced_motion() {
-    let picture = moving(&excerpt(STORY), 20);
+    let part = until(FAULTS, 0, 1_000);
+    let picture = moving(&part, 20);
     let (before, style) = picture.split_once("<style>").expect("a style");
     assert!(style.starts_with("@media (prefers-reduced-motion: no-preference)"));
-    assert!(before.contains("opacity=\"1\""), "somebody is down at the end");
-    assert_eq!(before.matches("animation-name").count(), style.matches("@keyframes").count());
+    assert_eq!(texts(&picture, None), texts(&ring(&part), None));
+    assert!(texts(&picture, None).contains(&"crashed"));
+    let names = before.split("animation-name:").skip(1).filter_map(|rest| rest.split('"').next());
+    let names: BTreeSet<&str> = names.collect();
+    assert_eq!(names, style.split("@keyframes ").skip(1).filter_map(|rest| rest.split('{').next()).collect());
 }
 
 #[test]
@@ -142,9 +221,19 @@ fn an_animation_shows_the_texts_of_the_scenario_one_after_another() {
     );
     let picture = moving(&excerpt(&text), 20);
     check_well_formed(&picture);
-    assert!(picture.contains(">S1 asks for votes.</text>") && picture.contains("word …</text>"));
     // The first one is visible from 20 ms to 40 ms of 50 ms.
-    assert!(picture.contains("@keyframes t0 { 0%, 39.99% { opacity: 0 } 40.00% { opacity: 1 } 80.00% { opacity: 1 }"));
+    let has_first = |percent| texts(&picture, Some(percent)).contains(&"S1 asks for votes.");
+    assert_eq!([39, 40, 79, 80].map(has_first), [false, true, true, false]);
+    assert!(texts(&picture, Some(80)).iter().any(|line| line.starts_with("word") && line.ends_with('…')));
+    assert!(texts(&picture, None).contains(&"The end."));
+}
+
+#[test]
+fn an_animation_of_a_busy_run_stays_small() {
+    let busy = excerpt("raft 1\nservers 9\nset load 200/s\nat 5s note over\n");
+    for picture in [moving(&busy, 20), moving_rows(&busy, 20)] {
+        assert!(picture.len() < 600_000, "{} bytes", picture.len());
+    }
 }
 
 #[test]
@@ -171,9 +260,19 @@ fn an_animation_shows_the_ring_at_each_of_its_moments() {
         assert_eq!(drawn(picture), drawn(&ring(&at(ms))), "at {ms} ms");
         let colours =
             picture.split("=\"#").skip(1).map(|rest| ["#", &rest[..rest.find('"').expect("an end")]].concat());
-        let known = |colour: &String| colour == "#fff" || COLOURS.contains(&colour.as_str());
+        let known = |colour: &String| raft_sim_picture::svg::all_light().any(|known| known == colour);
         assert!(colours.clone().all(|colour| known(&colour)), "{:?}", colours.collect::<Vec<_>>());
     }
+}
+
+#[test]
+fn all_pictures_of_an_animation_have_one_size() {
+    let apart: String = (1..=15).map(|n| format!("at 10ms isolate S{n}\n")).collect();
+    let scenario = Arc::new(parse(&format!("raft 1\nservers 15\n{apart}")).expect("a scenario").scenario);
+    let mut reel = Reel::new(scenario, Time::ZERO, Time::millis(20), 4, 1_000_000);
+    let pictures: Vec<String> = core::iter::from_fn(|| reel.next_frame()).collect();
+    assert!(pictures.iter().all(|picture| picture.contains("viewBox=\"0 0 640 520\"")));
+    assert_eq!(pictures.iter().map(|picture| picture.contains("scale(")).collect::<Vec<_>>(), [false, true]);
 }
 
 #[test]
@@ -205,7 +304,9 @@ fn a_report_has_the_pictures_of_each_mark_and_the_texts_between_them() {
     assert_eq!(html.matches("<svg").count(), 4, "the cluster and its logs at each mark");
     // The first picture shows the leader, and the third one its crash.
     let pictures: Vec<&str> = html.split("<svg").collect();
-    assert!(pictures[1].contains("leader") && !pictures[1].contains("down") && pictures[3].contains("down"));
+    assert!(
+        pictures[1].contains(">leader<") && !pictures[1].contains(">crashed<") && pictures[3].contains(">crashed<")
+    );
     assert!(!html.contains("<script") && !html.contains("<i>"));
     assert_eq!(report("raft 1\nat 0ms timeout S1\n").matches("<svg").count(), 2, "the end of a run without marks");
 }

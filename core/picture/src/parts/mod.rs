@@ -23,6 +23,7 @@ use crate::moment::Moment;
 use crate::seating::Seating;
 use crate::view::{Arrangement, View};
 
+pub(crate) use capsules::{Token, TokenPaths};
 pub use key::samples;
 
 /// A layer of the picture. The order is that of [`Picture::marks`].

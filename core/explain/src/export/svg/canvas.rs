@@ -5,27 +5,30 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-use raft_core::{RoleName, Term, Time};
+use raft_core::{Term, Time};
 use raft_sim_engine::world::event_log::{Record, Trip};
+use raft_sim_picture::marks::{Colour, hue};
+use raft_sim_picture::svg::{escaped, light};
 use raft_sim_scenario::MessageKind;
 
 use super::super::Excerpt;
 use crate::narration::{Weight, line_at};
 
-/// The colours of text and of less important parts.
-pub(super) const INK: &str = "#1c1e23";
-pub(super) const SOFT: &str = "#5a5f6b";
-pub(super) const LINE: &str = "#d8d4cb";
-pub(super) const LEADER: &str = "#d55e00";
-pub(super) const CANDIDATE: &str = "#b07800";
-pub(super) const FOLLOWER: &str = "#0072b2";
-pub(super) const DOWN: &str = "#8a8d94";
-pub(super) const DANGER: &str = "#b3261e";
-pub(super) const COMMIT: &str = "#00805d";
+pub(super) const INK: &str = light(Colour::Ink);
+pub(super) const SOFT: &str = light(Colour::Soft);
+pub(super) const EDGE: &str = light(Colour::Edge);
+pub(super) const LINE: &str = light(Colour::Line);
+pub(super) const FAINT: &str = light(Colour::Faint);
+pub(super) const CARD: &str = light(Colour::Card);
+pub(super) const FAULT: &str = light(Colour::Fault);
+pub(super) const FAULT_TINT: &str = light(Colour::FaultTint);
 
-/// All colours of a ring on white. An animation needs only these colours and those between each of them and white.
-pub const COLOURS: [&str; 11] =
-    [INK, SOFT, LEADER, CANDIDATE, FOLLOWER, DOWN, DANGER, COMMIT, "#a3568c", "#3a7fae", "#ffffff"];
+/// The colours of the lines and texts of a picture. Each other colour is near one between these and white.
+pub const COLOURS: [&str; 11] = [INK, SOFT, EDGE, FAULT, nth(1), nth(2), nth(3), nth(4), nth(5), nth(6), CARD];
+
+const fn nth(hue: u8) -> &'static str {
+    light(Colour::Term(hue))
+}
 
 /// The maximum number of story lines in a description.
 const TOLD: usize = 40;
@@ -36,6 +39,11 @@ pub(super) struct Canvas(String);
 impl Canvas {
     /// Creates an empty picture with a size and a title for a part of a run.
     pub(super) fn new(width: i64, height: i64, what: &str, excerpt: &Excerpt) -> Canvas {
+        Canvas::on(CARD, width, height, what, excerpt)
+    }
+
+    /// Creates such a picture on a ground of another colour.
+    pub(super) fn on(ground: &str, width: i64, height: i64, what: &str, excerpt: &Excerpt) -> Canvas {
         let mut out = Canvas(String::new());
         let head = format!("{}: {what}", excerpt.title());
         out.put(format_args!(
@@ -44,7 +52,7 @@ impl Canvas {
             escaped(&head)
         ));
         out.put(format_args!("<title>{}</title>\n<desc>{}</desc>\n", escaped(&head), escaped(&story(excerpt))));
-        out.put(format_args!("<rect width=\"{width}\" height=\"{height}\" fill=\"#ffffff\"/>\n"));
+        out.put(format_args!("<rect width=\"{width}\" height=\"{height}\" fill=\"{ground}\"/>\n"));
         out
     }
 
@@ -116,23 +124,6 @@ fn story(excerpt: &Excerpt) -> String {
     out
 }
 
-/// Returns a text that is escaped for XML, on one line.
-pub fn escaped(text: &str) -> String {
-    let line = text.replace(|c: char| c.is_control() || matches!(c, '\u{FFFE}' | '\u{FFFF}'), " ");
-    html_escape::encode_double_quoted_attribute(&line).replace('\'', "&#39;")
-}
-
-/// Returns the colour of a kind of message.
-pub(super) fn colour(kind: MessageKind) -> &'static str {
-    match kind {
-        MessageKind::PreVote | MessageKind::PreVoteReply | MessageKind::Vote | MessageKind::VoteReply => "#a3568c",
-        MessageKind::TimeoutNow => LEADER,
-        MessageKind::Heartbeat | MessageKind::HeartbeatReply => "#3a7fae",
-        MessageKind::Request | MessageKind::Answer => SOFT,
-        _ => COMMIT,
-    }
-}
-
 /// Returns true for replies, which are drawn thinner than requests.
 pub(super) fn is_answer(kind: MessageKind) -> bool {
     matches!(
@@ -148,21 +139,9 @@ pub(super) fn is_answer(kind: MessageKind) -> bool {
     )
 }
 
-/// Returns the colour of a term. Successive terms have different colours, like on the page.
-pub(super) fn fill(term: Term) -> &'static str {
-    const FILLS: [&str; 6] = ["#cfe3f3", "#f6dfc4", "#d3ecdf", "#ecd6e6", "#f5efb8", "#dcdcf2"];
-    FILLS[(term.0.saturating_sub(1) % 6) as usize]
-}
-
-/// Returns the colour and the name of a role.
-pub(super) fn role(role: Option<RoleName>) -> (&'static str, &'static str) {
-    match role {
-        None => (DOWN, "down"),
-        Some(RoleName::Leader) => (LEADER, "leader"),
-        Some(RoleName::Candidate) => (CANDIDATE, "candidate"),
-        Some(RoleName::PreCandidate) => (CANDIDATE, "pre-candidate"),
-        Some(RoleName::Follower) => (FOLLOWER, "follower"),
-    }
+/// Returns the colour of a term.
+pub(super) fn colour(term: Term) -> &'static str {
+    nth(hue(term))
 }
 
 /// `1250.5 ms`

@@ -8,7 +8,7 @@ use raft_sim_engine::world::client::{Call, Verdict};
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 
 use super::super::Excerpt;
-use super::canvas::{self, COMMIT, Canvas, DANGER, INK, LINE, SOFT};
+use super::canvas::{self, Canvas, FAULT, INK, LINE, SOFT};
 
 const ROW: i64 = 24;
 const LEFT: i64 = 190;
@@ -68,20 +68,18 @@ pub fn history(excerpt: &Excerpt) -> String {
     canvas.done()
 }
 
-/// Returns the fill colour, the border colour and the name of an operation's result.
+/// Returns the colour, the dashes and the name of an operation's result.
 fn ending(call: &Call) -> (&'static str, &'static str, String) {
     let (dashed, dotted) = (" stroke-dasharray=\"6 4\"", " stroke-dasharray=\"2 3\"");
     match call.result.as_ref().map(|(_, verdict)| verdict) {
         None => (SOFT, dashed, String::from("no answer yet")),
-        Some(Verdict::Ok(Outcome::Value(Some(value)))) => {
-            (COMMIT, "", format!("got {value}").chars().take(18).collect())
-        }
-        Some(Verdict::Ok(Outcome::Value(None))) => (COMMIT, "", String::from("got no value")),
-        Some(Verdict::Ok(Outcome::Done | Outcome::Token(_))) => (COMMIT, "", String::from("done")),
+        Some(Verdict::Ok(Outcome::Value(Some(value)))) => (INK, "", format!("got {value}").chars().take(18).collect()),
+        Some(Verdict::Ok(Outcome::Value(None))) => (INK, "", String::from("got no value")),
+        Some(Verdict::Ok(Outcome::Done | Outcome::Token(_))) => (INK, "", String::from("done")),
         Some(Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken) | Verdict::Failed) => {
-            (DANGER, dotted, String::from("failed"))
+            (FAULT, dotted, String::from("failed"))
         }
-        Some(Verdict::Ok(Outcome::Expired) | Verdict::Expired) => (DANGER, dotted, String::from("expired")),
+        Some(Verdict::Ok(Outcome::Expired) | Verdict::Expired) => (FAULT, dotted, String::from("expired")),
         Some(Verdict::Unknown) => (SOFT, dashed, String::from("unknown")),
     }
 }

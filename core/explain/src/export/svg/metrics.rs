@@ -9,7 +9,7 @@ use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
 
 use super::super::Excerpt;
-use super::canvas::{self, Canvas, FOLLOWER, INK, LINE, SOFT};
+use super::canvas::{self, Canvas, INK, LINE, SOFT};
 
 const WIDE: i64 = 620;
 const LEFT: i64 = 150;
@@ -85,5 +85,5 @@ fn chart(canvas: &mut Canvas, y: i64, name: &str, values: &[u64]) {
         let wide = (step - 1).max(1);
         path.push_str(&format!("M{} {}v-{tall}h{wide}v{tall}z", LEFT + step * place, y + TALL));
     }
-    canvas.put(format_args!("<path d=\"{path}\" fill=\"{FOLLOWER}\"/>\n"));
+    canvas.put(format_args!("<path d=\"{path}\" fill=\"{SOFT}\"/>\n"));
 }

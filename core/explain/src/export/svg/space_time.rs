@@ -5,12 +5,13 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 
-use raft_core::Time;
+use raft_core::{Term, Time};
 use raft_sim_engine::world::event_log::Trip;
 use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::MessageKind;
 
 use super::super::Excerpt;
-use super::canvas::{self, CANDIDATE, COMMIT, Canvas, DANGER, DOWN, INK, LEADER, LINE, SOFT};
+use super::canvas::{self, Canvas, EDGE, FAULT, FAULT_TINT, INK, LINE, SOFT};
 use crate::intervals::{End, State, Stretch};
 
 const LEFT: i64 = 56;
@@ -21,6 +22,21 @@ const STEP: i64 = 64;
 
 /// The maximum number of arrows. More of them could not be distinguished.
 const ARROWS: usize = 3_000;
+
+/// The lines of the states of a server.
+const LEADS: &str = " stroke-width=\"6\"";
+const STANDS: &str = " stroke-width=\"5\" stroke-dasharray=\"6 4\"";
+const STOPPED: &str = " stroke-width=\"4\" stroke-dasharray=\"2 5\"";
+
+/// The lines of messages.
+const ENTRIES: &str = " stroke-width=\"2.4\"";
+const REQUEST: &str = " stroke-width=\"1.2\"";
+const HEARTBEAT: &str = " stroke-width=\"1\" opacity=\".4\"";
+const REPLY: &str = " stroke-width=\"1\" stroke-dasharray=\"5 3\"";
+const HEARTBEAT_REPLY: &str = " stroke-width=\"1\" stroke-dasharray=\"5 3\" opacity=\".4\"";
+
+/// A bold text with a white edge, which hides the lines behind it.
+const ABOVE_LINES: &str = " font-weight=\"bold\" stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"";
 
 struct DiagramLayout {
     from: Time,
@@ -41,8 +57,8 @@ pub fn space_time(excerpt: &Excerpt) -> String {
         canvas.text((12, y + 5), INK, "", &format!("{place}"));
         canvas.line((LEFT, *y), (WIDTH - RIGHT, *y), LINE, "");
     }
-    states(&mut canvas, excerpt, &frame);
     messages(&mut canvas, excerpt, &frame);
+    states(&mut canvas, excerpt, &frame);
     calls(&mut canvas, excerpt, &frame);
     axis(&mut canvas, &frame, bottom);
     legend(&mut canvas, bottom + 52);
@@ -67,7 +83,7 @@ fn parted(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout, bottom:
     for stretch in &excerpt.lanes.parted {
         let Some((left, right)) = frame.cut(stretch.from, stretch.to) else { continue };
         canvas.put(format_args!(
-            "<rect x=\"{left}\" y=\"{TOP}\" width=\"{}\" height=\"{}\" fill=\"#fcebe9\"><title>links are cut</title></rect>\n",
+            "<rect x=\"{left}\" y=\"{TOP}\" width=\"{}\" height=\"{}\" fill=\"{FAULT_TINT}\"><title>links are cut</title></rect>\n",
             right - left,
             bottom - TOP
         ));
@@ -78,14 +94,25 @@ fn states(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
     for Stretch { what: (id, state), from, to } in &excerpt.lanes.states {
         let Some(y) = frame.lines.get(&Place::Server(*id)) else { continue };
         let Some((left, right)) = frame.cut(*from, *to) else { continue };
-        let (colour, more) = match state {
-            State::Leads => (LEADER, " stroke-width=\"6\""),
-            State::Stands => (CANDIDATE, " stroke-width=\"5\" stroke-dasharray=\"6 4\""),
-            State::Down | State::Paused => (DOWN, " stroke-width=\"4\" stroke-dasharray=\"2 5\""),
-        };
-        canvas.line((left, *y), (right, *y), colour, more);
-        if *state == State::Down && *from >= frame.from {
-            canvas.cross((left, *y), DANGER);
+        if matches!(state, State::Down | State::Paused) {
+            canvas.line((left, *y), (right, *y), FAULT, STOPPED);
+            if *state == State::Down && *from >= frame.from {
+                canvas.cross((left, *y), FAULT);
+            }
+            continue;
+        }
+        // A candidate can go through several terms, and has none of its own while it asks for pre-votes.
+        let later = &excerpt.terms[excerpt.terms.partition_point(|(at, ..)| at < from)..];
+        let within = later.iter().take_while(|(at, ..)| to.is_none_or(|to| *at < to));
+        let own = within.filter(|(_, server, _)| server == id).map(|(at, _, term)| (*at, *term));
+        let mut starts = [(*from, Term(0))].into_iter().chain(own).peekable();
+        while let Some((start, term)) = starts.next() {
+            let Some((left, right)) = frame.cut(start, starts.peek().map(|(next, _)| *next).or(*to)) else { continue };
+            let colour = canvas::colour(term);
+            canvas.line((left, *y), (right, *y), colour, if *state == State::Leads { LEADS } else { STANDS });
+            if term > Term(0) && right - left >= 60 {
+                canvas.text((left + 2, y - 8), colour, ABOVE_LINES, &format!("term {term}"));
+            }
         }
     }
 }
@@ -107,16 +134,18 @@ fn arrow(canvas: &mut Canvas, frame: &DiagramLayout, trip: &Trip, at: Time, lost
     let to = if lost { from + (to - from) * 6 / 10 } else { *to };
     let (whole, shown) = (at.since(trip.sent).0.max(1) as i64, at.since(trip.sent.max(frame.from)).0 as i64);
     let start = to - (to - from) * shown / whole;
-    let colour = canvas::colour(trip.kind);
-    let thin = if canvas::is_answer(trip.kind) {
-        " stroke-width=\"1\" stroke-dasharray=\"5 3\""
-    } else {
-        " stroke-width=\"1.4\""
+    let colour = canvas::colour(trip.gist.term());
+    let style = match trip.kind {
+        MessageKind::Heartbeat => HEARTBEAT,
+        MessageKind::HeartbeatReply => HEARTBEAT_REPLY,
+        kind if canvas::is_answer(kind) => REPLY,
+        MessageKind::Append | MessageKind::Stream | MessageKind::Snapshot => ENTRIES,
+        _ => REQUEST,
     };
     let (x, end) = (frame.x(trip.sent), frame.x(at));
-    canvas.line((x, start), (end, to), colour, thin);
+    canvas.line((x, start), (end, to), colour, style);
     if lost {
-        canvas.cross((end, to), DANGER);
+        canvas.cross((end, to), FAULT);
     } else {
         canvas.put(format_args!("<circle cx=\"{end}\" cy=\"{to}\" r=\"2.5\" fill=\"{colour}\"/>\n"));
     }
@@ -129,10 +158,10 @@ fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
         let Some(y) = frame.lines.get(&place) else { continue };
         let Some((left, right)) = frame.cut(*from, *to) else { continue };
         let (colour, sign) = match call.end {
-            End::Waits => (DOWN, "…"),
-            End::Ok => (COMMIT, "✓"),
-            End::Failed => (DANGER, "✕"),
-            End::Unknown => (CANDIDATE, "?"),
+            End::Waits => (EDGE, "…"),
+            End::Ok => (INK, "✓"),
+            End::Failed => (FAULT, "✕"),
+            End::Unknown => (EDGE, "?"),
         };
         canvas.line((left, *y), (right.max(left + 2), *y), colour, " stroke-width=\"5\"");
         let free = free.entry(place).or_insert(i64::MIN);
@@ -163,19 +192,20 @@ fn axis(canvas: &mut Canvas, frame: &DiagramLayout, bottom: i64) {
 
 fn legend(canvas: &mut Canvas, y: i64) {
     let lines = [
-        (LEADER, " stroke-width=\"6\"", "leader"),
-        (CANDIDATE, " stroke-width=\"5\" stroke-dasharray=\"6 4\"", "candidate"),
-        (DOWN, " stroke-width=\"4\" stroke-dasharray=\"2 5\"", "down or paused"),
-        ("#a3568c", " stroke-width=\"1.4\"", "votes"),
-        (COMMIT, " stroke-width=\"1.4\"", "entries"),
-        ("#3a7fae", " stroke-width=\"1.4\"", "heartbeats"),
-        ("#fcebe9", " stroke-width=\"14\"", "links cut"),
-        (SOFT, " stroke-width=\"1\" stroke-dasharray=\"5 3\"", "replies"),
+        (SOFT, LEADS, "leader"),
+        (SOFT, STANDS, "candidate"),
+        (FAULT, STOPPED, "crashed or paused"),
+        (SOFT, ENTRIES, "entries"),
+        (SOFT, HEARTBEAT, "heartbeats"),
+        (SOFT, REQUEST, "other requests"),
+        (SOFT, REPLY, "replies"),
+        (FAULT_TINT, " stroke-width=\"14\"", "links cut"),
     ];
     let mut x = LEFT;
     for (colour, more, words) in lines {
         canvas.line((x, y - 4), (x + 26, y - 4), colour, more);
         canvas.text((x + 32, y), SOFT, "", words);
-        x += 60 + 8 * words.len() as i64;
+        x += 48 + 7 * words.len() as i64;
     }
+    canvas.text((WIDTH - RIGHT, y), SOFT, " text-anchor=\"end\"", "A colour is a term.");
 }
