@@ -554,6 +554,8 @@ fn export_writes_every_format_of_a_stretch() {
         (&["--as", "svg"], "<svg xmlns=", "space-time diagram"),
         (&["--as", "svg", "--view", "log", "--to", "400ms"], "<svg xmlns=", "logs at 400 ms"),
         (&["--as", "svg", "--view", "ring", "--to", "400ms"], "<svg xmlns=", "the cluster at 400 ms"),
+        (&["--as", "svg", "--view", "rows", "--to", "400ms"], "<svg xmlns=", "the cluster and its logs at 400 ms"),
+        (&["--as", "svg", "--view", "moving-rows"], "<svg xmlns=", ">committed in the cluster</text>"),
         (&["--as", "svg", "--view", "history"], "<svg xmlns=", ">done</text>"),
         (&["--as", "svg", "--view", "metrics"], "<svg xmlns=", ">entries committed</text>"),
         (&["--as", "svg", "--view", "moving", "--slower", "10"], "<svg xmlns=", "prefers-reduced-motion"),
@@ -581,6 +583,25 @@ fn export_writes_every_format_of_a_stretch() {
     assert!(json["events"].as_array().is_some_and(|all| all.iter().all(|event| event["t"].as_u64() >= Some(100_000))));
     assert!(export(&[]).err.contains("--as <FORMAT>") && export(&["--as", "gif"]).err.contains("mermaid"));
     assert_eq!(export(&["--as", "svg", "--view", "x"]).code, 2);
+}
+
+/// The scenario of the picture has the command in a comment. `UPDATE=1` rewrites the picture.
+#[test]
+fn the_picture_in_the_readme_is_what_its_command_draws() {
+    let command =
+        include_str!("../../../../docs/playground.raft").lines().find_map(|line| line.strip_prefix("# raftlab "));
+    let (command, file) = command.and_then(|command| command.split_once(" --out ")).expect("a command with a file");
+    let answer = raftlab(&command.split(' ').collect::<Vec<_>>(), "");
+    let file = format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"));
+    if std::env::var_os("UPDATE").is_some() {
+        std::fs::write(&file, &answer.out).expect("the picture can be written");
+    }
+    assert!(
+        std::fs::read_to_string(&file).is_ok_and(|text| text == answer.out),
+        "UPDATE=1 rewrites it. {}",
+        answer.err
+    );
+    assert_eq!(raftlab(&["check", "docs/playground.raft"], "").code, 0, "its texts are true");
 }
 
 #[test]
