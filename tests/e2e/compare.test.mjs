@@ -83,6 +83,10 @@ test("a link opens the same comparison at the same moment", async (t) => {
   await dialog.getByRole("button", { name: "End" }).click();
   const rows = () => measured(dialog, "messages");
   const here = await settled(page, "both are measured", rows, ([, , apart]) => /^\+[5-9]\d %$|^\+1\d\d %$/.test(apart));
+  const five = dialog.getByRole("region", { name: "5 servers" }).getByRole("img");
+  assert.match(await five.getAttribute("aria-label"), /S5: \w+, term \d+, last index \d{3}, commit index \d{3}$/);
+  assert.deepEqual(await five.locator("text.name").allTextContents(), ["S1", "S2", "S3", "S4", "S5"]);
+  assert.ok((await five.getByText("differs").count()) >= 2, "the first cluster has no S4 and no S5");
   const link = await dialog.getByRole("textbox", { name: "Link to this comparison" }).inputValue();
   assert.match(link, /&compare=servers\.3\.5\.100$/);
   const other = await openPage(t, { hash: new URL(link).hash });

@@ -40,6 +40,9 @@ test("a pointer on the bar is shown what was there, and the run stays where it i
   await card(page).getByText("T1 · leader S1").waitFor();
   for (const line of ["crashed: S5", "paused: S4", "S1 S2 | S3 S4 S5"]) await card(page).getByText(line).waitFor();
   await card(page).getByText("The network is partitioned: S1 and S2 | S3, S4 and S5.").waitFor();
+  assert.deepEqual(await card(page).locator("text.role").allTextContents(), ["leader", "paused", "crashed"]);
+  assert.equal(await card(page).locator(".wall").count(), 1, "the wall of that time, which is gone by now");
+  assert.equal(await card(page).locator("text.name").first().evaluate((name) => getComputedStyle(name).fontSize), "13px");
   assert.equal((await state(page)).t, 450_000);
   const late = await place(page, 490);
   await page.mouse.move(late.x, late.y);

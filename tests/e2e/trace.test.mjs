@@ -99,21 +99,20 @@ test("a dropped recording of a failed test plays its messages up to the problem"
   await dialog.getByText("Raft does this instead: S2 rejects the request.").waitFor();
 
   // Two votes fly to S2, and move with each frame.
-  const votes = dialog.locator("#trace-k-vote");
-  const outline = () => votes.getAttribute("d");
-  await page.waitForFunction(() => document.querySelector("#trace-k-vote")?.getAttribute("d"));
-  const first = await outline();
-  assert.equal(first.match(/M/g).length, 2);
-  await page.waitForFunction((first) => document.querySelector("#trace-k-vote").getAttribute("d") !== first, first);
+  const votes = dialog.locator(".messages .capsule");
+  await votes.nth(1).waitFor();
+  assert.deepEqual(await votes.allTextContents(), ["vote", "vote"]);
+  const first = await votes.first().getAttribute("transform");
+  await page.waitForFunction((first) => document.querySelector(".trace .capsule").getAttribute("transform") !== first, first);
   await dialog.getByRole("button", { name: "Pause" }).click();
 
   // At the end, S2 has both messages.
   await dialog.getByRole("button", { name: "To the end" }).click();
-  assert.equal(await outline(), "");
+  assert.equal(await dialog.locator(".messages :is(.capsule, .token)").count(), 0);
   const place = dialog.getByRole("slider", { name: "Position in the log" });
   assert.match(await place.getAttribute("aria-valuetext"), /^line 8, 90/);
   await dialog.getByRole("button", { name: "Play" }).click();
-  await page.waitForFunction(() => document.querySelector("#trace-k-vote").getAttribute("d"));
+  await votes.first().waitFor();
 });
 
 test("the logs of several servers show who led, and the same faults are played", async (t) => {

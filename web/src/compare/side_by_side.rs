@@ -1,8 +1,10 @@
 //! The view of two runs side by side: their first difference, their metrics, their servers.
 
+use leptos::prelude::*;
 use raft_sim_engine::timeline::compare::{Difference, Measure, Owner, Unit, differences};
-use raft_sim_engine::world::World;
 use raft_sim_explain::narration::line;
+use raft_sim_picture::moment::sides;
+use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
 use raft_sim_scenario::text::Text;
 
 use super::run_difference;
@@ -12,12 +14,15 @@ use super::with_raft::{States, is_reported};
 use crate::dom::element::{El, html};
 use crate::dom::signal::Memo;
 use crate::dom::widgets::spark;
-use crate::scene::Logs;
-use crate::scene::log_row::row_view;
+use crate::scene::still::WidePicture;
+use crate::scene::translated;
 use crate::text::common;
 
-/// The number of visible entries of each log. These are the last entries.
-const COLUMNS: usize = 12;
+/// The height of a server's row, which has room for three lines of words.
+const ROW: f64 = 52.0;
+
+/// The height around the rows of each group of a partition.
+const AROUND: f64 = 72.0;
 
 /// The most differences between the servers in a list.
 const MOST_FOUND: usize = 3;
@@ -94,35 +99,65 @@ pub(super) fn versus_row(title: Text, unit: Unit, values: impl Fn() -> [Option<u
         .child(html("td").say(move || run_difference::difference(unit, values())))
 }
 
-/// Returns the servers of both runs with their differences marked.
-pub fn panes(compared: &Compared) -> El {
+/// Shows the servers of both runs with their logs, and the table of their differences.
+#[component]
+pub fn BothClusters(desk: Desk) -> impl IntoView {
+    let found = Memo::new(move || desk.read(found).flatten());
+    let names = Memo::new(move || desk.read(|compared| compared.names.clone()).unwrap_or_default());
+    let listed = move || Some(titled(says::DIFFERENCES, table(&names.get(), &found.get()?)));
+    let pane = move |side: usize| {
+        let name = move || translated(names.get()[side].clone());
+        let drawn = move |width| {
+            let found = found.get().unwrap_or_default();
+            desk.read(|compared| logs(compared, side, &found, width)).unwrap_or_default()
+        };
+        let sentences = move || desk.read(|compared| sentences(compared, side)).unwrap_or_default();
+        view! {
+            <section aria-label=name>
+                <h3>{name}</h3>
+                <WidePicture picture=Box::new(drawn) sentences=Box::new(sentences) />
+            </section>
+        }
+    };
+    view! {
+        <div>
+            <div class="compare-panes">{pane(0)} {pane(1)}</div>
+            {html("div").slot(listed).view()}
+        </div>
+    }
+}
+
+/// Returns the differences between the servers of both runs. Two protocols have none worth a list, because they have
+/// other terms from their first election on.
+fn found(compared: &Compared) -> Option<Vec<Difference>> {
     let [first, second] = compared.worlds();
-    // Two protocols have other terms from their first election on, so every server would be marked.
-    let is_one_protocol = first.protocol() == second.protocol();
-    let mut found = if is_one_protocol { differences(first, second) } else { Vec::new() };
+    let mut found = (first.protocol() == second.protocol()).then(|| differences(first, second))?;
     found.retain(|found| compared.states.is_none() || is_reported(found));
-    let panes = compared.names.iter().zip([first, second]).map(|(name, world)| pane(name, world, &found));
-    html("div")
-        .child(html("div").class("compare-panes").children(panes))
-        .maybe(is_one_protocol.then(|| titled(says::DIFFERENCES, table(&compared.names, &found))))
+    Some(found)
+}
+
+/// Returns the picture of one run, with a note beside each server that differs.
+fn logs(compared: &Compared, side: usize, found: &[Difference], width: f64) -> Picture {
+    let mut moment = Moment::of(compared.worlds()[side], compared.sides[side].records());
+    moment.sites = &compared.sides[side].scenario().sites;
+    let ids: Vec<_> = moment.servers.iter().map(|server| server.id).collect();
+    let differing = ids.iter().filter(|id| found.iter().any(|found| found.of == Some(Owner::Server(**id))));
+    let notes: Vec<_> = differing.map(|id| (*id, translated(says::DIFFERS.into()))).collect();
+    let height = 30.0 + ROW * ids.len() as f64 + AROUND * sides(&moment.cuts, &ids).len() as f64;
+    let mut view = View::new(width, height, Arrangement::Logs);
+    (view.server_notes, view.translate) = (&notes, translated);
+    picture(&moment, &view)
+}
+
+fn sentences(compared: &Compared, side: usize) -> Vec<Text> {
+    let servers = Moment::of(compared.worlds()[side], &[]).servers;
+    servers.iter().map(|server| common::server_with_log(&server.id.to_string(), server)).collect()
 }
 
 fn titled(title: &str, table: El) -> El {
     // If the table is wider than the page, the arrow keys scroll it.
     let scroll = html("div").class("scroll").attr("tabindex", "0").attr("role", "group").attr("aria-label", title);
     html("section").attr("aria-label", title).child(html("h3").text(title)).child(scroll.child(table))
-}
-
-fn pane(name: &Text, world: &World, found: &[Difference]) -> El {
-    let logs = Logs::of(world, COLUMNS, None);
-    let rows = logs.rows.iter().map(|row| {
-        let of = Some(Owner::Server(row.id));
-        let aspects = found.iter().filter(|difference| difference.of == of);
-        let aspects: Vec<&str> = aspects.map(|difference| says::aspect(difference.aspect)).collect();
-        let term = world.server(row.id).map_or(0, |server| server.term().0);
-        row_view(row, &row.id.to_string(), term, &aspects)
-    });
-    html("section").attr("aria-label", name).child(html("h3").text(name)).child(html("ul").children(rows))
 }
 
 fn table(names: &[Text; 2], found: &[Difference]) -> El {

@@ -46,6 +46,8 @@ pub const TO_DIFFERENCE: &str = "First difference";
 pub const TO_END: &str = "End";
 /// The name of the first run.
 pub const THIS: &str = "This run";
+/// The note beside a server that differs between the runs.
+pub const DIFFERS: &str = "differs";
 /// The heading of the differences.
 pub const DIFFERENCES: &str = "Differences";
 /// The message if the runs are equal at this moment.

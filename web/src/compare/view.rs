@@ -14,6 +14,7 @@ use raft_sim_engine::timeline::compare::{Contrast, Knob, Pair};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::Scenario;
 
+use super::side_by_side::BothClusters;
 use super::text as says;
 use super::with_raft::{States, for_raft};
 use crate::dom::element::{El, html};
@@ -311,7 +312,7 @@ fn both(desk: Desk) -> El {
                     .child(super::side_by_side::numbers(desk)),
             })
         })
-        .child(html("div").slot(move || desk.read(super::side_by_side::panes)))
+        .child(El::of(view! { <BothClusters desk /> }))
         .child(link(desk))
 }
 

@@ -12,8 +12,6 @@ pub mod history;
 pub mod spacetime;
 pub mod geometry;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod log_row;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod painter;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod canvas;

@@ -1,14 +1,16 @@
 //! A picture that is only to look at.
 
 use leptos::prelude::*;
-use leptos::svg;
+use leptos::{html, svg};
 use raft_sim_picture::Picture;
 use raft_sim_picture::geometry::{path, tenths};
 use raft_sim_picture::marks::Mark;
+use raft_sim_scenario::text::Text;
 
 use super::canvas::{Access, Canvas};
 use crate::dom::element::react;
-use crate::dom::signal::Memo;
+use crate::dom::resize::watch_size;
+use crate::dom::signal::{Memo, RwSignal};
 
 /// Draws a picture in its own size, and again when a signal in `picture` changes. A stylesheet can make it smaller.
 ///
@@ -37,6 +39,24 @@ pub fn StillPicture(
         >
             <g node_ref=group />
         </svg>
+    }
+}
+
+/// Draws a picture that is as wide as the box around it.
+#[component]
+pub fn WidePicture(
+    /// Returns the picture for a width.
+    picture: Box<dyn Fn(f64) -> Picture>,
+    /// Returns the sentences that screen readers say in its place.
+    sentences: Box<dyn Fn() -> Vec<Text>>,
+) -> impl IntoView {
+    let label = Memo::new(move || sentences().into_iter().map(super::translated).collect::<Vec<_>>().join("; "));
+    let (around, width) = (NodeRef::<html::Div>::new(), RwSignal::new(0.0));
+    around.on_load(move |around| watch_size(&around, move |wide, _| width.set(wide)));
+    view! {
+        <div class="wide-picture" role="img" aria-label=move || label.get() node_ref=around>
+            <StillPicture picture=Box::new(move || picture(width.get())) />
+        </div>
     }
 }
 

@@ -402,6 +402,11 @@ impl Playback {
         timeline.run().world().clone()
     }
 
+    /// Returns the run at a time, unless its replay needs more than `budget` events. The present moment stays.
+    pub fn glance(&self, time: Time, budget: usize) -> Option<Run> {
+        self.timeline.glance(time, budget)
+    }
+
     /// Returns true for the first violation of the run. Only this one pauses play.
     fn is_first_violation(&self, violation: &Violation) -> bool {
         self.world().checker().violations().first() == Some(violation)

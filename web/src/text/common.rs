@@ -8,6 +8,7 @@ use raft_sim_engine::world::network::Flight;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::narration;
 use raft_sim_explain::why::{Question, Step};
+use raft_sim_picture::moment::ServerState;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 pub use raft_sim_scenario::units::length;
@@ -120,6 +121,14 @@ pub fn role(role: RoleName, condition: Condition) -> &'static str {
         (Condition::Up, RoleName::Candidate) => "candidate",
         (Condition::Up, RoleName::Follower) => "follower",
     }
+}
+
+/// Returns what a picture of logs shows of a server, for screen readers.
+pub fn server_with_log(name: &str, server: &ServerState<'_>) -> Text {
+    let (name, role) = (Text::verbatim(name), role(server.role, server.condition));
+    let state = text!("{name}: {role}, term {term}", name, role, term = server.term);
+    let Some(last) = server.log.map(|log| log.last_index()) else { return state };
+    text!("{state}, last index {last}, commit index {commit}", state, last, commit = server.commit)
 }
 
 /// Returns the name of a role in the stylesheet.

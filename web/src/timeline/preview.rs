@@ -1,22 +1,21 @@
-//! The preview of a moment on the scrub bar: leader, unavailable or disconnected servers, and the last event. It is
-//! read from the known history, without a replay.
+//! The preview of a moment on the scrub bar. Its words come from the known history, and its picture from a short replay.
 
 use raft_core::{ServerId, Term, Time};
+use raft_sim_picture::{Arrangement, Moment, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::scene::geometry::{Point, circle, draw, on_circle};
 use crate::scene::history::{History, last_line};
 use crate::scene::partition;
 use crate::state::playback::Playback;
 use crate::text::common;
 use raft_sim_explain::intervals::{Cuts, State, Stretch};
 
-/// The centre and the half width of the small ring.
-const MIDDLE: f64 = 38.0;
+/// The size of the ring. It is higher if its servers need more room.
+const RING: (f64, f64) = (364.0, 150.0);
 
-/// The radius of a server in the preview.
-const SERVER: f64 = 8.0;
+/// The greatest number of events that are replayed for a picture, so that the preview follows the pointer.
+const REPLAYED: usize = 10_000;
 
 /// The preview of a moment.
 #[derive(Clone, PartialEq, Debug)]
@@ -98,80 +97,17 @@ impl Preview {
     fn in_state(&self, wanted: State) -> impl Iterator<Item = ServerId> {
         self.servers.iter().filter(move |(_, state)| *state == Some(wanted)).map(|(id, _)| *id)
     }
-
-    /// Returns the small ring as path data.
-    pub fn picture(&self) -> Picture {
-        let mut picture = Picture::default();
-        let all = self.servers.len();
-        let r = if all > 9 { SERVER * 0.6 } else { SERVER };
-        let far = MIDDLE - SERVER - 4.0;
-        let places: Vec<(ServerId, Option<State>, Point)> = (self.servers.iter().enumerate())
-            .map(|(n, (id, state))| {
-                let place = on_circle(n, all);
-                (*id, *state, Point { x: MIDDLE + place.x * far, y: MIDDLE + place.y * far })
-            })
-            .collect();
-        for (n, (a, _, from)) in places.iter().enumerate() {
-            for (b, _, to) in &places[n + 1..] {
-                let path = match (self.cuts.contains(&(*a, *b)), self.cuts.contains(&(*b, *a))) {
-                    (false, false) => &mut picture.links,
-                    (true, true) => continue,
-                    _ => &mut picture.one_way,
-                };
-                draw(path, &[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)], "");
-            }
-        }
-        for (id, state, at) in places {
-            circle(picture.of(state), at, r);
-            match state {
-                Some(State::Leads) => circle(&mut picture.crown, at, r + 2.6),
-                Some(State::Down) => {
-                    draw(&mut picture.signs, &[("M", at.x - 4.0), (" ", at.y - 4.0)], "l8 8m0 -8l-8 8");
-                }
-                Some(State::Paused) => draw(&mut picture.signs, &[("M", at.x - 2.5), (" ", at.y - 4.0)], "v8m5 0v-8"),
-                _ => {}
-            }
-            let named = all <= 9 && !matches!(state, Some(State::Down | State::Paused));
-            if named {
-                picture.names.push((at.plus(0.0, 3.5), id));
-            }
-        }
-        picture
-    }
 }
 
-/// The small ring as path data.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Picture {
-    /// The links that work.
-    pub links: String,
-    /// The links that work in one direction only.
-    pub one_way: String,
-    /// Followers.
-    pub follows: String,
-    /// Leaders.
-    pub leads: String,
-    /// The outer rings of leaders.
-    pub crown: String,
-    /// Candidates.
-    pub candidates: String,
-    /// The servers that are down or paused.
-    pub still: String,
-    /// Crosses on servers that are down, and bars on paused servers.
-    pub signs: String,
-    /// The names of running servers.
-    pub names: Vec<(Point, ServerId)>,
-}
-
-impl Picture {
-    fn of(&mut self, state: Option<State>) -> &mut String {
-        match state {
-            None => &mut self.follows,
-            Some(State::Leads) => &mut self.leads,
-            Some(State::Stands) => &mut self.candidates,
-            Some(State::Down | State::Paused) => &mut self.still,
-        }
-    }
+/// Returns the servers of a time on a small ring, without clients and messages. A time that the run has not reached has
+/// no picture, and neither has one whose replay is too long.
+pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> Option<Picture> {
+    let run = (at <= playback.end()).then(|| playback.glance(at, REPLAYED))??;
+    let mut moment = Moment::of(run.world(), &[]);
+    (moment.clients, moment.messages, moment.sites) = (Vec::new(), Vec::new(), &run.scenario().sites);
+    let mut view = View::new(RING.0, RING.1, Arrangement::Ring);
+    (view.has_key, view.translate) = (false, translate);
+    Some(raft_sim_picture::picture(&moment, &view))
 }
 
 fn lasts<T>(one: &Stretch<T>, at: Time) -> bool {
@@ -186,10 +122,14 @@ mod tests {
     const STORY: &str = "raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms crash S5\n\
         at 150ms pause S4\nat 200ms partition S1 S2 | S3 S4 S5\nat 300ms heal\nat 350ms crash S1\n";
 
-    fn preview(at: u64) -> Preview {
+    fn played() -> Playback {
         let mut playback = Playback::new(parse(STORY).expect("a scenario").scenario);
         while !playback.seek(Time::millis(400)) {}
-        Preview::of(&playback, Time::millis(at))
+        playback
+    }
+
+    fn preview(at: u64) -> Preview {
+        Preview::of(&played(), Time::millis(at))
     }
 
     #[test]
@@ -208,10 +148,19 @@ mod tests {
     }
 
     #[test]
-    fn the_small_ring_has_a_shape_for_each_state_and_no_cut_links() {
-        let (whole, parted) = (preview(60).picture(), preview(250).picture());
-        assert_eq!((whole.links.matches('M').count(), parted.links.matches('M').count()), (10, 4));
-        assert!(whole.signs.is_empty() && !whole.crown.is_empty());
-        assert_eq!((parted.signs.matches('M').count(), parted.names.len()), (2, 3));
+    fn the_small_ring_shows_the_servers_of_its_own_time() {
+        let playback = played();
+        let words = |at, names: &[&str]| {
+            let drawn = picture(&playback, Time::millis(at), String::from)?;
+            let labels = drawn.labels().into_iter().filter(|(label, _)| names.contains(&label.name));
+            Some(labels.map(|(label, _)| label.words.as_str()).collect::<Vec<_>>().join(", "))
+        };
+        assert_eq!(words(5, &["term"]).as_deref(), Some("term 1, term 0, term 0, term 0, term 0"));
+        assert_eq!(words(60, &["role", "majority"]).as_deref(), Some("leader"));
+        assert_eq!(
+            words(250, &["role", "majority"]).as_deref(),
+            Some("2 of 5 · no majority, 1 of 5 · no majority, leader, paused, crashed")
+        );
+        assert_eq!((words(401, &[]), playback.now()), (None, Time::millis(400)));
     }
 }

@@ -7,10 +7,12 @@ pub mod text;
 
 use std::collections::BTreeMap;
 
-use raft_core::{Cause, Index, Note, RoleName, ServerId, StepDown, Term, Time};
+use raft_core::{Cause, Note, RoleName, ServerId, StepDown, Term, Time};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_picture::moment::{MessageState, ServerState};
+use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::{Change, Failure, Message, Replay, Report, Server, Step, value};
@@ -18,7 +20,7 @@ use raft_sim_traces::{Change, Failure, Message, Replay, Report, Server, Step, va
 use crate::scene::geometry::draw;
 use crate::scene::history::History;
 use crate::scene::spacetime::{Drawing, Frame, Stroke};
-use crate::scene::{Cell, CellState, Row, Shape};
+use crate::text::common;
 
 /// An imported trace, and the reader's position in it.
 pub struct Walk {
@@ -30,14 +32,16 @@ pub struct Walk {
     elections: Vec<usize>,
     /// The time of each step: its simulated time in a recording, and otherwise its number.
     clock: Vec<Time>,
-    /// The shape of each message.
-    shapes: Vec<Shape>,
     /// The number of steps before the current position.
     here: usize,
     /// The current time. While a recording plays, it is between two steps.
     now: Time,
     /// The servers at the current position.
     servers: BTreeMap<ServerId, Server>,
+    /// The names of the servers in the picture.
+    short_names: BTreeMap<ServerId, String>,
+    /// True if any line is about the entries of a log.
+    has_logs: bool,
 }
 
 /// A server at a line of the log.
@@ -72,16 +76,15 @@ pub struct Said {
     pub wrong: bool,
 }
 
-/// A message in flight.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Flying<'a> {
-    /// The message.
-    pub message: &'a Message,
-    /// Its shape.
-    pub shape: Shape,
-    /// Its progress, from 0 to 1.
-    pub share: f64,
-}
+/// The height of a server's row in the picture: of a few servers, and of more than [`FEW`].
+const ROW: (f64, f64) = (52.0, 26.0);
+const FEW: usize = 9;
+
+/// The height of the picture without its rows.
+const AROUND_ROWS: f64 = 100.0;
+
+/// The number of letters for which the picture has room in a server.
+const LETTERS: usize = 7;
 
 /// The time for which a lost message is visible.
 const LOST: Time = Time::millis(8);
@@ -111,13 +114,16 @@ impl Walk {
         let is_recording = !journal.messages.is_empty();
         let time = |(step, nth): (&Step, u64)| if is_recording { journal.time(step.line) } else { Time(nth) };
         let clock: Vec<Time> = replay.steps().iter().zip(1..).map(time).collect();
-        let shapes = journal.messages.iter().map(|message| Shape::of(MessageKind::like(&message.kind))).collect();
         let (history, elections) = history(&replay, &clock);
         let first = report.all().next().map(|finding| replay.up_to(finding.line));
         let here = first.unwrap_or(clock.len());
-        let mut walk =
-            Walk { report, replay, history, elections, clock, shapes, here, now: Time::ZERO, servers: BTreeMap::new() };
+        let has_logs =
+            replay.steps().iter().any(|step| matches!(step.change, Change::Stores(..) | Change::Snapshot(_)));
+        let (now, servers, short_names) = Default::default();
+        let mut walk = Walk { report, replay, history, elections, clock, here, now, servers, short_names, has_logs };
         walk.go(here);
+        let names: Vec<&str> = walk.servers.keys().map(|id| walk.replay.name(*id)).collect();
+        walk.short_names = walk.servers.keys().copied().zip(shortened(&names)).collect();
         if is_recording {
             walk.go_to_time(walk.end().since(BEFORE));
         }
@@ -126,7 +132,7 @@ impl Walk {
 
     /// Returns true if the trace has messages, so that it can play.
     pub fn is_recording(&self) -> bool {
-        !self.shapes.is_empty()
+        !self.replay.journal().messages.is_empty()
     }
 
     /// Returns the problem of the test that wrote the recording.
@@ -169,16 +175,17 @@ impl Walk {
         }
     }
 
-    /// Returns the messages in flight, the latest first.
-    pub fn flying(&self) -> impl Iterator<Item = Flying<'_>> {
+    /// Returns the messages in flight, in the order of sending.
+    fn flying(&self) -> impl Iterator<Item = MessageState<'_>> {
         let messages = &self.replay.journal().messages;
         let sent = messages.partition_point(|message| message.sent <= self.now);
-        let all = messages[..sent].iter().zip(&self.shapes).rev().take(FLYING);
-        all.filter_map(|(message, shape)| {
-            let (end, last) = self.way(message);
-            let way = end.since(message.sent).0.max(1) as f64;
-            let share = last * self.now.since(message.sent).0 as f64 / way;
-            (self.now < end).then_some(Flying { message, shape: *shape, share })
+        messages[..sent].iter().zip(0..).skip(sent.saturating_sub(FLYING)).filter_map(|(message, id)| {
+            let (end, last) = Some(self.way(message)).filter(|(end, _)| self.now < *end)?;
+            let (from, to) = (Place::Server(message.from), Place::Server(message.to));
+            let mut state = MessageState::new(id, MessageKind::like(&message.kind), from, to);
+            state.share = self.now.since(message.sent).0 as f64 / end.since(message.sent).0.max(1) as f64;
+            (state.body, state.is_lost) = (Some(message.kind.as_str()), last < 1.0);
+            Some(state)
         })
     }
 
@@ -252,25 +259,38 @@ impl Walk {
         self.servers.iter().map(stand).collect()
     }
 
-    /// Returns the last entries of each log.
-    pub fn rows(&self, columns: u64) -> Vec<Row> {
-        let last = self.servers.values().map(|server| server.log.last_index().0).max().unwrap_or(0);
-        let first = (last + 1).saturating_sub(columns).max(1);
-        let row = |stand: TracedServer| {
-            let server = &self.servers[&stand.id];
-            let from = first.max(server.log.base().index.0 + 1);
-            let entries = (from..=last).map_while(|index| server.log.entry(Index(index)).map(|entry| (index, entry)));
-            let cells = entries.map(|(index, entry)| Cell {
-                index,
-                term: entry.term,
-                caption: value(&entry.payload),
-                state: if index <= server.commit.0 { CellState::Committed } else { CellState::Stored },
-            });
-            let folded = Some(server.log.base()).filter(|base| base.index.0 >= first);
-            let (cells, last, applied) = (cells.collect(), server.log.last_index().0, server.applied.0);
-            Row { id: stand.id, role: stand.role, condition: stand.condition, folded, cells, last, applied, next: None }
+    /// Returns the current moment. It has only what the trace says: no values, and no facts of the cluster.
+    fn moment(&self) -> Moment<'_> {
+        let state = |traced: TracedServer| {
+            let (mut state, server) = (ServerState::new(traced.id), &self.servers[&traced.id]);
+            state.name = Some(self.short_names.get(&traced.id).map_or(self.replay.name(traced.id), String::as_str));
+            (state.role, state.condition, state.term) = (traced.role, traced.condition, traced.term);
+            (state.log, state.commit) = (self.has_logs.then_some(&server.log), server.commit);
+            state
         };
-        self.traced_servers().into_iter().map(row).collect()
+        let mut moment = Moment::default();
+        moment.servers = self.traced_servers().into_iter().map(state).collect();
+        moment.messages = self.flying().collect();
+        moment.caption = Some(value);
+        moment
+    }
+
+    /// Returns the picture of the servers and their logs, with the messages of a recording.
+    pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
+        let rows = self.servers.len() as f64 * if self.servers.len() <= FEW { ROW.0 } else { ROW.1 };
+        let arrangement = if self.is_recording() { Arrangement::Rows } else { Arrangement::Logs };
+        let mut view = View::new(width, AROUND_ROWS + rows, arrangement);
+        view.translate = translate;
+        picture(&self.moment(), &view)
+    }
+
+    /// Returns what the picture shows of each server, with its whole name.
+    pub fn described(&self) -> Vec<Text> {
+        self.moment()
+            .servers
+            .iter()
+            .map(|server| common::server_with_log(self.replay.name(server.id), server))
+            .collect()
     }
 
     /// Returns the lines around the current position.
@@ -348,6 +368,18 @@ impl Walk {
     }
 }
 
+/// Returns names whose first [`LETTERS`] letters tell them apart, if a start that they all share is in the way.
+fn shortened(names: &[&str]) -> Vec<String> {
+    let first = names.first().copied().unwrap_or_default();
+    let shared = |name: &&str| name.chars().zip(first.chars()).take_while(|(own, other)| own == other).count();
+    let shared = names.iter().map(shared).min().filter(|_| names.len() > 1).unwrap_or(0);
+    let longest = names.iter().map(|name| name.chars().count()).max().unwrap_or(0);
+    // The sign for the missing start takes the room of two letters.
+    let dropped = if shared + 2 > LETTERS { shared.min((longest + 2).saturating_sub(LETTERS)) } else { 0 };
+    let short = |name: &&str| ['…'].into_iter().chain(name.chars().skip(dropped)).collect();
+    names.iter().map(|name| if dropped > 2 { short(name) } else { (*name).to_owned() }).collect()
+}
+
 /// Returns the history of leaders, elections and crashes, and the steps at which a server becomes leader.
 fn history(replay: &Replay, clock: &[Time]) -> (History, Vec<usize>) {
     let mut all = History::default();
@@ -389,6 +421,7 @@ fn history(replay: &Replay, clock: &[Time]) -> (History, Vec<usize>) {
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_picture::marks::{EntryState, Mark, Subject};
     use raft_sim_traces::Reading;
 
     use super::*;
@@ -445,28 +478,60 @@ mod tests {
         let failure = walk.failure().expect("a problem");
         assert_eq!((&*failure.text, &*failure.raft, walk.end()), ("no progress", "S3 votes", Time::millis(200)));
         walk.go_to_time(Time::millis(7));
-        let flying =
-            |walk: &Walk| walk.flying().map(|one| (one.message.to.0, one.shape, one.share)).collect::<Vec<_>>();
-        assert_eq!(flying(&walk), [(3, Shape::Vote, 0.375), (2, Shape::Vote, 0.5)]);
+        let flying = |walk: &Walk| {
+            walk.flying().map(|one| (one.to.to_string(), one.kind, one.share, one.is_lost)).collect::<Vec<_>>()
+        };
+        let vote = MessageKind::Vote;
+        assert_eq!(flying(&walk), [("S2".into(), vote, 0.5, false), ("S3".into(), vote, 0.625, true)]);
+        assert_eq!(words(&walk, "kind"), ["RequestVote"], "the program's own name, once for a broadcast");
         assert_eq!(walk.traced_servers()[1].term, Term(0));
         assert!(walk.go_to_time(Time::millis(12)) && flying(&walk).is_empty());
         assert_eq!((walk.here(), walk.traced_servers()[1].term), (walk.at_line(6), Term(1)));
         let ids = [ServerId(1), ServerId(2), ServerId(3)];
         let drawing = walk.diagram(&Frame::new(Time::ZERO..walk.end(), &ids, &[], 800.0, 80.0));
-        assert_eq!(drawing.arrows[0].0.matches('M').count(), 2);
-        assert_eq!((drawing.arrows[0].1.matches('M').count(), drawing.lost.matches('M').count()), (1, 1));
+        assert_eq!(drawing.arrows[Stroke::Vote as usize][0].matches('M').count(), 2);
+        assert_eq!((drawing.ends[0].matches('M').count(), drawing.lost.matches('M').count()), (1, 1));
         // The last message is not lost: the recording ends before it arrives.
         walk.go_to_time(walk.end());
-        assert_eq!(flying(&walk), [(1, Shape::VoteReply, 0.1)]);
+        assert_eq!(flying(&walk), [("S1".into(), MessageKind::VoteReply, 0.1, false)]);
+    }
+
+    /// Returns the texts of one kind in the picture.
+    fn words(walk: &Walk, name: &str) -> Vec<String> {
+        let picture = walk.picture(800.0, String::from);
+        picture.labels().iter().filter(|(label, _)| label.name == name).map(|(label, _)| label.words.clone()).collect()
     }
 
     #[test]
-    fn logs_of_a_trace_use_the_rows_of_the_page() {
+    fn the_picture_shows_the_entries_of_a_trace_and_who_knows_that_they_are_committed() {
         let mut walk = walk(TRACE);
         walk.go(walk.at_line(6));
-        let states: Vec<_> =
-            walk.rows(8).iter().map(|row| (row.cells[0].caption.clone(), row.cells[0].state)).collect();
-        assert_eq!(states, [("x=1".to_owned(), CellState::Committed), ("x=1".to_owned(), CellState::Stored)]);
+        assert_eq!([words(&walk, "name"), words(&walk, "cmd")], [["a1", "b2"], ["x=1", "x=1"]]);
+        let mut states = Vec::new();
+        walk.picture(800.0, String::from).visit(&mut |mark, _, around| {
+            if let (Mark::Shape(_), Some(Subject::Entry(_, state))) = (mark, around.last()) {
+                states.push(*state);
+            }
+        });
+        assert_eq!(states, [EntryState::Committed, EntryState::Stored]);
+        assert_eq!(walk.described()[1], "b2: follower, term 1, last index 1, commit index 0");
+    }
+
+    #[test]
+    fn the_picture_says_nothing_that_the_trace_does_not() {
+        let unknown = walk(&TRACE.replace(r#","value":"x=1""#, ""));
+        assert_eq!(words(&unknown, "num"), ["term 1", "term 1"]);
+        assert!(["cmd", "value", "standing"].iter().all(|name| words(&unknown, name).is_empty()));
+        assert_eq!(words(&walk(RECORDING), "end"), ["log: not reported"; 3]);
+    }
+
+    #[test]
+    fn the_picture_tells_64_servers_with_similar_names_apart() {
+        let line = |n| format!("{{\"server\":\"consul-server-{n}\",\"event\":\"term\",\"term\":1}}\n");
+        let names = words(&walk(&(1..=64).map(line).collect::<String>()), "name");
+        assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 64, "{names:?}");
+        assert_eq!(shortened(&["10.0.0.1:8300", "10.0.0.2:8300"]), ["…1:8300", "…2:8300"]);
+        assert_eq!(shortened(&["server1", "server2"]), ["server1", "server2"]);
     }
 
     #[test]
@@ -485,7 +550,7 @@ mod tests {
         let ids = [ServerId(1), ServerId(2)];
         let frame = Frame::new(Time(0)..Time(walk.len() as u64), &ids, &[], 800.0, 80.0);
         let drawing = walk.diagram(&frame);
-        assert!(!drawing.leads.is_empty() && !drawing.crashes.is_empty() && !drawing.candidates.is_empty());
-        assert_eq!(drawing.arrows[1].0.matches('M').count(), 2, "one vote right, one wrong");
+        assert!(!drawing.leads[1].is_empty() && !drawing.crashes.is_empty() && !drawing.candidates.is_empty());
+        assert_eq!(drawing.arrows[Stroke::Vote as usize].concat().matches('M').count(), 2, "one vote right, one wrong");
     }
 }

@@ -29,8 +29,6 @@ pub const READ: &str = "Check";
 pub const PLACE: &str = "Position in the log";
 /// The heading of the servers.
 pub const SERVERS: &str = "Servers at this line";
-/// The heading of their logs.
-pub const LOGS: &str = "Logs at this line";
 /// The label of the diagram.
 pub const SPACE_TIME: &str = "Space-time diagram of the log";
 /// The heading of the lines.

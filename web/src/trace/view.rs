@@ -19,14 +19,13 @@ use crate::dom::element::{El, html, path, svg};
 use crate::dom::signal::RwSignal;
 use crate::dom::widgets::{DialogContent, paste_field, text_button};
 use crate::dom::{browser, scheduler};
-use crate::scene::Shape;
-use crate::scene::geometry::{Point, Ring, tenths, translate};
-use crate::scene::log_row::row_view;
-use crate::scene::painter::{Painter, point_in};
+use crate::scene::geometry::tenths;
+use crate::scene::painter::point_in;
 use crate::scene::spacetime::{Frame, window};
+use crate::scene::still::WidePicture;
+use crate::scene::translated;
 use crate::state::app_state::{Dialog, Page};
-use crate::text::common;
-use crate::trace::{Flying, Said, TracedServer, Walk, quote};
+use crate::trace::{Said, Walk, quote};
 
 /// The part of a failed run that plays when its recording opens.
 const BEFORE: Time = Time::millis(50);
@@ -38,22 +37,16 @@ const LINES: u64 = 100;
 const EVENTS: usize = 50_000;
 /// The number of visible lines before the current position, and after it.
 const AROUND: usize = 40;
-/// The number of visible entries of each log.
-const ENTRIES: u64 = 10;
 /// The maximum number of listed findings.
 const FINDINGS: usize = 8;
 /// The maximum number of listed leaders.
 const LEADERS: usize = 100;
 /// The number of steps in the diagram.
 const WIDE: u64 = 120;
-/// The size of the ring.
-const RING: (f64, f64) = (300.0, 230.0);
 /// The time in the diagram of a recording.
 const WIDE_TIME: Time = Time::millis(400);
 /// A recording plays so many times slower than real time.
 const SLOWER: u64 = 25;
-/// The maximum number of labels beside messages.
-const LABELS: usize = 6;
 /// The height of a line in the diagram, which is as wide as its box.
 const LINE: f64 = 24.0;
 const WIDTH: f64 = 900.0;
@@ -66,7 +59,6 @@ thread_local! {
     static ROUND: Cell<u32> = const { Cell::new(0) };
     /// The dropped files that the dialog opens.
     static DROPPED: RefCell<Vec<File>> = const { RefCell::new(Vec::new()) };
-    static PAINTER: RefCell<Painter> = RefCell::new(Painter::default());
 }
 
 /// Opens the dialog with these files.
@@ -96,6 +88,8 @@ struct TraceDialog {
     page: Page,
     /// Changes with the position in the log.
     changed: RwSignal<u32>,
+    /// Changes in each frame while a recording plays.
+    frame: RwSignal<()>,
     /// Changes with the log.
     there: RwSignal<u32>,
     /// The number of lines read so far.
@@ -112,6 +106,7 @@ pub fn trace(page: Page) -> DialogContent {
     let desk = TraceDialog {
         page,
         changed: RwSignal::new(0),
+        frame: RwSignal::new(()),
         there: RwSignal::new(0),
         reading: RwSignal::new(None),
         wrong: RwSignal::new(String::new()),
@@ -229,7 +224,7 @@ impl TraceDialog {
             if moved || ends {
                 self.changed.update(|n| *n = n.wrapping_add(1));
             }
-            paint();
+            self.frame.set(());
             if ends {
                 self.plays.set(false);
             } else {
@@ -253,7 +248,6 @@ impl TraceDialog {
         self.plays.set(false);
         WALK.with_borrow_mut(|walk| walk.iter_mut().for_each(|walk| walk.go(step)));
         self.changed.update(|n| *n = n.wrapping_add(1));
-        paint();
     }
 
     /// Returns the action of a button that goes to another position.
@@ -321,8 +315,6 @@ fn walked(desk: TraceDialog) -> El {
         })
     });
     let (verdict, raft, size, any, wrong, notes) = all.unwrap_or_default();
-    // The messages above the ring need their elements.
-    scheduler::soon(paint);
     let verdict = html("p")
         .attr("role", "status")
         .child(html("b").class(if wrong { "warm" } else { "" }).text(&verdict))
@@ -350,8 +342,7 @@ fn walked(desk: TraceDialog) -> El {
         .child(
             html("div")
                 .class("trace-views")
-                .child(titled(says::SERVERS, stage(desk)))
-                .child(titled(says::LOGS, html("div").slot(move || desk.read(logs))))
+                .child(titled(says::SERVERS, El::of(view! { <TracedCluster desk /> })))
                 .child(titled(says::LINES, html("div").slot(move || desk.read(|walk| lines(desk, walk.said(AROUND)))))),
         )
         .child(html("div").slot(move || desk.read(|walk| diagram(desk, walk))))
@@ -446,95 +437,15 @@ fn place(desk: TraceDialog) -> El {
         .child(next(says::NEXT_FINDING, Walk::next_finding))
 }
 
-/// Returns the ring, with the messages of a recording above it.
-fn stage(desk: TraceDialog) -> El {
-    let picture = || svg("svg").class("trace-ring").attr("viewBox", format!("0 0 {} {}", RING.0, RING.1));
-    let shape = |shape: Shape| {
-        let name = shape.class();
-        svg("path").class(&format!("body {name}")).attr("id", format!("trace-{name}"))
+/// Shows the servers with their logs, and the messages of a recording.
+#[component]
+fn TracedCluster(desk: TraceDialog) -> impl IntoView {
+    let picture = move |width| {
+        desk.frame.track();
+        desk.read(|walk| walk.picture(width, translated)).unwrap_or_default()
     };
-    let label = |n| svg("text").class("mono").attr("id", format!("trace-label-{n}")).attr("font-size", "10");
-    let messages =
-        picture().attr("aria-hidden", "true").children(Shape::ALL.map(shape)).children((0..LABELS).map(label));
-    html("div").class("trace-stage").slot(move || desk.read(|walk| ring(&walk.traced_servers()))).child(messages)
-}
-
-/// Moves the messages of a recording. This happens in each frame, so it uses no signals.
-fn paint() {
-    let drawn = WALK.with_borrow(|walk| walk.as_ref().filter(|walk| walk.is_recording()).map(messages));
-    let Some((shapes, labels)) = drawn else { return };
-    PAINTER.with_borrow_mut(|painter| {
-        for (shape, d) in Shape::ALL.iter().zip(shapes) {
-            painter.write(&format!("trace-{}", shape.class()), "d", d);
-        }
-        for n in 0..LABELS {
-            let id = format!("trace-label-{n}");
-            let (kind, at) = labels.get(n).cloned().unwrap_or_default();
-            painter.say(&id, Text::verbatim(kind));
-            painter.place(&id, at);
-        }
-    });
-}
-
-/// Returns the outlines of the messages in flight for each shape, and their labels.
-fn messages(walk: &Walk) -> (Vec<String>, Vec<(String, Point)>) {
-    let ids: Vec<_> = walk.traced_servers().iter().map(|server| server.id).collect();
-    let places = Ring::fit(RING.0, RING.1, ids.len(), 0);
-    let place = |id| ids.iter().position(|other| *other == id).map(|n| places.servers[n]);
-    let (mut shapes, mut labels) = (vec![String::new(); Shape::ALL.len()], Vec::new());
-    for Flying { message, shape, share } in walk.flying() {
-        let Some((from, to)) = place(message.from).zip(place(message.to)) else { continue };
-        // From the edge of a server to the edge of the next one.
-        let edge = places.server / from.distance(to).max(1.0);
-        let way = edge + share * (1.0 - 2.0 * edge);
-        let at = from.plus((to.x - from.x) * way, (to.y - from.y) * way);
-        shape.outline(at, places.message, &mut shapes[shape as usize]);
-        if labels.len() < LABELS {
-            labels.push((message.kind.clone(), at.plus(places.message + 4.0, 3.5)));
-        }
-    }
-    (shapes, labels)
-}
-
-fn ring(traced_servers: &[TracedServer]) -> El {
-    let places = Ring::fit(RING.0, RING.1, traced_servers.len(), 0);
-    let server = |(stand, at): (&TracedServer, &crate::scene::geometry::Point)| {
-        let r = tenths(places.server);
-        let role = common::role_class(stand.role, stand.condition);
-        let circle = |class: &str, r: &str| svg("circle").class(class).attr("r", r);
-        let halo = (role == "leader").then(|| circle("halo", &tenths(places.server + 5.0)).attr("stroke-width", "1.6"));
-        let rim = matches!(role, "leader" | "candidate").then(|| circle("rim", &r));
-        let text = |y: &str, size: &str| {
-            svg("text").attr("y", y).attr("text-anchor", "middle").attr("font-size", size).attr("fill", "currentColor")
-        };
-        let name: String = stand.name.chars().take(8).collect();
-        svg("g")
-            .class("server")
-            .attr("data-role", role)
-            .attr("transform", translate(*at))
-            .maybe(halo)
-            .child(circle("face", &r))
-            .maybe(rim)
-            .child(text("0", "12").attr("font-weight", "650").verbatim(&name))
-            .child(text("13", "10").text(format!("T{}", stand.term)))
-    };
-    let said: Vec<String> = traced_servers
-        .iter()
-        .map(|stand| format!("{} {} T{}", stand.name, common::role(stand.role, stand.condition), stand.term))
-        .collect();
-    svg("svg")
-        .class("trace-ring")
-        .attr("viewBox", format!("0 0 {} {}", RING.0, RING.1))
-        .attr("role", "img")
-        .attr("aria-label", said.join(", "))
-        .children(traced_servers.iter().zip(&places.servers).map(server))
-}
-
-fn logs(walk: &Walk) -> El {
-    let traced_servers = walk.traced_servers();
-    let rows = walk.rows(ENTRIES);
-    html("ul")
-        .children(rows.iter().zip(&traced_servers).map(|(row, stand)| row_view(row, &stand.name, stand.term.0, &[])))
+    let sentences = move || desk.read(Walk::described).unwrap_or_default();
+    view! { <WidePicture picture=Box::new(picture) sentences=Box::new(sentences) /> }
 }
 
 fn lines(desk: TraceDialog, said: Vec<Said>) -> El {

@@ -192,6 +192,16 @@ impl Timeline {
         false
     }
 
+    /// Returns the run at a time, and stays at the current one. Returns `None` if this needs more than `budget`
+    /// events, or the answer of a program.
+    #[doc(hidden)]
+    pub fn glance(&self, time: Time, budget: usize) -> Option<Run> {
+        let keyframe = self.keyframes.last(|run| run.world().now() <= time);
+        let is_nearer = self.now() <= time && self.events() >= keyframe.events();
+        let mut run = Run::clone(if is_nearer { &self.run } else { &keyframe.run });
+        (run.advance(time, budget, &mut Trace::silent()) && run.world().question().is_none()).then_some(run)
+    }
+
     /// Moves to the next event. Returns false if there is none.
     pub fn step(&mut self) -> bool {
         if self.run.next_due().is_none_or(|due| due > LONGEST) {
