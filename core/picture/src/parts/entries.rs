@@ -21,7 +21,12 @@ pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
     let plate = Shape::plate(area.grown(-0.75), (area.height().min(area.width()) / 5.0).min(8.0)).named("face");
     // In the narrowest columns, a strong line would look like a part of the number.
     let is_narrow = area.width() < 14.0 && area.height() > 14.0;
-    let pen = Pen::new(strong, if is_lit && is_large { 2.0 } else { 1.3 }).pale(!is_lit || is_narrow);
+    let width = match () {
+        () if is_narrow => 0.9,
+        () if is_lit && is_large => 2.0,
+        () => 1.3,
+    };
+    let pen = Pen::new(strong, width).pale(!is_lit || is_narrow);
     match state {
         EntryState::Committed => plate.filled(if is_lit { strong } else { tint }).lined(pen),
         EntryState::Stored if is_large => plate.filled(Colour::Card).lined(pen.dashed(4.0, 5.0)),
