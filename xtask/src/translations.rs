@@ -31,8 +31,12 @@ const SOURCES: [&str; 14] = [
 ];
 
 /// The folders and names of modules in which each sentence is a text of the page.
-const SENTENCES: [(&str, &str); 4] =
-    [("picture/src/", "text.rs"), ("web/src/", "text.rs"), ("web/src/", "common.rs"), ("explain/src/narration/", ".rs")];
+const SENTENCES: [(&str, &str); 4] = [
+    ("picture/src/", "text.rs"),
+    ("web/src/", "text.rs"),
+    ("web/src/", "common.rs"),
+    ("explain/src/narration/", ".rs"),
+];
 
 /// The code before a text of the page.
 const BEFORE: [&str; 22] = [

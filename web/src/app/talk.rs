@@ -8,6 +8,7 @@ use crate::dom::widgets::close_button;
 use crate::learn::{answer_view, lesson_view, own_cluster_view, quiz_view};
 use crate::state::app_state::Page;
 use crate::state::layout::Layout;
+use crate::state::sentence::pointing;
 use crate::timeline::transport;
 
 /// Adds the picture and the strip to the page.
@@ -34,7 +35,7 @@ fn speech(page: Page) -> El {
         .slot(move || {
             Some(match waits.get() {
                 true => quiz_view::card(page),
-                false => html("p").say(move || last.get().unwrap_or_default()),
+                false => html("p").child(pointing(page, move || last.get().unwrap_or_default())),
             })
         })
         .child(transport::steps(page, end))

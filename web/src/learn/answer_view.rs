@@ -12,6 +12,7 @@ use crate::dom::signal::Memo;
 use crate::dom::widgets::{close_button, text_button};
 use crate::state::app_state::{Page, Told};
 use crate::state::layout::Layout;
+use crate::state::sentence::pointing_while;
 use crate::state::tasks::Task;
 use crate::text::common;
 
@@ -73,7 +74,7 @@ pub fn strip(page: Page, steps: fn(Page, El) -> El) -> El {
                 .class("talk-text")
                 .attr("tabindex", "0")
                 .child(html("h2").attr("id", "stop-says").text(told.question))
-                .child(html("p").text(told.text))
+                .child(html("p").child(pointing_while(page, move || !page.playing.get(), move || told.text)))
                 .maybe(doubt(page, &told)),
         })
     };
@@ -109,6 +110,7 @@ fn back(page: Page, told: &Told) -> Option<El> {
 pub fn notice(page: Page) -> Option<El> {
     let told = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
     let close = close_button("Dismiss", move || page.answer.set(None));
+    let text = pointing_while(page, move || !page.playing.get(), move || told.text);
     let card = html("div").class("notice calm").attr("role", "status").child(html("b").text(told.question));
-    Some(card.child(close).child(html("p").text(told.text)).maybe(back(page, &told)))
+    Some(card.child(close).child(html("p").child(text)).maybe(back(page, &told)))
 }

@@ -17,6 +17,7 @@ use crate::state::layout::Layout;
 use crate::state::playback::{Playback, Says};
 use crate::state::quiz::Asked;
 use crate::state::quiz_text;
+use crate::state::sentence::pointing_while;
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -25,6 +26,9 @@ const GO_ON: &str = "lesson-go-on";
 
 /// The id of the button that takes its place when the run cannot go on: the next lesson, or the way back.
 const MAIN: &str = "lesson-main";
+
+/// The length of a text that has room for larger type.
+const SHORT: usize = 150;
 
 /// Returns the strip. It has a fixed height, so that the picture above it never moves.
 pub fn strip(page: Page) -> El {
@@ -123,13 +127,16 @@ fn body(page: Page, says: Memo<Says>, lesson: Lesson, number: usize) -> El {
             follow(is_open, ends);
         });
     }));
+    // While time runs, the text is about the past.
+    let is_paused = move || !page.playing.get();
     let talk = html("div")
         .class("talk-text")
         .attr("tabindex", "0")
         // A text that the reader has read stays for comparison with the pictures.
+        .flag("data-short", move || says.with(|says| matches!(says, Says::Text(text) if text.len() <= SHORT)))
         .truth("data-read", move || page.playing.get())
         .when(move || says.with(|says| *says == Says::End), || html("p").class("done").text(words::REMEMBER))
-        .child(html("p").attr("id", "stop-says").attr("role", "status").say(text))
+        .child(html("p").attr("id", "stop-says").attr("role", "status").child(pointing_while(page, is_paused, text)))
         .when(move || asked.with(Option::is_some), move || quiz_view::answers(page, asked))
         .child(
             html("p")
@@ -137,7 +144,7 @@ fn body(page: Page, says: Memo<Says>, lesson: Lesson, number: usize) -> El {
                 .attr("role", "status")
                 .child(html("b").say(part(asked, Asked::verdict)))
                 .text(" ")
-                .child(html("span").say(part(asked, Asked::reason))),
+                .child(pointing_while(page, is_paused, part(asked, Asked::reason))),
         )
         .slot(move || exercise_view::in_lesson(page, &lesson.tasks))
         .when(move || says.with(|says| *says == Says::Changed), || html("p").class("how").text(words::CHANGED_ABOUT));

@@ -163,7 +163,12 @@ impl Cluster<'_> {
         Some(match index {
             None => text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader),
             Some(index) if index > commit => {
-                text!("{leader} has stored {write}. {client} waits for copies on a majority.", leader, write, client)
+                text!(
+                    "{leader} has stored {write}. {client} waits until a majority has confirmed it.",
+                    leader,
+                    write,
+                    client
+                )
             }
             Some(_) => text!("{write} is committed. {client} still waits for the answer.", write, client),
         })

@@ -6,9 +6,10 @@ use raft_sim_scenario::{Action, Who, text};
 
 use super::next_step::{Deed, Hint, hint, wall};
 use super::{course_view, library_text};
-use crate::dom::element::{El, html};
+use crate::dom::element::El;
 use crate::dom::signal::Memo;
 use crate::state::app_state::{Dialog, Page};
+use crate::state::sentence::pointing_while;
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -35,8 +36,12 @@ pub fn line(page: Page) -> El {
 /// The sentence about the present moment.
 #[component]
 pub fn Sentence(page: Page, hint: Memo<Hint>) -> impl IntoView {
-    let _ = page;
-    let says = html("span").say(move || hint.with(|hint| hint.says.clone()));
+    // The cards of a lens, a violation and an exercise take the place of this sentence.
+    let is_shown = move || {
+        let is_exercise = page.watch(|playback| !playback.scenario().goals.is_empty());
+        !is_exercise && page.lens.with(Option::is_none) && page.cluster.with(|cluster| cluster.broken.is_empty())
+    };
+    let says = pointing_while(page, is_shown, move || hint.with(|hint| hint.says.clone()));
     view! { <p class="says">{says.view()}</p> }
 }
 
@@ -48,7 +53,9 @@ pub fn DeedButton(
     /// True for the filled button of a layout. In a paused run, it lets the reader continue until the deed is due.
     is_main: bool,
 ) -> impl IntoView {
-    let is_due = move || hint.with(|hint| hint.is_due);
+    // A reader with all tools can end a fault at any time.
+    let is_due =
+        move || hint.with(|hint| hint.is_due || !is_main && matches!(hint.deed, Deed::Heal | Deed::Restart(_)));
     let continues = move || is_main && !is_due() && !page.playing.get();
     let deed = move || hint.with(|hint| hint.deed);
     let words = move || if continues() { common::GO_ON.said() } else { words(page, deed()).said() };
@@ -65,7 +72,7 @@ pub fn DeedButton(
 
 fn words(page: Page, deed: Deed) -> Text {
     match deed {
-        Deed::Write => text!("Write x={value}", value = page.next_value()),
+        Deed::Write => text!("Write x={value}", value = new_value(page)),
         Deed::CrashLeader => text!("Crash the leader"),
         Deed::Restart(id) => text!("Restart {server}", server = id),
         Deed::Wall => text!("Build a wall"),
@@ -75,10 +82,20 @@ fn words(page: Page, deed: Deed) -> Text {
     }
 }
 
+/// Returns a value for x that differs from the present one.
+fn new_value(page: Page) -> u32 {
+    let present = page.watch(|playback| playback.world().leading()?.store()?.value("x")?.parse::<u16>().ok());
+    page.next_value().max(u32::from(present.unwrap_or(0)) + 1)
+}
+
 /// Carries out a deed. `plays` also lets time run, so that the reader sees its effect.
 fn carry_out(page: Page, deed: Deed, plays: bool) {
     match deed {
-        Deed::Write => page.write_next(None),
+        Deed::Write => {
+            let value = new_value(page);
+            page.update(|model| model.written = value - 1);
+            page.write_next(None);
+        }
         Deed::CrashLeader => page.crash_leader(),
         Deed::Restart(id) => _ = page.act(Action::Restart(Who::Server(id))),
         Deed::Wall => _ = page.act(page.world(wall)),

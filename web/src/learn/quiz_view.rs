@@ -11,6 +11,7 @@ use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::state::quiz::{Asked, Halt, Mark};
 use crate::state::quiz_text as words;
+use crate::state::sentence::pointing;
 use crate::text::common;
 
 /// The card with a text or a question of the scenario.
@@ -35,14 +36,15 @@ pub fn card(page: Page) -> El {
         .say(move || String::from(if open() { words::SKIP } else { common::GO_ON }))
         .click(move || page.change(Playback::skip));
     let verdict = Memo::new(move || asked.with_some(Asked::verdict));
-    let reason = Memo::new(move || asked.with_some(Asked::reason));
+    let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
+    let has_reason = move || !reason().is_empty();
     html("div")
         .class("stop-card")
-        .child(html("span").attr("role", "status").attr("id", "stop-says").say(said))
+        .child(html("span").attr("role", "status").attr("id", "stop-says").child(pointing(page, said)))
         .when(move || asked.with(Option::is_some), move || answers(page, asked))
         .when(move || open() && asked.with_some(Asked::wants_all), move || give(page, asked))
         .child(html("span").class("verdict").attr("role", "status").say(move || verdict.get().unwrap_or_default()))
-        .child(html("span").class("reason").attr("role", "status").say(move || reason.get().unwrap_or_default()))
+        .child(html("span").class("reason").attr("role", "status").when(has_reason, move || pointing(page, reason)))
         .when(move || page.figure.allows(Command::Why) && missed(asked).is_some(), move || why_not(page, asked))
         .maybe((!page.figure.readonly).then(|| counterfactual::offer(page, asked)))
         .child(go_on)

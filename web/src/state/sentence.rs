@@ -17,26 +17,26 @@ use crate::text::language::Say;
 
 /// Returns a sentence that leads the picture: the things that it names keep their colour, and the rest turns pale.
 ///
-/// Of several such sentences, the one that was created last and names something leads. A sentence that should lead only
-/// at times is created only then.
+/// Of several such sentences, the one that began to lead last and names something leads.
 pub fn pointing<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
-    sentence(page, Box::new(move || text().said()), true)
+    pointing_while(page, || true, text)
 }
 
-/// Returns a sentence whose words look like their things, and which leaves the picture as it is.
-pub fn with_words<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
-    sentence(page, Box::new(move || text().said()), false)
+/// Returns a sentence whose words look like their things, and which leads the picture while a condition holds.
+pub fn pointing_while<T: Say>(page: Page, leads: impl Fn() -> bool + 'static, text: impl Fn() -> T + 'static) -> El {
+    sentence(page, Memo::new(leads), Memo::new(move || text().said()))
 }
 
-fn sentence(page: Page, said: Box<dyn Fn() -> String>, leads: bool) -> El {
-    let said = Memo::new(said);
-    if leads {
-        lead(page, said);
-    }
+fn sentence(page: Page, leads: Memo<bool>, said: Memo<String>) -> El {
+    react(Box::new(move || {
+        if leads.get() {
+            lead(page, said);
+        }
+    }));
     El::of(view! { <Sentence page said /> })
 }
 
-/// Keeps the things of a sentence in the page's list while the sentence exists.
+/// Keeps the things of a sentence in the page's list while the current owner exists.
 fn lead(page: Page, said: Memo<String>) {
     static NUMBER: AtomicU32 = AtomicU32::new(0);
     let number = NUMBER.fetch_add(1, Ordering::Relaxed);

@@ -4,15 +4,16 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, KeyboardEvent};
+use leptos::web_sys::{Element, KeyboardEvent, Node};
 
 use super::visible_lines::{ROOM, more_lines};
 use crate::dom::element::{El, html, react};
-use crate::dom::signal::RwSignal;
+use crate::dom::signal::{Memo, RwSignal};
 use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
 use crate::scene::highlight::Fact;
 use crate::state::app_state::{Page, Story, StoryLine};
+use crate::state::sentence::pointing;
 use crate::state::side_panel::{Panel, STORY};
 use crate::text::common;
 
@@ -63,6 +64,7 @@ fn story_panel(page: Page) -> El {
         .when(move || page.story.with(|story| story.earlier), move || more(page, "Earlier lines"))
         .each(move || page.story.with(|story| story.lines.clone()), view)
         .when(move || page.story.with(|story| story.later), move || more(page, "Later lines"));
+    point_at_selected(page, shown.clone(), added);
     // The current line stays visible, and the page does not scroll.
     let mut before: Option<(_, _, usize)> = None;
     react(Box::new(move || {
@@ -79,6 +81,39 @@ fn story_panel(page: Page) -> El {
         before = Some(now);
     }));
     panel
+}
+
+/// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
+/// scenario that waits for the reader leads by itself.
+fn selected(page: Page) -> Option<Rc<StoryLine>> {
+    let event = match page.focus.get().pinned {
+        Some(Fact::Event(event)) => event,
+        _ if page.playing.get() || page.waits.with(Option::is_some) => return None,
+        _ => page.moment.get().0,
+    };
+    page.story.with(|story| story.lines.iter().rfind(|line| line.event == event).cloned())
+}
+
+/// Replaces the title of the selected line by a sentence that points. One effect serves all lines, as for their marks.
+fn point_at_selected(page: Page, shown: Rc<RefCell<Shown>>, added: RwSignal<()>) {
+    let selected = Memo::new(move || selected(page));
+    let title = Memo::new(move || {
+        added.track();
+        let line = selected.get()?;
+        let title = shown.borrow().iter().rfind(|(other, ..)| *other == line)?.1.query_selector("b").ok()??;
+        Some((line, title))
+    });
+    let mut replaced: Option<(Node, El)> = None;
+    react(Box::new(move || {
+        if let Some((plain, sentence)) = replaced.take() {
+            let _ = sentence.node().replace_with_with_node_1(&plain);
+        }
+        let Some((line, title)) = title.get() else { return };
+        let Some(plain) = title.first_child() else { return };
+        let sentence = pointing(page, move || line.title.clone());
+        let _ = title.replace_child(sentence.node(), &plain);
+        replaced = Some((plain, sentence));
+    }));
 }
 
 /// Makes a line the only one that Tab reaches: the current line, or the last one that had the focus. The arrow keys reach

@@ -45,7 +45,7 @@ fn check_truth(says: &str, world: &World) {
         (" is committed", &|| is_committed),
         ("“saved”", &|| is_committed && !waits),
         ("still has", &|| is_committed && servers[1].leads()),
-        ("waits for", &|| waits),
+        (" waits ", &|| waits),
         ("has stored", &|| servers[0].log().iter().any(|entry| caption(&entry.payload) == write)),
         ("has crashed", &|| role(servers[0]).is_none()),
         ("is down", &|| role(servers[0]).is_none()),
