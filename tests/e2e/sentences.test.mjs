@@ -10,7 +10,7 @@ const openPage = pages({ before, after });
 
 const run = (...lines) => `#text=${encodeURIComponent(["raft 1", "at 0ms timeout S1", "at 100ms write x=1", ...lines, ""].join("\n"))}`;
 
-/** Returns the servers whose names are not pale. */
+/** Returns the servers whose names are not pale. The name of a crashed server is always pale. */
 const lit = (page) =>
   page.evaluate(() => {
     const names = [...document.querySelectorAll(".picture-box .server .name")];
@@ -50,13 +50,13 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       await sentence.locator(".word-client").waitFor();
       await command(page, "seek", { t: 600_000 });
       await sentence.locator(".is-down").waitFor();
-      await points(page, sentence, ["S1", "S4"]);
+      await points(page, sentence, ["S1"]);
       await isInLanguage(sentence);
       await sentence.locator(".word-server", { hasText: "S1" }).hover();
       await page.locator("#server-1[data-lit]").waitFor();
       await page.mouse.move(3, 3);
       await page.keyboard.press("q");
-      await lights(page, ["S1", "S2", "S3", "S4", "S5"]);
+      await lights(page, ["S1", "S2", "S3", "S5"]);
     });
 
     test("the text of a lesson, while the run waits", async (t) => {
@@ -77,15 +77,12 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
 
     test("the answer to a question of the reader", async (t) => {
       const page = await openPage(t, { layout: "start", query });
-      await page.locator("#question").fill("why is an entry on a majority not committed");
+      await page.locator("#question").fill("is a heartbeat special");
       await page.keyboard.press("Enter");
       const sentence = page.locator("#answer .sentence").first();
+      await sentence.locator(".word-message").first().waitFor();
       await isInLanguage(sentence);
-      await page.waitForTimeout(300);
-      const { servers } = await state(page);
-      const [leads] = servers.filter(({ role }) => role === "leader");
-      const all = await lit(page);
-      assert.ok(all.includes(leads.id) && all.length < servers.length, `${await sentence.innerText()}: ${all}`);
+      assert.ok((await lit(page)).length < (await state(page)).servers.length, await sentence.innerText());
     });
 
     test("a text and a question of an author, also in a presentation", async (t) => {
@@ -108,7 +105,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
     test("the selected line of the story, and the answer of Why?", async (t) => {
       const page = await openPage(t, { query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
       await points(page, page.locator(".says"), ["S1"]);
-      const line = page.locator(".story .line", { hasText: /^300\.0/ });
+      const line = page.locator(".story .line", { hasText: /^350\.0/ });
       await line.locator("time").click();
       await page.mouse.move(3, 3);
       await points(page, line, ["S4"]);

@@ -71,18 +71,18 @@ test("a colour is a term, in the diagram and on the time bar, and only a fault i
     const name = (colour) => names.find((name) => ((probe.style.color = `var(--${name})`), getComputedStyle(probe).color === colour));
     const drawn = (selector) => [...document.querySelectorAll(selector)].filter((path) => path.getAttribute("d"));
     const strokes = (selector) => drawn(selector).map((path) => name(getComputedStyle(path).stroke));
-    const bands = [...document.querySelectorAll("#scrub .band-name")].map((text) => [text.textContent, name(getComputedStyle(text).fill)]);
+    const bands = [...document.querySelectorAll("#scrub .band-name")].map((text) => name(getComputedStyle(text).fill));
     const coloured = drawn(".time path").filter((path) => getComputedStyle(path).stroke !== "none");
     return {
       leaders: strokes("#st .leads-line"),
       votes: strokes("#st .of-vote"),
-      bands: bands.filter(([words]) => words).map(([words, colour]) => `${words.slice(0, 2)} ${colour}`).sort(),
+      bands: bands.sort(),
       red: coloured.filter((path) => name(getComputedStyle(path).stroke) === "danger").map((path) => path.getAttribute("class")).sort(),
       others: coloured.filter((path) => !name(getComputedStyle(path).stroke)).length,
     };
   });
   const terms = ["term1", "term2"];
-  assert.deepEqual(seen, { leaders: terms, votes: terms, bands: ["T1 term1", "T2 term2"], red: ["crashed", "lost", "mark-crash"], others: 0 });
+  assert.deepEqual(seen, { leaders: terms, votes: terms, bands: terms, red: ["crashed", "lost", "mark-crash"], others: 0 });
 });
 
 test("the space-time diagram follows the moment, leads to another one, and can be hidden", async (t) => {

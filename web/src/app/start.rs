@@ -28,7 +28,7 @@ fn Purpose() -> impl IntoView {
     view! {
         <section class="purpose" aria-labelledby="purpose">
             <h2 id="purpose">{says::PURPOSE.said()}</h2>
-            <p>{says::PURPOSE_ABOUT.said()}</p>
+            <p>{says::AGREE.said()}<br />{says::SURVIVE.said()}</p>
         </section>
     }
 }

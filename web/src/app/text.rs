@@ -3,7 +3,9 @@
 /// What Raft is for.
 pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
 /// What the picture shows of this.
-pub const PURPOSE_ABOUT: &str = "Five servers agree on the value of x. Any two may crash, and x is safe.";
+pub const AGREE: &str = "Five servers agree on the value of x.";
+/// What the reader can try out.
+pub const SURVIVE: &str = "Any two may crash, and x is safe.";
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";
 /// The name of the list of ways on.

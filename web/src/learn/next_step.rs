@@ -1,7 +1,7 @@
 //! The sentence under the picture, and the next deed. The deeds lead through a write, a crash and a wall, and then to
 //! the course.
 //!
-//! A sentence follows from the present moment alone, and has at most 15 words.
+//! A sentence follows from the present moment alone, and those of the start have at most 15 words.
 
 use raft_core::{Index, Membership, Payload, RoleName, ServerId};
 use raft_sim_engine::world::World;
@@ -69,6 +69,15 @@ pub fn hint(world: &World, tried: Tried) -> Hint {
     let Some(leader) = world.leading() else { return wait(cluster.election()) };
     if let Some((says, is_over)) = cluster.trouble(leader) {
         return if is_over { now(Deed::Heal, says) } else { wait(says) };
+    }
+    if cluster.members.is_joint() {
+        let (old, new) = (common::list(&cluster.members.outgoing), common::list(&cluster.members.voters));
+        let says = text!(
+            "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
+            old,
+            new
+        );
+        return now(deed, says);
     }
     match cluster.open_write(leader) {
         Some(says) => wait(says),
@@ -177,14 +186,6 @@ impl Cluster<'_> {
     /// Describes a cluster that works, in a way that leads to the deed.
     fn calm(&self, leader: &Server, deed: Deed) -> Text {
         let (id, term) = (leader.id, leader.term());
-        if self.members.is_joint() {
-            let (old, new) = (common::list(&self.members.outgoing), common::list(&self.members.voters));
-            return text!(
-                "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
-                old,
-                new
-            );
-        }
         // Until then, the value of a new leader can be older than the latest committed one.
         if leader.log().last().term == term && leader.log().term(leader.commit()) != Some(term) {
             return text!("{leader} has won the election of term {term}.", leader = id, term);

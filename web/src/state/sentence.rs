@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use raft_core::Term;
 use raft_sim_picture::Moment;
 use raft_sim_picture::marks::hue;
-use raft_sim_picture::mentions::{Look, mentions};
+use raft_sim_picture::mentions::{Look, Mention, mentions};
 
 use crate::dom::element::{El, react};
 use crate::dom::signal::Memo;
@@ -17,7 +17,8 @@ use crate::text::language::Say;
 
 /// Returns a sentence that leads the picture: the things that it names keep their colour, and the rest turns pale.
 ///
-/// Of several such sentences, the one that began to lead last and names something leads.
+/// Of several such sentences, the one that began to lead last and names something leads. Roles alone, such as
+/// "leader", name too little.
 pub fn pointing<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
     pointing_while(page, || true, text)
 }
@@ -41,7 +42,11 @@ fn lead(page: Page, said: Memo<String>) {
     static NUMBER: AtomicU32 = AtomicU32::new(0);
     let number = NUMBER.fetch_add(1, Ordering::Relaxed);
     react(Box::new(move || {
-        let named = said.with(|said| mentions(said).into_iter().map(|(_, mention)| mention).collect());
+        let mut named: Vec<_> = said.with(|said| mentions(said).into_iter().map(|(_, mention)| mention).collect());
+        // "A leader counts copies of an entry" is about entries, too, which would all turn pale.
+        if named.iter().all(|mention| matches!(mention, Mention::Role(_) | Mention::Clients)) {
+            named.clear();
+        }
         page.sentences.update(|all| match all.iter_mut().find(|(other, _)| *other == number) {
             Some((_, known)) => *known = named,
             None => all.push((number, named)),

@@ -70,7 +70,7 @@ impl Landmarks {
         let start = |x: f64, y: f64| [("M", x), (" ", y)];
         let line = [("M", x), (" ", top), ("v", high)];
         match sign {
-            Sign::Commit => draw(commits, &start(x, top + high - 4.0), "v4"),
+            Sign::Commit => draw(commits, &start(x, top + high - 1.0), "v4"),
             Sign::Crash => draw(crashes, &start(x - 4.0, middle - 4.0), "l8 8m0 -8l-8 8"),
             Sign::Pause => draw(pauses, &start(x - 2.5, middle - 4.0), "v8m5 0v-8"),
             Sign::Campaigns => draw(elections, &line, ""),
