@@ -19,7 +19,7 @@ use crate::scene::translated;
 use crate::text::common;
 
 /// The height of a server's row, which has room for three lines of words.
-const ROW: f64 = 52.0;
+const ROW: f64 = 60.0;
 
 /// The height around the rows of each group of a partition.
 const AROUND: f64 = 72.0;

@@ -122,8 +122,7 @@ impl Walk {
         let (now, servers, short_names) = Default::default();
         let mut walk = Walk { report, replay, history, elections, clock, here, now, servers, short_names, has_logs };
         walk.go(here);
-        let names: Vec<&str> = walk.servers.keys().map(|id| walk.replay.name(*id)).collect();
-        walk.short_names = walk.servers.keys().copied().zip(shortened(&names)).collect();
+        walk.short_names = walk.servers.keys().copied().zip(walk.names(LETTERS)).collect();
         if is_recording {
             walk.go_to_time(walk.end().since(BEFORE));
         }
@@ -259,6 +258,11 @@ impl Walk {
         self.servers.iter().map(stand).collect()
     }
 
+    /// Returns the names of the servers for a place that shows only their first letters.
+    pub fn names(&self, letters: usize) -> Vec<String> {
+        shortened(&self.servers.keys().map(|id| self.replay.name(*id)).collect::<Vec<_>>(), letters)
+    }
+
     /// Returns the current moment. It has only what the trace says: no values, and no facts of the cluster.
     fn moment(&self) -> Moment<'_> {
         let state = |traced: TracedServer| {
@@ -368,14 +372,14 @@ impl Walk {
     }
 }
 
-/// Returns names whose first [`LETTERS`] letters tell them apart, if a start that they all share is in the way.
-fn shortened(names: &[&str]) -> Vec<String> {
+/// Returns names whose first letters tell them apart, if a start that they all share is in the way.
+fn shortened(names: &[&str], letters: usize) -> Vec<String> {
     let first = names.first().copied().unwrap_or_default();
     let shared = |name: &&str| name.chars().zip(first.chars()).take_while(|(own, other)| own == other).count();
     let shared = names.iter().map(shared).min().filter(|_| names.len() > 1).unwrap_or(0);
     let longest = names.iter().map(|name| name.chars().count()).max().unwrap_or(0);
     // The sign for the missing start takes the room of two letters.
-    let dropped = if shared + 2 > LETTERS { shared.min((longest + 2).saturating_sub(LETTERS)) } else { 0 };
+    let dropped = if shared + 2 > letters { shared.min((longest + 2).saturating_sub(letters)) } else { 0 };
     let short = |name: &&str| ['…'].into_iter().chain(name.chars().skip(dropped)).collect();
     names.iter().map(|name| if dropped > 2 { short(name) } else { (*name).to_owned() }).collect()
 }
@@ -530,8 +534,9 @@ mod tests {
         let line = |n| format!("{{\"server\":\"consul-server-{n}\",\"event\":\"term\",\"term\":1}}\n");
         let names = words(&walk(&(1..=64).map(line).collect::<String>()), "name");
         assert_eq!(names.iter().collect::<std::collections::BTreeSet<_>>().len(), 64, "{names:?}");
-        assert_eq!(shortened(&["10.0.0.1:8300", "10.0.0.2:8300"]), ["…1:8300", "…2:8300"]);
-        assert_eq!(shortened(&["server1", "server2"]), ["server1", "server2"]);
+        assert_eq!(shortened(&["10.0.0.1:8300", "10.0.0.2:8300"], 7), ["…1:8300", "…2:8300"]);
+        assert_eq!(shortened(&["server1", "server2"], 7), ["server1", "server2"]);
+        assert_eq!(shortened(&["server1", "server2"], 4), ["…r1", "…r2"]);
     }
 
     #[test]

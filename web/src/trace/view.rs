@@ -47,6 +47,8 @@ const WIDE: u64 = 120;
 const WIDE_TIME: Time = Time::millis(400);
 /// A recording plays so many times slower than real time.
 const SLOWER: u64 = 25;
+/// The number of letters of a name that fit before its line in the diagram.
+const LETTERS: usize = 4;
 /// The height of a line in the diagram, which is as wide as its box.
 const LINE: f64 = 24.0;
 const WIDTH: f64 = 900.0;
@@ -492,8 +494,8 @@ fn diagram(desk: TraceDialog, walk: &Walk) -> El {
     let frame = Frame::new(shown, &ids, &[], WIDTH, height);
     let all = walk.diagram(&frame);
     let now = frame.x(walk.now());
-    let names = frame.lines.iter().zip(&traced_servers).map(|((_, y), stand)| {
-        let name: String = stand.name.chars().take(5).collect();
+    let names = frame.lines.iter().zip(walk.names(LETTERS)).map(|((_, y), name)| {
+        let name: String = name.chars().take(LETTERS).collect();
         svg("text").class("line-name").attr("x", "16").attr("y", tenths(y + 4.0)).verbatim(&name)
     });
     let tinted = all.tinted().filter(|(.., d)| !d.is_empty());
