@@ -134,7 +134,9 @@ describe("a phone shows five servers with their logs, the sentence and the butto
   for (const query of ["", "?lang=zh-Hans"]) {
     test(`on the start${query}`, async (t) => {
       const page = await openPage(t, { layout: "start", viewport: PHONE, touch: true, query });
-      await filled(page).and(page.locator("[aria-disabled=false]")).tap(TIME);
+      // A finger does not scroll to the button first, as a locator does.
+      const { x, y } = await filled(page).and(page.locator("[aria-disabled=false]")).boundingBox(TIME);
+      await page.touchscreen.tap(x + 40, y + 20);
       await says(page, /x=2.*S\d|S\d.*x=2/);
       await check(page, [".says", "button.primary"]);
     });

@@ -117,8 +117,8 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       assert.equal(await page.locator(".story .sentence").count(), 0);
       await page.keyboard.press("2");
       await page.keyboard.press("/");
-      const answer = page.locator(".facts-of li").first();
-      await answer.locator(".word-server", { hasText: "S2" }).waitFor();
+      const answer = page.locator(".facts-of");
+      await answer.locator(".word-server", { hasText: "S2" }).first().waitFor();
       await isInLanguage(answer);
       await lights(page, ["S1", "S2"]);
     });

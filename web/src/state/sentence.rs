@@ -3,7 +3,7 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use leptos::prelude::*;
-use raft_core::Term;
+use raft_core::{RoleName, Term};
 use raft_sim_picture::Moment;
 use raft_sim_picture::marks::hue;
 use raft_sim_picture::mentions::{Look, Mention, mentions};
@@ -25,16 +25,27 @@ pub fn pointing<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
 
 /// Returns a sentence whose words look like their things, and which leads the picture while a condition holds.
 pub fn pointing_while<T: Say>(page: Page, leads: impl Fn() -> bool + 'static, text: impl Fn() -> T + 'static) -> El {
-    sentence(page, Memo::new(leads), Memo::new(move || text().said()))
+    let said = Memo::new(move || text().said());
+    lead_while(page, Memo::new(leads), said);
+    sentence(page, said)
 }
 
-fn sentence(page: Page, leads: Memo<bool>, said: Memo<String>) -> El {
+/// Returns a sentence whose words look like their things, and which leaves the picture as it is.
+pub fn with_words<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
+    sentence(page, Memo::new(move || text().said()))
+}
+
+fn sentence(page: Page, said: Memo<String>) -> El {
+    El::of(view! { <Sentence page said /> })
+}
+
+/// Lets a text lead the picture while a condition holds.
+pub fn lead_while(page: Page, leads: Memo<bool>, said: Memo<String>) {
     react(Box::new(move || {
         if leads.get() {
             lead(page, said);
         }
     }));
-    El::of(view! { <Sentence page said /> })
 }
 
 /// Keeps the things of a sentence in the page's list while the current owner exists.
@@ -46,6 +57,10 @@ fn lead(page: Page, said: Memo<String>) {
         // "A leader counts copies of an entry" is about entries, too, which would all turn pale.
         if named.iter().all(|mention| matches!(mention, Mention::Role(_) | Mention::Clients)) {
             named.clear();
+        }
+        // "S4 restarts as a follower" is not about the other followers.
+        if named.iter().any(|mention| matches!(mention, Mention::Server(_))) {
+            named.retain(|mention| *mention != Mention::Role(RoleName::Follower));
         }
         page.sentences.update(|all| match all.iter_mut().find(|(other, _)| *other == number) {
             Some((_, known)) => *known = named,

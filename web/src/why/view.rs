@@ -17,7 +17,7 @@ use crate::dom::widgets::{option, text_button};
 use crate::dom::{browser, scheduler};
 use crate::scene::highlight::Fact;
 use crate::state::app_state::{Chosen, Page};
-use crate::state::sentence::pointing_while;
+use crate::state::sentence::{lead_while, with_words};
 use crate::state::side_panel::{Panel, PanelId, from_the_top};
 use crate::text::common;
 use crate::text::common::steps;
@@ -260,8 +260,11 @@ pub const PANEL: Panel = Panel { id: PanelId("why"), title: common::WHY, view: p
 fn panel(page: Page) -> El {
     let reply = Memo::new(move || asked().with(|why| why.as_ref().map(|why| why.reply.clone())));
     let lines = Memo::new(move || reply.with_some(|r| r.lines.clone()));
+    // The question and the first line of its answer lead the picture.
+    let both = |reply: &Reply| format!("{} {}", common::question(reply.question, reply.so), first_line(reply));
+    lead_while(page, Memo::new(move || !page.playing.get()), Memo::new(move || reply.with_some(both)));
     let body = html("div").class("why-body").slot(move || {
-        let facts = lines.get().into_iter().enumerate().map(move |(n, line)| fact(page, &line, n == 0));
+        let facts = lines.get().into_iter().map(move |line| fact(page, &line));
         Some(html("ol").class("facts-of").children(facts))
     });
     html("div").class("answer").child(head(page, reply)).child(moved(page, body).child(take(page)))
@@ -287,10 +290,9 @@ fn head(page: Page, reply: Memo<Option<Reply>>) -> El {
     html("div").class("why-head").slot(options)
 }
 
-/// Returns a line of the answer. The first line is the answer itself, and leads the picture.
-fn fact(page: Page, line: &Line, is_first: bool) -> El {
+fn fact(page: Page, line: &Line) -> El {
     let text = line.text.clone();
-    let words = html("span").child(pointing_while(page, move || is_first && !page.playing.get(), move || text.clone()));
+    let words = html("span").child(with_words(page, move || text.clone()));
     let words = words.maybe(line.section.map(|section| html("span").class("ref").text(common::section(section))));
     let Some(since) = line.since else { return html("li").child(words.class("plain")) };
     let button = html("button")
