@@ -77,7 +77,7 @@ test("Present is large, fills the screen and shows no hand; once more, and all i
   assert.deepEqual(await root(page), { theme: undefined, present: undefined, full: false });
 });
 
-test("a presentation shows ring, logs and one text, readable from the last row, with the answers of a question", async (t) => {
+test("a presentation shows servers, logs and one text, readable from the last row, with the answers of a question", async (t) => {
   const ask = 'at 300ms ask "Who can win?" (S1) S2';
   const text = ["raft 1", "servers 3", "at 0ms timeout S1", ask, "because S1 asked first.", "at 400ms note Now S1 leads.", ""];
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text.join("\n"))}` });
@@ -86,8 +86,10 @@ test("a presentation shows ring, logs and one text, readable from the last row, 
   const speech = page.getByRole("region", { name: "What happens" });
   const size = (of) => of.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom);
   assert.ok((await size(speech.getByText("Who can win?"))) >= 28);
-  await page.getByRole("region", { name: "Logs" }).waitFor();
+  await page.locator(".picture-box .log-row").nth(2).locator(".cell").waitFor();
   assert.equal(await page.getByRole("tab").count(), 0, "no tools");
+  const strip = await speech.boundingBox();
+  assert.ok(strip.y + strip.height <= (await page.evaluate(() => innerHeight)) + 1, "the text is in the window");
   await speech.getByRole("button", { name: "S1" }).click();
   await speech.getByText("S1 asked first.").waitFor();
   await speech.getByRole("button", { name: "Continue" }).click();
@@ -127,7 +129,7 @@ test("where the browser gives no full screen, that is said, and presenting goes 
 test("a run that is left to chance shows no hand, and neither does a figure", async (t) => {
   const page = await openPage(t);
   await until(page, "time runs", (now) => now.t > 200_000);
-  assert.equal(await page.getByText("fixed times").count(), 0);
+  assert.equal(await page.getByText("fixed times").isVisible(), false);
   const figure = await openPage(t, { query: "?embed=1", hash: "#demo=figure-8" });
   assert.equal(await figure.getByText("fixed times").isVisible(), false);
 });
