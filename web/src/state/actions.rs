@@ -16,7 +16,7 @@ use super::app_state::Page;
 use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
-use crate::scene::{Ask, ClientScene};
+use crate::scene::ClientScene;
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -134,7 +134,7 @@ impl Page {
 
     /// Returns the first client that does not wait for an answer.
     fn idle_client(&self) -> Option<ClientId> {
-        let idle = |client: &&ClientScene| client.state != Ask::Waiting;
+        let idle = |client: &&ClientScene| !client.is_waiting;
         self.cluster.with_untracked(|cluster| cluster.clients.iter().find(idle).map(|client| client.id))
     }
 

@@ -93,6 +93,12 @@ impl Seating {
 
     fn to_server(&self, card: Rect, seat: &Seat) -> Curve {
         let is_above = !self.has_client_column;
+        if let Some(island) = self.islands.get(seat.island).filter(|island| is_above && island.top > 0.0) {
+            // A partition does not stop a client, but a curve across a wall would look as if the wall were open.
+            let start = point(12.0, island.rows_top + 10.0);
+            let end = if self.ring > 0.5 { self.rim(seat.at, start) } else { seat.at.plus(-self.half.x - CLEAR, 0.0) };
+            return Curve([start, point(start.x, end.y).towards(start, 0.5), point(start.x, end.y), end]);
+        }
         let start = match is_above {
             true => point(card.left + 16.0, card.bottom),
             false => point(card.right, card.centre().y),
