@@ -73,10 +73,11 @@ fn of_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut d
     if differs!(shape, before, outline) {
         match &shape.outline {
             Outline::Path(path) => set("d", path),
-            Outline::Box(area, radius) => {
-                let numbers = [area.left, area.top, area.width().max(0.0), area.height().max(0.0), *radius];
-                for (name, number) in ["x", "y", "width", "height", "rx"].into_iter().zip(numbers) {
-                    set(name, &tenths(number));
+            Outline::Box(..) => {
+                let (numbers, known) = (box_numbers(shape), before.and_then(box_numbers));
+                for (n, name) in ["x", "y", "width", "height", "rx"].into_iter().enumerate() {
+                    let number = numbers.map(|all| all[n]).filter(|number| known.is_none_or(|all| all[n] != *number));
+                    number.into_iter().for_each(|number| set(name, &tenths(number)));
                 }
             }
         }
@@ -104,6 +105,11 @@ fn of_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut d
     }
 }
 
+fn box_numbers(shape: &Shape) -> Option<[f64; 5]> {
+    let Outline::Box(area, radius) = shape.outline else { return None };
+    Some([area.left, area.top, area.width().max(0.0), area.height().max(0.0), radius])
+}
+
 fn of_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
     if differs!(label, before, name) {
         set("class", label.name);
@@ -112,6 +118,8 @@ fn of_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut d
         set("x", &tenths(label.at.x));
         // Programs that convert SVG ignore `dominant-baseline`.
         set("y", &tenths(label.at.y + label.font.size * 0.35));
+    }
+    if differs!(label, before, font) {
         set("font-size", &tenths(label.font.size));
         set("font-weight", if label.font.is_bold { "bold" } else { "" });
     }

@@ -35,10 +35,14 @@ fn draw(model: &mut Model, page: Page, now: bool) {
     let real = scheduler::clock();
     // If play has ended, everything is updated.
     let now = now || page.playing.get_untracked() != model.playback.playing;
+    let is_stale = std::mem::take(&mut model.is_stale);
+    if !now && !model.playback.playing && !model.under_way() {
+        // The run stands still, and only the picture has something new: a slide, or another sentence.
+        return pictures(model, page, Turn::Picture, real, is_stale, false);
+    }
     let world = model.playback.world();
     let (events, time, span) = (world.events(), world.now(), scrub::span(model.playback.end()));
     let is_crowd = model.stage.picture.messages.len() > CROWD;
-    let is_stale = std::mem::take(&mut model.is_stale);
     let turn = if now || is_stale { Turn::All } else { model.turn.next(is_crowd, events) };
     let anew = turn.of(Turn::Rest) && is_due(&mut model.moment_due, now || is_stale, real);
     let aloud = turn.of(Turn::Diagram) && is_due(&mut model.diagram_due, now, real);

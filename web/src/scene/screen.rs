@@ -14,6 +14,9 @@ use crate::text::language::Say;
 /// The real time of a slide, in microseconds.
 const SLIDE: u64 = 450_000;
 
+/// The width below which a window is that of a phone.
+const PHONE: f64 = 480.0;
+
 /// A place for the picture.
 #[derive(Default)]
 pub struct Screen {
@@ -21,6 +24,8 @@ pub struct Screen {
     pub picture: Picture,
     /// Its width and height; 0 while it is not visible.
     pub size: (f64, f64),
+    /// True if it is as narrow as a phone, and so is the window.
+    pub is_phone: bool,
     canvas: Option<Canvas>,
     /// The places at which the servers come to rest.
     rest: Seating,
@@ -69,6 +74,7 @@ impl Screen {
             self.settle();
         }
         self.size = (width, height);
+        self.is_phone = width < PHONE && browser::width() < PHONE;
         self.picture.seating.height = 0.0;
     }
 

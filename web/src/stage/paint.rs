@@ -8,7 +8,6 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::{names, text as words};
-use crate::dom::browser;
 use crate::scene::highlight::{Fact, Highlight};
 use crate::scene::screen::Pass;
 use crate::scene::translated;
@@ -23,9 +22,6 @@ use crate::text::common;
 
 /// The maximum number of messages that the keyboard can reach.
 const TARGETS: usize = 60;
-
-/// The width of a picture below which its reader has a phone, if the window is as narrow.
-const PHONE: f64 = 480.0;
 
 /// Draws the present moment. `anew` also updates the names for screen readers.
 pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew: bool) {
@@ -43,7 +39,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
         if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
             (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
-            view.is_phone = view.width < PHONE && browser::width() < PHONE;
+            view.is_phone = screen.is_phone;
             screen.show(&moment, &view, pass);
         }
     }

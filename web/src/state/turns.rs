@@ -7,6 +7,8 @@ pub enum Turn {
     /// All of them.
     #[default]
     All,
+    /// The whole picture of the cluster, without the diagram.
+    Picture,
     /// The logs.
     Logs,
     /// The space-time diagram and the scrub bar, which share their axis.
@@ -18,7 +20,7 @@ pub enum Turn {
 impl Turn {
     /// Returns true if this frame draws the part.
     pub fn of(self, part: Turn) -> bool {
-        self == Turn::All || self == part
+        self == Turn::All || self == part || (self == Turn::Picture && part != Turn::Diagram)
     }
 }
 

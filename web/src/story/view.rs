@@ -20,9 +20,6 @@ use crate::text::common;
 /// The panel, as `app/side_panel.rs` lists it.
 pub const PANEL: Panel = Panel { id: STORY, title: "Story", view: panel, open: |_| (), needs: None };
 
-/// The height of a line without a reason, in pixels.
-const LOWEST_LINE: f64 = 28.0;
-
 fn panel(page: Page) -> El {
     let untold = move || page.story.with(|story| story.lines.is_empty());
     html("div").when(untold, nothing_yet).child(story_panel(page))
@@ -204,9 +201,9 @@ fn keep_in_sight() {
     let above = outer.top() + 8.0 - inner.top();
     // If the pane does not scroll itself, the reader scrolls the page.
     if pane.scroll_height() <= pane.client_height() {
-        return ROOM.set(usize::MAX);
+        return ROOM.set((outer.width(), f64::from(u16::MAX)));
     }
-    ROOM.set((outer.height() / LOWEST_LINE) as usize + 1);
+    ROOM.set((outer.width(), outer.height()));
     if below > 0.0 {
         pane.set_scroll_top(pane.scroll_top() + below as i32);
     } else if above > 0.0 {

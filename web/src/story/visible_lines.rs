@@ -20,9 +20,12 @@ const AFTER: usize = 20;
 /// The most lines before the present moment during a drag through time. A third as many follow it.
 const GLANCE: usize = 24;
 
+/// The height of a line with one row of text, in pixels.
+const LOWEST_LINE: f64 = 28.0;
+
 thread_local! {
-    /// The number of lines that fill the panel.
-    pub(super) static ROOM: Cell<usize> = const { Cell::new(GLANCE) };
+    /// The width and height of the panel, in pixels.
+    pub(super) static ROOM: Cell<(f64, f64)> = const { Cell::new((600.0, 600.0)) };
 }
 
 /// The shortest real time between two updates of the story, in microseconds.
@@ -55,10 +58,32 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
 /// reader drags through time.
 fn tell(playback: &Playback, every: bool, pages: usize, brief: bool) -> Story {
     let times = 2 * pages + 1;
-    let glance = ROOM.get().min(GLANCE);
+    let (width, height) = ROOM.get();
+    let glance = ((height / LOWEST_LINE) as usize + 1).min(GLANCE);
     let most = if brief { (glance, glance / 3) } else { (BEFORE * times, AFTER * times) };
-    let lines = if every { every_step(playback, most) } else { lines(playback, most) };
+    let mut lines = if every { every_step(playback, most) } else { lines(playback, most) };
+    if brief {
+        keep_filling(&mut lines, width, height);
+    }
     Story { pages, ..lines }
+}
+
+/// Removes the lines that a panel of this size cannot show, because the others wrap.
+fn keep_filling(story: &mut Story, width: f64, mut height: f64) {
+    // No font has narrower letters on average.
+    let per_row = ((width - 110.0) / 5.5).max(10.0) as usize;
+    let is_visible = |line: &&Rc<StoryLine>| {
+        let (rows, has_room) = (line.title.len() / per_row + line.detail.len().div_ceil(per_row), height > 0.0);
+        height -= LOWEST_LINE + 17.0 * rows as f64;
+        has_room
+    };
+    let kept = story.lines[..story.past].iter().rev().take_while(is_visible).count();
+    if kept < story.past {
+        (story.earlier, story.later) = (true, story.later || story.lines.len() > story.past + kept / 3);
+        story.lines.truncate(story.past + kept / 3);
+        story.lines.drain(..story.past - kept);
+        story.past = kept;
+    }
 }
 
 fn lines(playback: &Playback, most: (usize, usize)) -> Story {

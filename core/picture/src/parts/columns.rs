@@ -95,7 +95,8 @@ impl Grid {
         let folded = self.columns.first - 1;
         match index.min(self.last_shown()).checked_sub(self.columns.first) {
             Some(before) => self.left + self.fold + (before + 1) as f64 * self.step,
-            None => self.left + index as f64 / folded.max(1) as f64 * (self.fold - 4.0).max(0.0),
+            // Whole pixels, so that a further entry seldom changes a stripe.
+            None => self.left + (index.saturating_mul((self.fold - 4.0) as u64) / folded.max(1)) as f64,
         }
     }
 

@@ -105,7 +105,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     let folded = server.log.filter(|log| grid.columns.first > 1 || log.base().index > Index(0));
     Vec::from([
         hit.into(),
-        Group::part("fold", folded.map(|log| fold(sheet, grid, server, log)).unwrap_or_default()).into(),
+        Group::part("", folded.map(|log| fold(sheet, grid, server, log)).unwrap_or_default()).into(),
         Group::part("cells", cells(sheet, grid, server)).into(),
         Group::part("signs-of-log", signs).into(),
     ])
@@ -155,7 +155,7 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         let words = choices.into_iter().find(|words| !words.is_empty() && font.width(words) + 5.0 <= area.width());
         words.map(|words| Mark::from(Label::new("", area.centre(), words, font, colour)))
     };
-    let mut marks = Vec::new();
+    let (mut marks, mut terms) = (Vec::new(), Vec::new());
     if base.index > Index(0) {
         let area = area(0, base.index.0);
         let mut block = Vec::from([entries::plate(area, 0, EntryState::InSnapshot, false).into()]);
@@ -173,11 +173,11 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         marks.push(entries::plate(area, colour, state_at(server, last), false).into());
         if let Some(term) = term {
             let words = entries::term_words(sheet, term, area.width() - 5.0).unwrap_or_default();
-            marks.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
+            terms.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
         }
         after = last;
     }
-    marks
+    Vec::from([Group::part("fold", marks).into(), Group::part("fold", terms).into()])
 }
 
 /// Returns the last index of the stripe that starts at an index, and its term. Its entries have one state, and a stripe
