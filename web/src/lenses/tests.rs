@@ -45,7 +45,7 @@ fn two_majorities_share_a_server() {
 #[test]
 fn in_joint_consensus_both_majorities_are_needed() {
     let playback = shelf("joint-consensus", 230);
-    let members = members(playback.world(), playback.world().leader()).expect("a configuration");
+    let members = members(playback.world()).expect("a configuration");
     assert!(members.is_joint());
     let old = Quorum::of(playback.world(), &members.outgoing, None);
     assert_eq!(old.halves.len(), 2);

@@ -87,6 +87,7 @@ fn in_transit(flights: impl Iterator<Item = MessageKind>) -> Vec<Text> {
 mod tests {
     use super::*;
     use crate::state::playback::Playback;
+    use raft_core::Time;
     use raft_sim_scenario as scenario;
 
     fn at(text: &str, to: Time) -> String {

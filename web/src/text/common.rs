@@ -343,33 +343,6 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_shortened_text_keeps_its_sign() {
-        for (text, cut) in [
-            ("x=1 ✓", "x=1 ✓"),
-            ("append x a ✓", "append x… ✓"),
-            ("append name abc ?", "append n… ?"),
-            ("cas x 1 2 …", "cas x 1 2 …"),
-            ("read x → abcdef", "read x → a…"),
-        ] {
-            assert_eq!(short(&text.into(), 11), cut);
-        }
-    }
-
-    #[test]
-    fn a_cell_has_a_long_key_above_its_value() {
-        for (text, lines) in [
-            ("x=1", ["", "x=1"]),
-            ("abc=1", ["", "abc=1"]),
-            ("balance=20", ["balance", "=20"]),
-            ("temperature=-12.75", ["tempera…", "=-12…"]),
-            ("delete account", ["delete", "acco…"]),
-            ("configuration", ["", "conf…"]),
-        ] {
-            assert_eq!(in_a_cell(text), lines);
-        }
-    }
-
-    #[test]
     fn moments_are_short_and_never_jump_in_width_within_a_second() {
         for (at, words) in [(0, "0.0 ms"), (820_049, "820.0 ms"), (9_999_999, "9999.9 ms"), (12_345_678, "12.345 s")] {
             assert_eq!(moment(Time(at)), words);

@@ -117,7 +117,8 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         let least = Font::regular(value_size.min(16.0));
         let (value, is_set) = values(sheet, server, &|text| least.width(text) <= room);
         let font = Font { size: if is_set { value_size } else { value_size.min(16.0) }, is_bold: is_set && is_round };
-        let mut font = font.shrunk(&value, room, smallest);
+        // A large text reaches down to where a disc is narrower.
+        let mut font = font.shrunk(&value, if is_round { room * 0.82 } else { room }, smallest);
         font.is_bold &= font.width(&value) <= room;
         marks.push(Label::new("value", value_at, font.fit_pair(value, room), font, ink).into());
     }
