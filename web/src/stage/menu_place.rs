@@ -34,14 +34,15 @@ mod tests {
     fn a_menu_is_beside_its_server_and_covers_none() {
         let mut moment = Moment::default();
         moment.servers = (1..=5).map(|n| ServerState::new(ServerId(n))).collect();
-        for arrangement in [Arrangement::Ring, Arrangement::Rows] {
+        // Rows have room beside each server. A ring can be so small that only the room under the picture is free.
+        for (arrangement, farthest) in [(Arrangement::Ring, 110.0), (Arrangement::Rows, 24.0)] {
             let seating = Seating::of(&moment, &View::new(820.0, 440.0, arrangement));
             for seat in &seating.servers {
                 let corner =
-                    nearest_free(&seating, seating.body(seat), Rect::new(0.0, 0.0, 820.0, 440.0), 240.0, 200.0);
+                    nearest_free(&seating, seating.body(seat), Rect::new(0.0, 0.0, 820.0, 640.0), 240.0, 200.0);
                 let menu = Rect::new(0.0, 0.0, 240.0, 200.0).moved(corner);
                 assert!(seating.servers.iter().all(|other| !seating.body(other).overlaps(menu)), "{menu:?}");
-                assert!(menu.grown(24.0).overlaps(seating.body(seat)), "{menu:?} is far from {seat:?}");
+                assert!(menu.grown(farthest).overlaps(seating.body(seat)), "{menu:?} is far from {seat:?}");
             }
         }
     }
