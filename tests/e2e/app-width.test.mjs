@@ -17,7 +17,10 @@ const inStory = (name) => async (page) => {
 
 const OPENED = {
   "a first visit": async () => {},
-  "the logs": tab("Logs"),
+  "the logs beside the ring": async (page) => {
+    await button(page, /^Ring$/).click();
+    await tab("Logs")(page);
+  },
   "the story": inStory("Story"),
   "details of a server": async (page) => {
     await page.keyboard.press("1");

@@ -79,10 +79,17 @@ pub fn hint(world: &World, tried: Tried) -> Hint {
         );
         return now(deed, says);
     }
-    match cluster.open_write(leader) {
-        Some(says) => wait(says),
-        None => now(deed, cluster.calm(leader, deed)),
+    if let Some(says) = cluster.open_write(leader) {
+        return wait(says);
     }
+    // Until a new leader has committed an entry of its term, its value can be older than the latest committed one.
+    let (log, term) = (leader.log(), leader.term());
+    if deed != Deed::Wall && log.last().term == term && log.term(leader.commit()) != Some(term) {
+        let says = text!("{leader} has won the election of term {term}.", leader = leader.id, term);
+        // The reader first sees that the value has survived the crash.
+        return Hint { says, deed, is_due: !matches!(deed, Deed::Restart(_)) };
+    }
+    now(deed, cluster.calm(leader, deed))
 }
 
 /// The facts of a moment that several sentences need.
@@ -185,11 +192,7 @@ impl Cluster<'_> {
 
     /// Describes a cluster that works, in a way that leads to the deed.
     fn calm(&self, leader: &Server, deed: Deed) -> Text {
-        let (id, term) = (leader.id, leader.term());
-        // Until then, the value of a new leader can be older than the latest committed one.
-        if leader.log().last().term == term && leader.log().term(leader.commit()) != Some(term) {
-            return text!("{leader} has won the election of term {term}.", leader = id, term);
-        }
+        let id = leader.id;
         let said = match deed {
             Deed::Write => None,
             Deed::CrashLeader => self.saved(leader),

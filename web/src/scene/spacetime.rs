@@ -571,7 +571,8 @@ mod tests {
     fn votes_and_requests_have_lines_in_the_diagram() {
         let (frame, drawing) = drawn(STORY, Time::millis(190));
         let count = |stroke: Stroke| drawing.arrows[stroke as usize][1].matches('M').count();
-        assert_eq!((count(Stroke::Vote), count(Stroke::Entries)), (4, 4), "in the colour of term 1");
+        // The no-op and the write go to two followers, and the heartbeat at 120 ms repeats the write.
+        assert_eq!((count(Stroke::Vote), count(Stroke::Entries)), (4, 6), "in the colour of term 1");
         assert_eq!(drawing.arrows[Stroke::Client as usize][0].matches('M').count(), 2, "a client has no term");
         assert_eq!(drawing.asked[0].words, "x=1 ✓");
         assert!(frame.lines.len() == 4 && !drawing.calls[End::Ok as usize].is_empty());

@@ -81,8 +81,15 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
         }
         use Deed::*;
         assert!(matches!(deeds[..], [Write, CrashLeader, Restart(_), Wall, Heal, Course]), "{deeds:?}");
-        for part in ["has stored x=2", "x=2 is committed", "“saved”", "draw a line", "reaches no majority", "both lead"]
-        {
+        for part in [
+            "has stored x=2",
+            "x=2 is committed",
+            "“saved”",
+            "still has x=2",
+            "draw a line",
+            "reaches no majority",
+            "both lead",
+        ] {
             assert!(said.contains(part), "{part} after {patience} events");
         }
     }
