@@ -82,7 +82,10 @@ fn italics(line: &str) -> Vec<&str> {
 #[test]
 fn words_in_italics_are_labels_of_the_page() {
     let sources = [files("web/src", &[".rs"]), simulator()].concat();
-    let texts: BTreeSet<&str> = sources.iter().flat_map(|(_, source)| source.split('"').map(str::trim)).collect();
+    let mut texts: BTreeSet<&str> = sources.iter().flat_map(|(_, source)| source.split('"').map(str::trim)).collect();
+    // A way on of the start has its name before a colon.
+    let start = sources.iter().filter(|(path, _)| path == "web/src/app/text.rs");
+    texts.extend(start.flat_map(|(_, source)| source.split('"').filter_map(|text| Some(text.split_once(": ")?.0))));
     // A gap of a template stands for any words.
     let fits = |row: &str, label: &str| match (row.split_once('{'), row.rsplit_once('}')) {
         (Some((start, _)), Some((_, end))) => start.len() > 3 && label.starts_with(start) && label.ends_with(end),
