@@ -61,7 +61,7 @@ test("a paused client believes that it holds its lock, and the card says that th
   await page.getByRole("button", { name: "Resume client" }).click();
   await page.getByRole("button", { name: "Pause client" }).waitFor();
   await page.getByRole("button", { name: "Take the lock for 1 s" }).click();
-  await page.getByRole("button", { name: /lock job ttl 1s.*waiting/ }).waitFor();
+  await page.getByRole("button", { name: /^lock job ttl 1s.*waiting/ }).waitFor();
   await axe(page);
 });
 

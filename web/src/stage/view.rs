@@ -46,7 +46,7 @@ fn ClusterPicture(page: Page) -> impl IntoView {
         page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))).said()
     };
     view! {
-        <div class="picture-box">
+        <div class="picture-box" style=("--servers", move || server_count(page))>
             <div class="picture-frame" node_ref=frame>
                 <svg
                     class="picture"
@@ -72,7 +72,7 @@ pub fn LogsPicture(page: Page, ask: fn(Page) -> El) -> impl IntoView {
     attach(page, frame, group, Access::Logs, |model| &mut model.logs);
     view! {
         <section class="logs" aria-label=words::LOGS.said()>
-            <div class="logs-box" style=("--servers", move || page.roster.with(|(servers, _)| servers.len().to_string()))>
+            <div class="logs-box" style=("--servers", move || server_count(page))>
                 <div class="picture-frame" node_ref=frame>
                     <svg class="logs-picture">
                         <g node_ref=group />
@@ -82,6 +82,11 @@ pub fn LogsPicture(page: Page, ask: fn(Page) -> El) -> impl IntoView {
             <LogTools page ask />
         </section>
     }
+}
+
+/// Returns the number of servers, from which the stylesheet computes the height that they need.
+fn server_count(page: Page) -> String {
+    page.roster.with(|(servers, _)| servers.len().to_string())
 }
 
 /// Makes a group the canvas of a screen, which has the size of the frame.
