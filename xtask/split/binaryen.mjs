@@ -26,3 +26,15 @@ export function open(bytes) {
     all(module.getNumElementSegments(), (n) => module.getElementSegmentByIndex(n), binaryen.getElementSegmentInfo);
   return module;
 }
+
+/** Writes a module without the local variables and blocks that only binaryen's own form of the code needs. */
+export function shortest(module) {
+  const use = (on) => {
+    binaryen.setGenerateStackIR(on);
+    binaryen.setOptimizeStackIR(on);
+  };
+  use(true);
+  const bytes = module.emitBinary();
+  use(false);
+  return bytes;
+}

@@ -1,7 +1,7 @@
 // Puts similar functions of a module beside each other. Compression finds only repetitions that are near, and the
 // compiler spreads the copies of a generic function over the whole module.
 
-import { open } from "./binaryen.mjs";
+import { open, shortest } from "./binaryen.mjs";
 import { functions } from "./module.mjs";
 
 /** Functions are compared by their pieces of so many bytes. */
@@ -22,7 +22,7 @@ export function ordered(bytes) {
     module.removeFunction(name);
     module.addFunction(name, params, results, vars, body);
   }
-  const result = module.emitBinary();
+  const result = shortest(module);
   module.dispose();
   if (!WebAssembly.validate(result)) throw new Error("the ordered module is not valid");
   return result;

@@ -45,6 +45,8 @@ export function split(bytes, raw, keep) {
   const { rest, shared } = restOf(bytes, kept, entries);
   const first = firstOf(bytes, moved, entries, shared, late);
   setData(first, near);
+  // Memory starts as zeros, so the padding between the data of the rest needs no segments.
+  first.runPasses(["memory-packing"]);
   first.addMemoryExport(MEMORY, `${FIRST}-memory`);
   setData(rest, far);
   rest.addMemoryImport(MEMORY, FIRST, `${FIRST}-memory`);
@@ -235,7 +237,8 @@ function cut({ at, bytes }, wanted) {
 /** All numbers in the code of a module that may be addresses. `named` has the known addresses. */
 function constants(module, named) {
   const found = new Set();
-  const text = module.emitText();
+  // The address of a segment of data does not mean that any code reads it.
+  const text = module.emitText().replace(/^ \(data .*$/gm, "");
   for (const [, number] of text.matchAll(/(?:i32\.const |offset=)(-?\d+)/g)) found.add(Number(number));
   for (const [, number] of text.matchAll(/i64\.const (-?\d+)/g)) {
     const wide = BigInt.asUintN(64, BigInt(number));
