@@ -27,7 +27,8 @@ const built = read(wasm);
 const scripts = withShortTexts(withoutStreams(readFileSync(join(folder, `${stem}.js`), "utf8")));
 const short = shortNames(scripts);
 const asked = askedFor(scripts);
-const whole = rewired(bare(built), short, asked);
+const withNames = rewired(built, short, asked);
+const whole = bare(withNames);
 
 const keep = await visited();
 report(keep);
@@ -101,7 +102,7 @@ function renamed(text) {
 
 /** Prints the functions of the first file, for anyone who wants to make it smaller. */
 function report(entered) {
-  const rows = functions(built).filter((_, n) => entered.has(String(n)));
+  const rows = functions(withNames).filter((_, n) => entered.has(String(n)));
   rows.sort((a, b) => b.size - a.size);
   const lines = rows.map(({ name, size }) => `${String(size).padStart(6)}  ${name.replace(/::h[0-9a-f]{16}$/, "")}\n`);
   writeFileSync(reportPath, lines.join(""));

@@ -53,7 +53,10 @@ export function split(bytes, raw, keep) {
   return { first: ordered(finished(first)), rest: ordered(finished(rest)), entries: entries.length };
 }
 
-/** The module with other names for what it imports and exports; what has none is exported no more. */
+/**
+ * The module with other names for what it imports and exports; what has none is exported no more. Its functions keep
+ * their names, but not their places.
+ */
 export function rewired(bytes, names, asked) {
   const module = open(bytes);
   const ways = new Map([
@@ -69,7 +72,10 @@ export function rewired(bytes, names, asked) {
   for (const { name, module: from, base, params, results } of module.functions()) {
     if (from) module.addFunctionImport(name, from, names.get(base) ?? base, params, results);
   }
-  return finished(module);
+  binaryen.setDebugInfo(true);
+  const result = finished(module);
+  binaryen.setDebugInfo(false);
+  return result;
 }
 
 /**
