@@ -93,11 +93,10 @@ fn hear(said: &mut BTreeMap<ServerId, Said>, trip: &Trip) {
     let (term, log) = (trip.gist.term(), trip.gist.last());
     let this = Said { sent: trip.sent, term, role, log, first: trip.gist.first() };
     let known = said.entry(from).or_insert(this);
-    if (this.term, this.sent) > (known.term, known.sent) {
+    if this.term > known.term {
+        *known = this;
+    } else if this.term == known.term && this.sent > known.sent {
         *known = Said { log: known.log, first: known.first, ..this };
-        if this.term > known.term {
-            (known.log, known.first) = (this.log, this.first);
-        }
     }
     // Within a term a log only grows, so the longer position is the newer one.
     if this.term == known.term && this.log.index > known.log.index {
@@ -132,7 +131,9 @@ fn role(kind: MessageKind) -> Option<RoleName> {
 mod tests {
     use super::*;
     use alloc::sync::Arc;
-    use raft_sim_engine::world::event_log::Trace;
+    use raft_core::{Envelope, Message};
+    use raft_sim_engine::world::event_log::{MessageSummary, Trace};
+    use raft_sim_engine::world::network::Parcel;
     use raft_sim_engine::world::run::Run;
     use raft_sim_scenario::parse;
 
@@ -166,6 +167,24 @@ mod tests {
         let knowledge = Knowledge::of(S[2], Time::millis(60), &S[1..], &records);
         assert_eq!(until(&knowledge), [Some(30), None]);
         assert_eq!(knowledge.others[0].said.expect("it spoke").sent, Time::millis(30));
+    }
+
+    #[test]
+    fn a_newer_term_replaces_the_position_of_a_log() {
+        let asks = |term, index, sent, at| {
+            let last = Position { term: Term(term - 1), index: Index(index) };
+            let message = Message::RequestVote { last, transfer: false };
+            let parcel = Parcel::Raft(Envelope { from: S[1], to: S[2], term: Term(term), message });
+            let mut record = arrives(1, 2, sent, at);
+            if let What::Arrived(trip) = &mut record.what {
+                trip.gist = MessageSummary::of(&parcel);
+            }
+            record
+        };
+        // The message of the older term arrives last, and has the longer log.
+        let records = [asks(5, 2, 30, 35), asks(2, 9, 10, 50)];
+        let said = Knowledge::of(S[2], Time::millis(60), &S[1..], &records).others[0].said.expect("it spoke");
+        assert_eq!((said.term, said.log.index), (Term(5), Index(2)));
     }
 
     fn run(text: &str, to: u64) -> (Vec<Record>, Run) {
