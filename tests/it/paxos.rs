@@ -155,6 +155,41 @@ fn the_docs_have_the_six_numbers_for_a_crash_of_the_leader() {
 }
 
 #[test]
+#[ignore = "long: logs with 2,000 entries"]
+fn the_docs_have_the_time_until_the_next_commit() {
+    let mut rows = String::new();
+    for (fault, entries, batch, seeds) in
+        [("crash of the leader", 2, 64, 1_000), ("power cut", 2_000, 64, 100), ("power cut", 2_000, 10_000, 100)]
+    {
+        let (commit, step) = if fault == "power cut" { (0, "") } else { (entries, "at 0ms crash S1") };
+        let starts = String::from_iter((1..=5).map(|n| format!("start S{n} log 1 1 commit {commit}\n")));
+        let mut scenario = parse(&format!("raft 1\nset batch {batch}\n{starts}{step}")).unwrap().scenario;
+        scenario.starts.iter_mut().for_each(|start| start.log.resize(entries, (Term(1), None)));
+        for protocol in Protocol::ALL {
+            let times = |seed| {
+                let trace = &mut Trace::silent();
+                let mut run = Run::new(Arc::new(Scenario { seed, protocol, ..scenario.clone() }), trace);
+                [0, entries as u64 + 1].map(|commit| {
+                    while run.world().leading().is_none_or(|leader| leader.commit() < Index(commit)) {
+                        assert!(run.step(trace) && run.world().now() < Time::seconds(60));
+                    }
+                    run.world().now().0 / 1_000
+                })
+            };
+            let all = Vec::from_iter((0..seeds).map(times));
+            let [leader, commit] = [0, 1].map(|column| {
+                let mut times = Vec::from_iter(all.iter().map(|both| both[column]));
+                times.sort_unstable();
+                format!("{} ({})", times[times.len() / 2 - 1], times[times.len() * 99 / 100 - 1])
+            });
+            rows +=
+                &format!("| {fault} | {entries} | {batch} | {seeds} | {} | {leader} | {commit} |\n", protocol.title());
+        }
+    }
+    assert!(text("docs/paxos.md").contains(&rows), "docs/paxos.md needs these rows:\n{rows}");
+}
+
+#[test]
 fn why_names_the_entries_of_votes_and_compares_no_logs() {
     let why = |millis| {
         let (run, mut trace) = played(shipped("paxos-old-log"), millis);

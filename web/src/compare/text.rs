@@ -55,7 +55,7 @@ pub const NONE: &str = "Nothing differs at this moment.";
 /// The heading of the metrics.
 pub const NUMBERS: &str = "Metrics up to this time";
 /// The explanation of the six numbers.
-pub const PROTOCOLS_DIFFER: &str = "Multi-Paxos often has a leader sooner, and Raft is faster if votes would carry many entries. An entry counts each time that it arrives, also if a heartbeat repeats it.";
+pub const PROTOCOLS_DIFFER: &str = "None of these numbers is the time until the next commit: a new leader of Multi-Paxos first sends the old entries again. An entry counts each time that it arrives, also if a heartbeat repeats it.";
 /// The button that runs both protocols with many seeds.
 pub const RUN_MANY: &str = "Run both with 1,000 seeds";
 /// The heading of their metrics.

@@ -28,7 +28,7 @@ pub const FIELDS: [&str; 7] = [
 /// The button that tries the settings of etcd.
 pub const TRY: &str = "Try these settings";
 /// The explanation below the results.
-pub const ABOUT: &str = "These are simulated runs with your numbers, PreVote and CheckQuorum. A disk write blocks a server, as in etcd, and one write in a hundred is slow. The round trip is that between sites, if there are several. Each wait for a leader lasts one to two election timeouts.";
+pub const ABOUT: &str = "These are simulated runs with your numbers, PreVote and CheckQuorum. etcd 3.4 has PreVote only with --pre-vote, and without it more elections fail. A disk write blocks a server, as in etcd, and one write in a hundred is slow. The round trip is that between sites, if there are several. Each wait for a leader lasts one to two election timeouts.";
 /// The link to the run with a typical result.
 pub const OPEN: &str = "Open this run";
 
@@ -36,7 +36,7 @@ pub const OPEN: &str = "Open this run";
 pub fn settings(numbers: Numbers) -> Text {
     let (heartbeat, timeout) = (numbers.heartbeat.0 / 1_000, numbers.election_timeout);
     text!(
-        "For etcd: {settings}. The price: after a crash of the leader, there is none for {shortest} to {longest}.",
+        "For etcd: {settings}. The price: after a crash of the leader, there is usually none for {shortest} to {longest}.",
         settings = Text::verbatim(format!("--heartbeat-interval={heartbeat} --election-timeout={}", timeout.0 / 1_000)),
         shortest = length(timeout),
         longest = length(Time(2 * timeout.0))

@@ -6,13 +6,17 @@ use raft_core::Time;
 
 use super::{Cluster, Numbers};
 
-/// The messages about a slow disk, each with the words before its duration.
-const STALLS: [(&str, &str); 4] = [
-    ("slow fdatasync", "took"),
-    ("sync duration of", "sync duration of"),
-    ("heartbeat on time", "exceeded-duration"),
-    ("heartbeat on time", "timeout for"),
+/// The messages about a slow disk, each with the words before its duration, and the heartbeat intervals that this
+/// duration leaves out.
+const STALLS: [(&str, &str, u64); 4] = [
+    ("slow fdatasync", "took", 0),
+    ("sync duration of", "sync duration of", 0),
+    ("heartbeat on time", "exceeded-duration", 2),
+    ("heartbeat on time", "timeout for", 2),
 ];
+
+/// The longest election timeout with which etcd starts.
+const LONGEST_TIMEOUT: Time = Time::seconds(50);
 
 impl Cluster {
     /// Returns the numbers that a log of etcd contains, and the defaults of etcd for the others. `None` if it contains
@@ -22,10 +26,12 @@ impl Cluster {
         let setting = |name: &str, old: &str| after(name).or_else(|| after(old));
         let heartbeat = setting("\"heartbeat-interval\":", "heartbeat = ");
         let election_timeout = setting("\"election-timeout\":", "election = ");
+        let numbers = Numbers::default();
+        let interval = heartbeat.unwrap_or(numbers.heartbeat);
         let stall = |line: &str| {
-            let of = |(message, words): &(&str, &str)| {
+            let of = |(message, words, intervals): &(&str, &str, u64)| {
                 let (_, after) = line.split_once(message).map(|_| line)?.split_once(words)?;
-                time(after)
+                Some(Time(time(after)?.0.saturating_add(interval.0.saturating_mul(*intervals))))
             };
             STALLS.iter().find_map(of)
         };
@@ -36,12 +42,11 @@ impl Cluster {
             let names: BTreeSet<&str> = list.split(',').filter_map(|member| Some(member.split_once('=')?.0)).collect();
             (!names.is_empty()).then_some(names.len() as u64)
         });
-        let numbers = Numbers::default();
         let is_empty = heartbeat.is_none() && election_timeout.is_none() && disk_stall.is_none() && members.is_none();
         let cluster = Cluster {
             numbers: Numbers {
                 servers: members.unwrap_or(numbers.servers),
-                heartbeat: heartbeat.unwrap_or(numbers.heartbeat),
+                heartbeat: interval,
                 election_timeout: election_timeout.unwrap_or(numbers.election_timeout),
                 ..numbers
             },
@@ -57,7 +62,8 @@ impl Cluster {
         let Numbers { round_trip, disk_write, .. } = self.numbers;
         let heartbeat = up(round_trip.0, 10_000).max(Time::millis(100));
         let silence = self.disk_stall.max(disk_write).0 + 2 * heartbeat.0 + round_trip.0;
-        let election_timeout = up(silence.max(10 * round_trip.0).max(5 * heartbeat.0), 100_000).max(Time::seconds(1));
+        let wanted = up(silence.max(10 * round_trip.0).max(5 * heartbeat.0), 100_000);
+        let election_timeout = wanted.clamp(Time::seconds(1), LONGEST_TIMEOUT);
         Cluster { numbers: Numbers { heartbeat, election_timeout, ..self.numbers }, ..self }
     }
 }
@@ -98,6 +104,19 @@ etcdserver: failed to send out heartbeat on time (exceeded the 250ms timeout for
         let cluster = Some(Cluster { numbers, disk_stall: Time::millis(2_500) });
         assert_eq!((Cluster::from_log(new), Cluster::from_log(old)), (cluster, cluster));
         assert_eq!(Cluster::from_log("raft: S1 starts\nraft: took a while"), None);
+    }
+
+    #[test]
+    fn a_late_heartbeat_means_a_silence_of_two_more_intervals() {
+        let log = r#"{"msg":"leader failed to send out heartbeat on time","heartbeat-interval":"250ms","expected-duration":"500ms","exceeded-duration":"800ms"}"#;
+        assert_eq!(Cluster::from_log(log).map(|cluster| cluster.disk_stall), Some(Time::millis(1_300)));
+    }
+
+    #[test]
+    fn etcd_accepts_the_settings_for_the_slowest_network() {
+        let numbers = Numbers { round_trip: Time::seconds(10), ..Numbers::default() };
+        let fitting = Cluster { numbers, disk_stall: Time::ZERO }.with_settings_for_etcd().numbers;
+        assert_eq!((fitting.heartbeat, fitting.election_timeout), (Time::seconds(10), Time::seconds(50)));
     }
 
     #[test]

@@ -324,9 +324,8 @@ rules! {
     }
     leads_unelectable as leads_after_removal(committed: bool) -> bool {
         "True if a leader continues to lead although it is no longer a voter. `committed` is true if its removal is committed.",
-        given "committed",
         "not committed", All, "§6",
-        "A removed leader must first commit its own removal. Then it steps down.",
+        "A removed leader must first commit its own removal: if it steps down earlier, the cluster can get stuck. This simulator asks the rule only after the commit, so its runs do not show that.",
     }
     may_read as may_read(committed_term: Term, term: Term) -> bool {
         "True if a leader can answer reads. `committed-term` is the term of its last committed entry. `term` is its term.",
