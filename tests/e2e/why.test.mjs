@@ -50,7 +50,7 @@ test("what would it take: steps, done one by one, and S2 leads", async (t) => {
   await act.press("Enter");
   const now = await until(page, "S2 leads", (now) => leader(now)?.id === "S2");
   assert.equal(now.t, before.t, "without time going on");
-  await panel(page).getByText("S2 is the leader.").waitFor();
+  await panel(page).getByText(/^S2 becomes the leader of term/).waitFor();
   // The steps are part of the run and of its link.
   await button(page, /^Share/).click();
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
@@ -83,7 +83,7 @@ test("the page goes on while a way is looked for", async (t) => {
   await page.keyboard.press("/");
   const seen = await pictures(page);
   await panel(page).getByRole("button", { name: "What would it take?" }).click();
-  await panel(page).getByText(/achieves? this:|No sequence of/).waitFor();
+  await panel(page).getByText(/achieves? this:|The search found no/).waitFor();
   goesOn(t, await seen());
 });
 

@@ -234,7 +234,7 @@ fn a_refusal_is_told_with_the_two_values_and_the_section() {
     let told = told(&at(&story, 10), "Why is S3 not leader?");
     assert!(
         told.iter().any(|line| {
-            line == "S2 rejected S3's vote request: S2's log (last entry 2@1) is more up-to-date than the candidate's (last entry 1@1). · §5.4.1"
+            line == "S2 rejected S3's vote request: S2's log (last entry 2@1) is more up-to-date than the log that the candidate reports (last entry 1@1). · §5.4.1"
         }),
         "{told:#?}"
     );
@@ -312,7 +312,7 @@ fn a_client_waits_for_its_entry_and_that_for_copies() {
     let story = "raft 1\nservers 3\nset network manual\nat 0ms\n  timeout S1\n  settle\n  write x=1\n";
     let timeline = at(story, 0);
     let told = told(&timeline, "why does C1 #1 wait?");
-    assert!(told.iter().any(|line| line.starts_with("S1 answers when it has applied entry 2")), "{told:#?}");
+    assert!(told.iter().any(|line| line.starts_with("S1 can answer only after it has applied entry 2")), "{told:#?}");
     assert!(
         told.iter()
             .any(|line| line.contains("Voters that are known to store entry 2: 1 of 3 (S1). A majority is 2. · §5.3")),

@@ -90,12 +90,12 @@ impl Node {
         let (log, term) = (self.log(), self.term());
         let snapshot = (rules.sends_snapshot)(after, log.base().index).then(|| self.storage.snapshot().clone());
         let first = snapshot.as_ref().map_or(after.max(log.base().index), |snapshot| snapshot.last.index).next();
-        let (entries, last) = (log.entries_from(first, self.old_batch()), log.last_index());
-        if self.storage.voted_for() != Some(to) {
-            out.decide(Note::Promises { to, term, first, last, with_snapshot: snapshot.is_some() });
-        }
-        let is_last = first.0 + entries.len() as u64 > last.0;
+        let entries = log.entries_from(first, self.old_batch());
+        let is_last = first.0 + entries.len() as u64 > log.last_index().0;
         let vote = Vote { from: self.id, to, term, snapshot, first, entries, is_last };
+        if self.storage.voted_for() != Some(to) {
+            out.decide(Note::Promises { to, term, first, last: vote.last(), with_snapshot: vote.snapshot.is_some() });
+        }
         self.storage.set_state(HardState { term, voted_for: Some(to) });
         self.withheld.push_back((self.storage.flush(out), Arc::new(vote)));
         self.arm_election(out);
@@ -116,8 +116,12 @@ impl Node {
 impl Node {
     pub(crate) fn receive_vote(&mut self, vote: &Vote, rules: &Rules, out: &mut Outbox) {
         let (from, received) = (vote.from, vote.last());
-        if vote.term != self.term() {
+        if vote.term < self.term() {
             return out.note(|| Common::IgnoresStale { from, term: vote.term });
+        }
+        // Only a candidate that has lost its term gets such a vote.
+        if vote.term > self.term() {
+            return out.note(|| Common::IgnoresLate { from });
         }
         let Role::Candidate(candidate) = &mut self.role else {
             return out.note(|| Common::LateVote { from, leads: matches!(self.role, Role::Leader(_)) });
@@ -180,17 +184,21 @@ impl Node {
         let (term, first, own) = (self.term(), self.commit.next(), self.log().last_index());
         let last = preferred.last_key_value().map_or(own, |(index, _)| own.max(*index));
         out.note(|| Common::Leads { term, votes });
-        let mut entries = Vec::new();
+        let (mut entries, mut renewed) = (Vec::new(), first);
         for index in Index::all(first..=last) {
             let old = preferred.get(&index).or(self.log().entry(index)).cloned().unwrap_or(HOLE);
             let new = Entry { term: (rules.new_term)(old.term, term), payload: old.payload.clone() };
             if old == HOLE && new != HOLE {
                 out.decide(Note::FillsHole { index });
             }
+            // Only a broken rule leaves an entry with another term.
+            if new.term != term {
+                renewed = index.next();
+            }
             entries.push(new);
         }
-        if first <= last {
-            out.decide(Note::TakesOver { first, last, term });
+        if renewed <= last {
+            out.decide(Note::TakesOver { first: renewed, last, term });
         }
         if self.config.no_op {
             entries.push(Entry { term, payload: Payload::Noop });

@@ -20,7 +20,7 @@ pub enum Note {
         term: Term,
         /// The first entry of the vote.
         first: Index,
-        /// The last entry of the whole vote.
+        /// The last entry of its first message. The candidate asks for the rest.
         last: Index,
         /// True if a snapshot stands for the entries before `first`.
         with_snapshot: bool,

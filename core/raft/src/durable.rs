@@ -269,9 +269,9 @@ impl Storage {
         self.persist_entries(first, &entries, out);
     }
 
-    /// Another configuration takes the place of the latest, which is returned. No disk knows of it.
-    pub(crate) fn replace_membership(&mut self, membership: Arc<Membership>) -> Arc<Membership> {
-        self.memberships.replace_latest(membership)
+    /// Another configuration takes the place of the latest. No disk knows of it.
+    pub(crate) fn replace_membership(&mut self, membership: Arc<Membership>) {
+        self.memberships.replace_latest(membership);
     }
 
     /// Takes a snapshot for the start of the log, of which nothing up to `base` is kept (§7).

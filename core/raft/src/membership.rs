@@ -145,9 +145,9 @@ impl MembershipHistory {
         }
     }
 
-    pub(crate) fn replace_latest(&mut self, membership: Arc<Membership>) -> Arc<Membership> {
+    pub(crate) fn replace_latest(&mut self, membership: Arc<Membership>) {
         let (_, latest) = self.known.last_mut().expect("the snapshot's configuration is always there");
-        core::mem::replace(latest, membership)
+        *latest = membership;
     }
 
     pub(crate) fn truncated(&mut self, from: Index) {
@@ -195,8 +195,8 @@ mod tests {
         let mut memberships = MembershipHistory::of(snapshot, of(&[1, 2]), &log);
         assert_eq!(known(&memberships), [(2, 2), (3, 3), (4, 4)]);
         assert_eq!([1, 2, 3, 9].map(|index| memberships.at(Index(index)).voters.len()), [2, 2, 3, 4]);
-        let old = memberships.replace_latest(of(&[7]));
-        assert_eq!((old, known(&memberships)), (of(&[1, 2, 3, 4]), [(2, 2), (3, 3), (4, 1)].into()));
+        memberships.replace_latest(of(&[7]));
+        assert_eq!(known(&memberships), [(2, 2), (3, 3), (4, 1)]);
         memberships.compacted(Index(3));
         assert_eq!(known(&memberships), [(3, 3), (4, 1)]);
         memberships.truncated(Index(4));

@@ -234,6 +234,12 @@ impl Message {
         matches!(self, Message::RequestPreVote { .. } | Message::RequestVote { .. })
     }
 
+    /// Returns true if the sender is a leader that replicates its log. The receiver follows it.
+    pub(crate) fn is_of_a_leader(&self) -> bool {
+        use Message::{AppendEntries, Heartbeat, InstallSnapshot, StreamEntries};
+        matches!(self, AppendEntries { .. } | InstallSnapshot { .. } | Heartbeat { .. } | StreamEntries { .. })
+    }
+
     /// Returns its kind.
     pub fn kind(&self) -> Kind {
         match self {

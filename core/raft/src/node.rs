@@ -10,7 +10,7 @@ use crate::ids::{Index, Position, ServerId, Term, Time};
 use crate::log::{Batch, Entry, Log};
 use crate::membership::Membership;
 use crate::message::{Envelope, Message};
-use crate::note::{Note, StepDown, VoteRefusal};
+use crate::note::{AppendRefusal, Note, StepDown, VoteRefusal};
 use crate::progress::Progress;
 use crate::quorum::Tally;
 use crate::read::LeaderReads;
@@ -341,7 +341,10 @@ impl Node {
             return out.note(|| Note::IgnoresCandidate { from, leader });
         }
         if self.lease_forbids_vote(term, &message, rules) {
-            return out.note(|| Note::KeepsPromise { from });
+            return out.note(|| match self.respects_lease {
+                true => Note::KeepsPromise { from },
+                false => Note::IgnoresCandidate { from, leader: ServerId(0) },
+            });
         }
         let newer = term > self.term();
         if newer && rules.adopts_term(&message) {
@@ -356,6 +359,13 @@ impl Node {
             Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
             _ => stale,
         };
+        if !outdated && message.is_of_a_leader() {
+            if self.leads() {
+                // Two leaders of one term are impossible, except with a broken rule. They then continue.
+                return;
+            }
+            self.recognise_leader(from, term, rules, out);
+        }
         match message {
             // Requests for votes get a reply also if their term is old: it tells the candidate the current term.
             Message::RequestPreVote { next, last } => self.receive_pre_vote_request(from, next, last, rules, out),
@@ -415,10 +425,14 @@ impl Node {
             _ => return out.note(|| Note::IgnoresStale { from, term }),
         };
         self.reset_timer(Contact::Rejected, rules, out);
-        if rules.answers_old_leader(term, self.term()) {
+        let ours = self.term();
+        if rules.answers_old_leader(term, ours) {
             self.refuse_old_leader(from, term, previous, out);
-        } else {
+        } else if term < ours {
             out.note(|| Note::IgnoresStale { from, term });
+        } else {
+            // Only a broken rule rejects a leader whose term is not old.
+            out.note(|| Note::RefusesAppend { from, reason: AppendRefusal::StaleTerm { theirs: term, ours } });
         }
     }
 

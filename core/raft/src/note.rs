@@ -52,7 +52,7 @@ pub enum Note {
     IgnoresCandidate {
         /// The candidate.
         from: ServerId,
-        /// The leader.
+        /// The leader; 0 if a broken rule ignores the request without one.
         leader: ServerId,
     },
     /// Ignores a vote request, because a leader's lease may still rely on this server, although it knows no leader
@@ -302,7 +302,7 @@ pub enum Note {
     },
     /// A server uses another configuration: a new one, or the previous one again (§6).
     HasMembers {
-        /// Its index.
+        /// Its index; 0 if it has no entry.
         index: Index,
         /// The configuration.
         membership: Arc<Membership>,
@@ -367,7 +367,7 @@ pub enum Note {
     },
     /// A new leader delays a read until it has committed an entry of its term (thesis §6.4).
     ReadTooEarly {
-        /// The leader's term.
+        /// The leader's term; 0 if such an entry is committed, and a broken rule delays the read.
         term: Term,
     },
     /// A leader answers a read (thesis §6.4).
@@ -406,11 +406,12 @@ pub enum Note {
 /// The proof that a leader is still the leader when it answers a read (thesis §6.4).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Confirmed {
-    /// A majority has answered a round of heartbeats that was started after the read.
+    /// A majority has answered a round of heartbeats that was started after the read. Rounds start at 1: with 0, a
+    /// broken rule needs no proof.
     Round(u64),
     /// A majority has answered so recently that it votes for no other candidate yet (thesis §6.4.1).
     Lease,
-    /// The leader is the only voter.
+    /// The leader alone is a majority.
     Alone,
 }
 
@@ -419,12 +420,12 @@ pub enum Confirmed {
 pub enum NoChange {
     /// The latest configuration is not committed yet (thesis §4.1).
     Pending {
-        /// The index of the configuration.
+        /// The index of the configuration; 0 if it is committed, and a broken rule refuses the change.
         index: Index,
     },
     /// This leader has not committed an entry of its own term yet (thesis §4.1, corrected in 2015).
     TooEarly {
-        /// The leader's term.
+        /// The leader's term; 0 if such an entry is committed, and a broken rule refuses the change.
         term: Term,
     },
     /// Joint consensus must end first (§6).

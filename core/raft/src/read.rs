@@ -168,19 +168,24 @@ impl Node {
 impl Node {
     fn admit_read(&mut self, origin: ReadOrigin, rules: &impl RuleSet, out: &mut impl Sink) {
         let term = self.term();
-        let knows = rules.may_read(self.committed_term(), term);
+        let committed = self.committed_term();
+        let knows = rules.may_read(committed, term);
         let alone = self.tally(rules, |id| id == self.id).agreed;
         let (leases, index) = (self.config.reads == ReadMode::Lease, self.commit);
         let Role::Leader { reads, transfer, .. } = &mut self.role else { return };
         // A new leader does not know the commit index until it commits an entry of its own term (§8).
         if !knows {
             reads.too_early.push(origin);
-            return out.note(|| Note::ReadTooEarly { term });
+            return out.note(|| Note::ReadTooEarly { term: if committed == term { Term(0) } else { term } });
         }
         // The target of a transfer can win an election during the lease.
         let lease = leases && reads.lease().is_some() && transfer.is_none();
         if alone || !rules.read_needs_round(lease) {
-            let by = if alone { Confirmed::Alone } else { Confirmed::Lease };
+            let by = match (alone, lease) {
+                (true, _) => Confirmed::Alone,
+                (false, true) => Confirmed::Lease,
+                (false, false) => Confirmed::Round(0),
+            };
             out.note(|| Note::AnswersRead { index, by });
             return self.answer_read(origin, index, out);
         }

@@ -141,10 +141,11 @@ impl Node {
     fn may_change(&self, rules: &impl RuleSet) -> Result<(), NoChange> {
         let index = self.storage.memberships().latest_index();
         if !rules.may_change_again(index, self.commit) {
-            return Err(NoChange::Pending { index });
+            return Err(NoChange::Pending { index: if index <= self.commit { Index(0) } else { index } });
         }
-        if !rules.may_change_in_term(self.committed_term(), self.term()) {
-            return Err(NoChange::TooEarly { term: self.term() });
+        let (committed, term) = (self.committed_term(), self.term());
+        if !rules.may_change_in_term(committed, term) {
+            return Err(NoChange::TooEarly { term: if committed == term { Term(0) } else { term } });
         }
         Ok(())
     }
@@ -158,8 +159,8 @@ impl Node {
     fn append_members(&mut self, membership: Membership, rules: &impl RuleSet, out: &mut impl Sink) {
         let membership = Arc::new(membership);
         if !rules.changes_by_log() {
-            let before = self.storage.replace_membership(membership);
-            self.note_members(&before, out);
+            self.storage.replace_membership(membership.clone());
+            out.note(|| Note::HasMembers { index: Index(0), membership });
             return self.update_followers(rules, out);
         }
         let at = self.storage.append(Payload::Membership(membership.clone()), out);

@@ -471,11 +471,6 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.leads() {
-            // Two leaders of one term are impossible, except with a broken rule. They then continue.
-            return out.note(|| Note::IgnoresLate { from });
-        }
-        self.recognise_leader(from, rules, out);
         match self.accept_entries(previous, entries, commit, rules, out) {
             Ok(matched) => {
                 let reply = self.envelope(from, Message::AppendAccepted { matched, round });
@@ -511,18 +506,20 @@ impl Node {
         Ok(matched)
     }
 
-    /// Follows the leader of this term and restarts the election timer (§5.2).
-    pub(crate) fn recognise_leader(&mut self, leader: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+    /// Follows the leader of the term `led` and restarts the election timer (§5.2). Only with a broken rule, `led` is
+    /// not this server's term.
+    pub(crate) fn recognise_leader(&mut self, leader: ServerId, led: Term, rules: &impl RuleSet, out: &mut impl Sink) {
+        let term = self.term();
         let known = match self.role {
             Role::Follower { leader, .. } => leader,
+            _ if led != term => None,
             _ => {
                 self.note_step_down(StepDown::LostTo { leader }, out);
                 None
             }
         };
         if known != Some(leader) {
-            let term = self.term();
-            out.note(|| Note::Follows { leader, term });
+            out.note(|| Note::Follows { leader, term: led });
             // Only a broken rule lets a vote end within its term.
             if rules.vote_lapses(term, term) {
                 self.storage.set_state(HardState { term, voted_for: None });
@@ -553,8 +550,8 @@ impl Node {
         let new = if skip == 0 { entries } else { entries[skip..].iter().cloned().collect() };
         let before = (!out.is_deaf()).then(|| self.storage.memberships().latest().clone());
         self.storage.replace_from(first, new, out);
-        let last = self.log().last_index();
-        out.note(|| Note::Stores { first, last });
+        // A broken rule can accept entries after a gap. They then get the next indexes.
+        out.note(|| Note::Stores { first: first.min(last.next()), last: self.log().last_index() });
         if let Some(before) = before {
             self.note_members(&before, out);
         }

@@ -176,10 +176,6 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.leads() {
-            return out.note(|| Note::IgnoresLate { from });
-        }
-        self.recognise_leader(from, rules, out);
         if !rules.snapshot_is_news(last.index, self.commit) {
             // The follower has all these entries and possibly more, and tells the leader (§7).
             out.note(|| Note::IgnoresSnapshot { last, commit: self.commit });

@@ -191,10 +191,6 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.leads() {
-            return out.note(|| Note::IgnoresLate { from });
-        }
-        self.recognise_leader(from, rules, out);
         let verified = match self.stream_stage() {
             StreamStage::Open { verified, .. } => verified,
             StreamStage::Opening { .. } | StreamStage::Closed => Index(0),
@@ -301,10 +297,6 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.leads() {
-            return out.note(|| Note::IgnoresLate { from });
-        }
-        self.recognise_leader(from, rules, out);
         let (own, so_far) = match self.stream_stage() {
             StreamStage::Opening { epoch: own } => (own, previous.index),
             StreamStage::Open { epoch: own, verified, .. } => (own, verified),

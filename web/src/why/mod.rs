@@ -56,7 +56,9 @@ impl Reply {
         let world = playback.world();
         let answer = Answer::to(question, world, playback.records());
         let line = |(text, section): Said, since| Line { text, section, since };
-        let premise = said::premise(question, answer.so).map(|text| line((text, None), None));
+        // The page asks a leader why it is the leader, and "S3 is the leader" is no reason for that.
+        let premise = said::premise(question, answer.so).filter(|_| !matches!(question, Question::NotLeader(_)));
+        let premise = premise.map(|text| line((text, None), None));
         let other = entry.and_then(|entry| other_entry(question, entry, world)).map(|said| line(said, None));
         let facts = answer.reasons.iter().map(|reason| line(said::fact(&reason.fact), reason.since));
         let lines = other.into_iter().chain(premise).chain(facts).collect();

@@ -53,6 +53,12 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
 }
 
 #[test]
+fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
+    let reply = Reply::to(Question::NotLeader(ServerId(1)), None, &at_time(STORY, 400));
+    assert!(!reply.so && reply.lines[0].text.starts_with("S1 starts an election"), "{:?}", reply.lines);
+}
+
+#[test]
 fn an_answer_has_its_moment_and_the_events_of_its_facts() {
     let mut playback = shelf("leader-crash", 585);
     let s3 = ServerId(3);

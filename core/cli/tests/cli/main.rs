@@ -221,7 +221,7 @@ fn format_is_canonical_and_link_and_text_are_inverse() {
 fn run_tells_the_story_and_its_state() {
     let story = raftlab(&["run", &file("leader-crash")], "");
     assert_eq!(story.code, 0);
-    assert!(story.out.contains("S3 crashes. The term, the vote and the log are on disk."), "{}", story.out);
+    assert!(story.out.contains("S3 crashes. All its disk writes were complete."), "{}", story.out);
     assert!(!story.out.contains("heartbeat to S1 arrives"));
     assert!(raftlab(&["run", "--all", &file("leader-crash")], "").out.contains("heartbeat to S1 arrives"));
     let state = raftlab(&["run", "--state", "--until", "1s", &file("leader-crash")], "").out;
@@ -464,7 +464,7 @@ Why is there no leader? (at 10.000 ms)
   S3 is a candidate in term 2. · §5.2  (event 2, 10.000 ms)
   Voters that voted for the candidate: 1 of 3 (S3). A majority is 2. · §5.2
   S3's vote request to S1 is held.
-  S2 rejected S3's vote request: S2's log (last entry 2@1) is more up-to-date than the candidate's (last entry 1@1). · §5.4.1  (event 2, 10.000 ms)
+  S2 rejected S3's vote request: S2's log (last entry 2@1) is more up-to-date than the log that the candidate reports (last entry 1@1). · §5.4.1  (event 2, 10.000 ms)
   S2's election timer expires in 152 ms, unless a leader sends a message first. · §5.2
 What would it take? 3 steps achieve this:
   1. S2's election timer expires.  [timeout S2]

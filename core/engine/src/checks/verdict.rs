@@ -66,12 +66,12 @@ pub fn conflict(conflict: &Conflict) -> Text {
             text!("{server}'s snapshot at index {index} does not match the committed entries.", server, index)
         }
         Conflict::DoneTwice { client, serial, server, first, second } => text!(
-            "{server} applies {client}'s request #{serial} twice, at index {first} and at index {second}.",
+            "{server} applies {client}'s request #{serial} at index {second}, although it already took effect at index {first}.",
             server,
             client,
             serial,
-            first,
-            second
+            second,
+            first
         ),
         Conflict::StaleRead { server, client, applied, missed } => text!(
             "{server} answers {client}'s read with the state after entry {applied}. The write of entry {missed} is missing, although it was acknowledged before the read.",
@@ -81,7 +81,7 @@ pub fn conflict(conflict: &Conflict) -> Text {
             missed
         ),
         Conflict::AppliedDifferently { index, server, first, second } => text!(
-            "At index {index}, {server} applies an entry of term {term}, and another server applied an entry of term {other}.",
+            "At index {index}, {server} applies an entry of term {term}, and a different entry of term {other} was applied there before.",
             index,
             server,
             term = second,

@@ -68,12 +68,16 @@ impl World {
         let (term, previous) = (disk.state.term.next(), disk.log.last());
         let payload = Payload::Membership(Arc::new(Membership::with_learners([id], [])));
         let at = Position { term, index: previous.index.next() };
+        // After `lose`, the log can end before the snapshot. A configuration there has no effect.
+        let takes_effect = at.index > disk.snapshot.last.index;
         self.checker.stored(self.now, id, at, previous.term, &payload);
         self.on_disk(id, |disk| {
             disk.state = HardState { term, voted_for: Some(id) };
             disk.log.append(Entry { term, payload });
         });
-        self.write(&mut trace.pages, || What::IsOnlyMember(id));
+        if takes_effect {
+            self.write(&mut trace.pages, || What::IsOnlyMember(id));
+        }
         self.restart(Who::Server(id), trace)
     }
 

@@ -1,7 +1,11 @@
 //! Sentences about the decisions of servers, with their reasons.
+//!
+//! A sentence says only what its note shows, so it is true with each protocol and with each edited rule. Where the
+//! note contradicts the paper's reason, the sentence names the rule instead.
 
 use raft_core::{
-    AppendRefusal, Cause, Confirmed, Index, NoChange, NotYet, Note, Position, ServerId, StepDown, Tally, VoteRefusal,
+    AppendRefusal, Cause, Confirmed, Index, NoChange, NotYet, Note, Position, ServerId, StepDown, Tally, Term,
+    VoteRefusal,
 };
 use raft_sim_scenario::text::Text;
 
@@ -27,7 +31,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             .see(section)
         }
         Note::DoesNotStand => {
-            detail(text!("{server} starts no election: {server} is not a voter in any known configuration.", server = id))
+            detail(text!("{server} starts no election: as far as {server} knows, it is not a voter.", server = id))
                 .see("§6")
         }
         Note::NeverStands => {
@@ -38,13 +42,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             story(text!("{voter} votes for {candidate}.", voter = id, candidate = to)).see("§5.4.1")
         }
         Note::GrantsVote { to, theirs, ours } => story(text!("{voter} votes for {candidate}.", voter = id, candidate = to))
-            .because(text!(
-                "{voter} has not voted for another server in this term. {candidate}'s log ({theirs}) is at least as up-to-date as {voter}'s ({ours}).",
-                voter = id,
-                candidate = to,
-                theirs = log_end(*theirs),
-                ours = log_end(*ours)
-            ))
+            .because(up_to_date(*to, *theirs, id, *ours))
             .see("§5.4.1"),
         Note::RefusesVote { to, reason } => {
             let (reason, section) = vote_refusal(id, reason);
@@ -80,7 +78,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         .see("§6"),
         Note::HearsRefusal { from, reason } => {
             let (reason, section) = vote_refusal(*from, reason);
-            detail(text!("{candidate} does not get {voter}'s vote: {reason}.", candidate = id, voter = from, reason))
+            detail(text!("{candidate} receives {voter}'s rejection: {reason}.", candidate = id, voter = from, reason))
                 .see(section)
         }
         Note::Leads { term, votes } => {
@@ -96,7 +94,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             detail(text!("{server} adopts term {term} from {sender}.", server = id, term, sender = from)).see("§5.1")
         }
         Note::IgnoresStale { from, term } => {
-            detail(text!("{server} ignores {sender}'s reply: the reply is from the old term {term}.", server = id, sender = from, term))
+            detail(text!("{server} ignores {sender}'s message: the message is from the old term {term}.", server = id, sender = from, term))
                 .see("§5.1")
         }
         Note::LateVote { from, leads: true } => {
@@ -116,7 +114,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         // PreVote and leader stickiness (thesis §9.6, §4.2.3).
         Note::AsksFirst { next } => {
             story(text!("{server} asks for pre-votes for term {term}: the election timer expired.", server = id, term = next))
-                .because("A pre-vote request does not increase any term. It cannot make a working leader step down.")
+                .because("The election starts only if a majority grants a pre-vote.")
                 .see("thesis §9.6")
         }
         Note::WouldVote { to, next } => {
@@ -151,6 +149,10 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             voter = from
         ))
         .see("thesis §9.6"),
+        Note::IgnoresCandidate { from, leader: ServerId(0) } => {
+            let reason = edited("ignores-candidates");
+            story(text!("{voter} ignores {candidate}'s request: {reason}.", voter = id, candidate = from, reason))
+        }
         Note::IgnoresCandidate { from, leader } if *leader == id => {
             story(text!("{leader} ignores {candidate}'s vote request: {leader} is the leader.", leader, candidate = from))
                 .see("thesis §4.2.3")
@@ -163,7 +165,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("thesis §4.2.3"),
         Note::KeepsPromise { from } => {
-            story(text!("{voter} ignores {candidate}'s vote request: a leader may still have a lease.", voter = id, candidate = from))
+            story(text!("{voter} ignores {candidate}'s request: a leader may still have a lease.", voter = id, candidate = from))
                 .because(text!("A lease relies on the servers that recently replied to the leader. {voter} may be one of them.", voter = id))
                 .see("thesis §6.4.1")
         }
@@ -173,13 +175,13 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             .because(text!("{leader} rejects new commands until the transfer ends.", leader = id))
             .see("thesis §3.10"),
         Note::TellsToStand { to } => story(text!(
-            "{leader} tells {target} to start an election now (TimeoutNow request), because {target} has the complete log.",
+            "{leader} tells {target} to start an election now (TimeoutNow request).",
             leader = id,
             target = to
         ))
         .see("thesis §3.10"),
         Note::GivesUpTransfer { to } => story(text!(
-            "{leader} cancels the leadership transfer to {target}: it took longer than an election timeout.",
+            "{leader} cancels the leadership transfer to {target}: {target} has not taken over in time.",
             leader = id,
             target = to
         ))
@@ -210,7 +212,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         }
         Note::AppendsNoop { at } => {
             story(text!("{leader} appends an empty entry ({entry}) at the start of its term.", leader = id, entry = at))
-                .because("A leader commits entries of earlier terms only together with an entry of its own term.")
+                .because("When this entry is committed, the entries of earlier terms before it are committed, too.")
                 .see("§8")
         }
         Note::Redirects { leader: Some(leader) } => {
@@ -224,6 +226,10 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             story(text!("{server} stores {entries}.", server = id, entries = entries(*first, *last))).see("§5.3")
         }
         Note::RefusesAppend { from, reason } => refuses_append(id, *from, reason),
+        // Only a wrong rule or a wrong program removes an entry without a conflict.
+        Note::Truncates { from, last, theirs } if from.term == *theirs => {
+            story(text!("{server} removes {entries}.", server = id, entries = entries(from.index, *last))).see("§5.3")
+        }
         Note::Truncates { from, last, theirs } => {
             story(text!("{server} removes {entries}.", server = id, entries = entries(from.index, *last)))
                 .because(text!(
@@ -241,45 +247,49 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             index = matched
         ))
         .see("§5.3"),
-        Note::Backtracks { follower, next } => {
-            let next = text!("{leader} sends {follower} earlier entries, from entry {index}, to find where the two logs match.", leader = id, follower, index = next);
-            story(next).see("§5.3")
-        }
+        Note::Backtracks { follower, next } => story(text!(
+            "{leader} goes back to entry {index} for {follower}, to find where the two logs match.",
+            leader = id,
+            index = next,
+            follower
+        ))
+        .see("§5.3"),
         Note::FindsLoss { follower, matched } => {
-            story(text!("{follower} has lost entries, and {leader} sends them again.", follower, leader = id))
+            story(text!("{follower} lacks entries that {leader} has counted, and {leader} goes back.", follower, leader = id))
                 .because(text!(
-                    "{follower} had the entries up to {index}, and now rejects them. Its lost copies no longer count.",
-                    follower,
-                    index = matched
+                    "{leader} counted the entries up to {index}, and {follower} now rejects them. These copies no longer count.",
+                    leader = id,
+                    index = matched,
+                    follower
                 ))
                 .see("§5.3")
         }
         Note::ProbesAgain { follower, next } => story(text!(
-            "{leader} sends {follower} one message at a time again, starting with entry {index}.",
+            "{leader} goes back to entry {index} for {follower}, and sends one message at a time again.",
             leader = id,
-            follower,
-            index = next
+            index = next,
+            follower
         ))
         .because(text!("{follower} answered heartbeats, but not the entries that were sent before them.", follower))
         .see("thesis §10.2.2"),
         Note::Commits { index, copies, of } => story(text!(
-            "{leader} commits up to entry {index}: the entry is on {copies} of {all} voters.",
+            "{leader} commits up to entry {index}: it counts the entry on {copies} of {all} voters.",
             leader = id,
             index,
             copies,
             all = of
         ))
-        .because("Copies count only for an entry of the leader's own term.")
-        .see("§5.4.2"),
+        .see("§5.3"),
         Note::CountsJointCopies { index, old, new } => detail(text!(
-            "Entry {index} is on {old} old voters and {new} new voters.",
+            "{leader} counts entry {index} on {old} old voters and {new} new voters.",
+            leader = id,
             index,
             old = tally(old),
             new = tally(new)
         ))
         .see("§6"),
         Note::NotCommitted { at, why: NotYet::NoJointMajority { old, new } } => detail(text!(
-            "{leader} does not commit entry {entry} yet: the entry is on {old} old voters and {new} new voters.",
+            "{leader} does not commit entry {entry} yet: it counts the entry on {old} old voters and {new} new voters.",
             leader = id,
             entry = at,
             old = tally(old),
@@ -287,7 +297,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("§6"),
         Note::NotCommitted { at, why: NotYet::TooFewCopies { have, need } } => detail(text!(
-            "{leader} does not commit entry {entry} yet: the entry has {have} of {need} required copies on voters.",
+            "{leader} does not commit entry {entry} yet: it counts {have} of {need} required copies on voters.",
             leader = id,
             entry = at,
             have,
@@ -295,13 +305,17 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("§5.3"),
         Note::NotCommitted { at, why: NotYet::OldTerm { entry, current } } => {
-            story(text!("{leader} does not commit entry {entry}, although a majority stores it.", leader = id, entry = at))
-                .because(text!(
-                    "The entry is from term {old}. A leader counts copies only for entries of its own term ({current}).",
-                    old = entry,
-                    current
-                ))
-                .see("§5.4.2")
+            let line = story(text!("{leader} does not commit entry {entry}, although it knows that a majority stores it.", leader = id, entry = at));
+            // Only an edited rule holds back an entry of the current term.
+            if entry >= current {
+                return line.of(id);
+            }
+            line.because(text!(
+                "The entry is from term {old}. A leader counts copies only for entries of its own term ({current}).",
+                old = entry,
+                current
+            ))
+            .see("§5.4.2")
         }
         Note::LearnsCommit { index } => {
             detail(text!("{server} learns that entries up to {index} are committed.", server = id, index)).see("§5.3")
@@ -317,16 +331,15 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         )),
         Note::OpensStream { with, after } => {
             story(text!("{leader} opens a stream to {follower} that starts {place}.", leader = id, follower = with, place = place(*after)))
-                .because("Both logs match up to there.")
         }
         Note::ResetsStream { to, at } => story(text!(
-            "{leader} opens no stream to {follower}: their logs do not match at the entry where the stream would start.",
+            "{leader} opens no stream to {follower}: {leader} does not accept the entry after which the stream would start.",
             leader = id,
             follower = to
         ))
         .because(text!("{follower} can request a stream that starts {place}.", follower = to, place = place(*at))),
         Note::StreamBreaks { missing } => {
-            story(text!("{server} reopens the stream from its leader: entry {index} did not arrive.", server = id, index = missing))
+            story(text!("{server} reopens the stream from its leader: {server} cannot continue at entry {index}.", server = id, index = missing))
         }
         Note::StreamIsStuck => story(text!("{server} received nothing on its stream for too long. {server} reopens the stream.", server = id)),
 
@@ -340,26 +353,29 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
                 .see("§7")
         }
         Note::SendsSnapshot { to, last } => {
-            story(text!("{leader} sends {follower} a snapshot up to entry {entry}.", leader = id, follower = to, entry = last))
-                .because(text!("{leader}'s log no longer has the entries that {follower} needs.", leader = id, follower = to))
-                .see("§7")
+            let line = story(text!("{leader} sends {follower} a snapshot up to entry {entry}.", leader = id, follower = to, entry = last));
+            // Only an edited rule makes a leader send an empty snapshot.
+            let why = (last.index > Index(0))
+                .then(|| text!("{leader}'s log no longer has the entries that {follower} needs.", leader = id, follower = to));
+            Line { why, ..line }.see("§7")
         }
         Note::InstallsSnapshot { last, kept } => {
             story(text!("{server} installs the snapshot up to entry {entry}.", server = id, entry = last))
                 .because(if *kept {
-                    "The log contains that entry, so the later entries stay."
+                    "The later entries of the log stay."
                 } else {
-                    "The log does not contain that entry, so the snapshot replaces the whole log."
+                    "The snapshot replaces the whole log."
                 })
                 .see("§7")
         }
-        Note::IgnoresSnapshot { last, commit } => story(text!(
-            "{server} ignores the snapshot up to entry {entry}: {server}'s commit index is already {commit}.",
-            server = id,
-            entry = last,
-            commit
-        ))
-        .see("§7"),
+        Note::IgnoresSnapshot { last, commit } => {
+            let reason = match last.index <= *commit {
+                true => text!("{server}'s commit index is already {commit}", server = id, commit),
+                false => edited("installs-snapshot"),
+            };
+            story(text!("{server} ignores the snapshot up to entry {entry}: {reason}.", server = id, entry = last, reason))
+                .see("§7")
+        }
 
         // Membership (§6, thesis §4).
         Note::ChangesMembers { at, membership } => story(text!(
@@ -369,9 +385,9 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             members = members(membership)
         ))
         .because(if membership.is_joint() {
-            "Joint consensus: decisions need a majority of the old and a majority of the new voters."
+            "In joint consensus, the leader counts the old and the new voters separately."
         } else {
-            "A configuration takes effect at once, before it is committed."
+            "The leader uses the configuration at once, before it is committed."
         })
         .see("§6"),
         Note::RefusesChange { why } => {
@@ -380,7 +396,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         }
         Note::HasMembers { index: Index(0), membership } => {
             let members = members(membership);
-            detail(text!("{server} returns to the initial configuration: {members}.", server = id, members)).see("§6")
+            detail(text!("{server} uses a configuration that has no entry in its log: {members}.", server = id, members)).see("§6")
         }
         Note::HasMembers { index, membership } => {
             let members = members(membership);
@@ -420,11 +436,20 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             index
         ))
         .see("thesis §6.4"),
+        Note::ReadTooEarly { term: Term(0) } => {
+            story(text!("{leader} delays the read: {reason}.", leader = id, reason = edited("may-read"))).see("thesis §6.4")
+        }
         Note::ReadTooEarly { term } => {
-            story(text!("{leader} delays the read: no entry of term {term} is committed yet.", leader = id, term))
+            story(text!("{leader} delays the read: {reason}.", leader = id, reason = no_own_commit(*term)))
                 .because("Until then, a new leader does not know the latest committed entry.")
                 .see("thesis §6.4")
         }
+        Note::AnswersRead { index, by: Confirmed::Round(0) } => story(text!(
+            "{leader} answers the read with the state after entry {index}, and does not check that it is still the leader.",
+            leader = id,
+            index
+        ))
+        .see("thesis §6.4"),
         Note::AnswersRead { index, by: Confirmed::Round(round) } => story(text!(
             "{leader} answers the read with the state after entry {index}: a majority answered heartbeat round {round}.",
             leader = id,
@@ -437,7 +462,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
                 .see("thesis §6.4.1")
         }
         Note::AnswersRead { index, by: Confirmed::Alone } => {
-            story(text!("{leader} answers the read with the state after entry {index}: {leader} is the only voter.", leader = id, index))
+            story(text!("{leader} answers the read with the state after entry {index}: {leader} alone is a majority.", leader = id, index))
                 .see("thesis §6.4")
         }
         Note::ForwardsRead { leader } => {
@@ -449,7 +474,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
                 .see("thesis §6.4")
         }
         Note::FailsRead { leader: None } => {
-            story(text!("{server} cannot answer the read: {server} knows no leader.", server = id)).see("thesis §6.4")
+            story(text!("{server} cannot answer the read: no leader has confirmed it.", server = id)).see("thesis §6.4")
         }
     };
     line.of(id)
@@ -465,6 +490,9 @@ pub fn vote_refusal(voter: ServerId, reason: &VoteRefusal) -> (Text, &'static st
         VoteRefusal::AlreadyVoted { to } => {
             (text!("{voter} already voted for {candidate} in this term", voter, candidate = to), "§5.2")
         }
+        VoteRefusal::HearsLeader { leader } if *leader == voter => {
+            (text!("{voter} is the leader", voter), "thesis §9.6")
+        }
         VoteRefusal::HearsLeader { leader } => {
             (text!("{voter} recently heard from {leader}, the leader", voter, leader), "thesis §9.6")
         }
@@ -475,13 +503,42 @@ pub fn vote_refusal(voter: ServerId, reason: &VoteRefusal) -> (Text, &'static st
     }
 }
 
-/// Returns the reason that a voter's log is newer than a candidate's (§5.4.1).
-pub(super) fn newer_log(voter: ServerId, ours: Position, theirs: Position) -> Text {
-    let (ours, theirs) = (log_end(ours), log_end(theirs));
-    text!("{voter}'s log ({ours}) is more up-to-date than the candidate's ({theirs})", voter, ours, theirs)
+/// Returns the reason why a voter accepts the log of a candidate (§5.4.1).
+pub(super) fn up_to_date(candidate: ServerId, theirs: Position, voter: ServerId, ours: Position) -> Text {
+    let (theirs, ours) = (log_end(theirs), log_end(ours));
+    text!(
+        "{candidate} reports a log ({theirs}) that is at least as up-to-date as {voter}'s ({ours}).",
+        candidate,
+        theirs,
+        voter,
+        ours
+    )
 }
 
-fn old_request(theirs: &raft_core::Term, ours: &raft_core::Term) -> Text {
+/// Returns the reason why a voter does not accept the log of a candidate (§5.4.1).
+pub(super) fn newer_log(voter: ServerId, ours: Position, theirs: Position) -> Text {
+    if ours <= theirs {
+        return edited("up-to-date");
+    }
+    let (ours, theirs) = (log_end(ours), log_end(theirs));
+    text!(
+        "{voter}'s log ({ours}) is more up-to-date than the log that the candidate reports ({theirs})",
+        voter,
+        ours,
+        theirs
+    )
+}
+
+/// Returns the reason for a decision that the paper's rule does not make.
+fn edited(rule: &str) -> Text {
+    text!("the edited rule {rule} says so", rule = Text::verbatim(rule))
+}
+
+fn no_own_commit(term: Term) -> Text {
+    text!("no entry of term {term} is committed yet", term)
+}
+
+fn old_request(theirs: &Term, ours: &Term) -> Text {
     text!("the request is from term {old}, and the current term is {current}", old = theirs, current = ours)
 }
 
@@ -508,10 +565,10 @@ fn steps_down(id: ServerId, reason: &StepDown, led: bool) -> Line {
             leader = id
         ))
         .because(text!(
-            "{have} of {need} required servers answered, including {leader}. The others may have a new leader.",
+            "{leader} counts {have} of {need} required voters. The others may have a new leader.",
+            leader = id,
             have,
-            need,
-            leader = id
+            need
         ))
         .see("thesis §6.2"),
         StepDown::Removed => {
@@ -533,7 +590,16 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
         story(text!("{server} rejects {leader}'s AppendEntries request: {reason}.", server = id, leader = from, reason))
     };
     match reason {
-        AppendRefusal::StaleTerm { theirs, ours } => rejects(old_request(theirs, ours)).see("§5.1"),
+        AppendRefusal::StaleTerm { theirs, ours } if theirs >= ours => rejects(edited("accepts-leader")).see("§5.1"),
+        // This request can also be a snapshot.
+        AppendRefusal::StaleTerm { theirs, ours } => {
+            let reason = old_request(theirs, ours);
+            story(text!("{server} rejects {leader}'s request: {reason}.", server = id, leader = from, reason))
+                .see("§5.1")
+        }
+        AppendRefusal::Conflict { previous, ours } if previous.term == *ours => {
+            rejects(edited("previous-matches")).see("§5.3")
+        }
         AppendRefusal::Missing { previous, last } => {
             rejects(text!("the previous entry ({entry}) is missing", entry = previous))
                 .because(if *last == Index(0) {
@@ -544,7 +610,7 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
                 .see("§5.3")
         }
         AppendRefusal::Conflict { previous, ours } => rejects(text!(
-            "the new entries follow entry {entry}, but {server} has a different entry there",
+            "the previous entry is {entry}, but {server} has a different entry there",
             entry = previous,
             server = id
         ))
@@ -561,10 +627,12 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
 /// Returns the reason why the configuration does not change, and its section.
 fn no_change(why: &NoChange) -> (Text, &'static str) {
     match why {
+        NoChange::Pending { index: Index(0) } => (edited("may-change-again"), "thesis §4.1"),
+        NoChange::TooEarly { term: Term(0) } => (edited("may-change-in-term"), "thesis §4.1"),
         NoChange::Pending { index } => {
             (text!("the configuration of entry {index} is not committed yet", index), "thesis §4.1")
         }
-        NoChange::TooEarly { term } => (text!("no entry of term {term} is committed yet", term), "thesis §4.1"),
+        NoChange::TooEarly { term } => (no_own_commit(*term), "thesis §4.1"),
         NoChange::Joint => ("joint consensus must end first".into(), "§6"),
         NoChange::NotJoint => ("the cluster is not in joint consensus".into(), "§6"),
         NoChange::Same => ("the cluster has this configuration already".into(), "§6"),

@@ -61,7 +61,7 @@ pub(super) fn event(what: &What) -> Line {
         // Faults of servers, disks and clocks.
         What::Crashed(server, lost) => {
             let why = match lost {
-                0 => "The term, the vote and the log are on disk.".into(),
+                0 => "All its disk writes were complete.".into(),
                 1 => "One disk write was not complete and is lost.".into(),
                 lost => text!("{count} disk writes were not complete and are lost.", count = lost),
             };
@@ -223,7 +223,7 @@ fn quoted(operation: &Operation) -> Text {
 
 /// Returns the sentence about the end of a client's operation.
 pub(super) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict) -> Text {
-    let operation = quoted(operation);
+    let (is_read, operation) = (operation.is_read(), quoted(operation));
     match verdict {
         Verdict::Ok(Outcome::Done) => text!("{client} is told that {operation} succeeded.", client, operation),
         Verdict::Ok(Outcome::Value(Some(value))) => {
@@ -257,12 +257,14 @@ pub(super) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict
         Verdict::Ok(Outcome::OldToken) => {
             text!("{client} is told that {operation} failed: its fencing token is no longer valid.", client, operation)
         }
+        // A read also fails without any answer.
+        Verdict::Failed if is_read => text!("{client} gets no result for {operation}.", client, operation),
         Verdict::Failed => text!("{client} is told that {operation} was rejected and not applied.", client, operation),
         Verdict::Ok(Outcome::Expired) | Verdict::Expired => {
             text!("{client}'s session expired. The outcome of {operation} is unknown.", client, operation)
         }
         Verdict::Unknown => text!(
-            "{client} timed out. The outcome of {operation} is unknown: it may or may not be applied.",
+            "{client} stops waiting. The outcome of {operation} is unknown: it may or may not be applied.",
             client,
             operation
         ),

@@ -11,10 +11,18 @@ use super::{Line, line, vote_refusal};
 
 /// Returns the line of a record in its run; `None` if the line of a neighbour tells the record, too.
 pub fn line_at(records: &[impl Borrow<Record>], place: usize) -> Option<Line> {
-    let alone = has_line(records, place).then(|| line(records[place].borrow()))?;
-    let text =
-        pair(records, place.checked_sub(1)).and_then(joined).or_else(|| pair(records, Some(place)).and_then(joined));
-    Some(Line { text: text.unwrap_or(alone.text), ..alone })
+    let mut line = has_line(records, place).then(|| line(records[place].borrow()))?;
+    for pair in [place.checked_sub(1), Some(place)].into_iter().filter_map(|first| pair(records, first)) {
+        if let Some(text) = joined(pair) {
+            // A vote alone does not show whether it is the first one of its term.
+            if let What::Decided(voter, Note::GrantsVote { .. }) = pair.1.what {
+                let is_first = text!("{voter} remembers no earlier vote in this term.", voter);
+                line.why = Some(Text::sentences([is_first, line.why.unwrap_or_default()]));
+            }
+            return Some(Line { text, ..line });
+        }
+    }
+    Some(line)
 }
 
 /// Returns true if a record has its own line. [`line_at`] returns this line.
@@ -90,7 +98,7 @@ fn joined(pair: (&Record, &Record)) -> Option<Text> {
             entries = entries(*first, *last)
         ),
         (Note::Commits { index, copies, of }, What::Applied { first, last, .. }) => text!(
-            "{leader} commits and applies {entries}: {entry} is on {copies} of {all} voters.",
+            "{leader} commits and applies {entries}: it counts {entry} on {copies} of {all} voters.",
             leader = id,
             entries = entries(*first, *last),
             // Earlier entries can be of earlier terms, and then their copies do not count (§5.4.2).
@@ -98,13 +106,12 @@ fn joined(pair: (&Record, &Record)) -> Option<Text> {
             copies,
             all = of
         ),
-        (Note::LearnsCommit { .. }, What::Applied { first, last, .. }) => {
-            text!(
-                "{server} applies {entries}, which the leader has committed.",
-                server = id,
-                entries = entries(*first, *last)
-            )
-        }
+        (Note::LearnsCommit { index }, What::Applied { first, last, .. }) => text!(
+            "{server} learns the commit index {index}, and applies {entries}.",
+            server = id,
+            index,
+            entries = entries(*first, *last)
+        ),
         _ => return None,
     })
 }

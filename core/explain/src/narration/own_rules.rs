@@ -1,8 +1,8 @@
-//! The reason of a decision in a run with its own rules. The paper's reason can be wrong there.
+//! The edited rule behind a decision, in a run with its own rules.
 
 use alloc::string::{String, ToString};
 
-use raft_core::{AppendRefusal, NoChange, NotYet, Note, VoteRefusal};
+use raft_core::{AppendRefusal, Confirmed, NoChange, NotYet, Note, VoteRefusal};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
@@ -23,37 +23,45 @@ pub fn own_rule(record: &Record, scenario: &Scenario) -> Option<Text> {
     own.next().map(|rule| text!("This run has its own rule: {rule}", rule))
 }
 
-/// Returns the rules that a decision applies.
+/// Returns the rules that a decision applies, without those for which the note shows the paper's answer.
 fn applied(note: &Note) -> &'static [&'static str] {
     match note {
-        Note::GrantsVote { .. } => &["may-vote-for", "up-to-date", "forgets-vote", "candidate-last"],
+        Note::GrantsVote { theirs, ours, .. } if theirs < ours => &["up-to-date"],
+        Note::GrantsVote { .. } => &["may-vote-for", "forgets-vote", "candidate-last"],
         Note::WouldVote { .. } => &["up-to-date", "grants-pre-vote", "candidate-last"],
         Note::RefusesVote { reason, .. } | Note::HearsRefusal { reason, .. } | Note::WouldNotVote { reason, .. } => {
             match reason {
                 VoteRefusal::AlreadyVoted { .. } => &["may-vote-for", "forgets-vote"],
-                VoteRefusal::HearsLeader { .. } => &["ignores-candidates", "grants-pre-vote"],
-                VoteRefusal::LogBehind { .. } => &["up-to-date", "candidate-last"],
+                VoteRefusal::HearsLeader { .. } => &["grants-pre-vote"],
+                VoteRefusal::LogBehind { theirs, ours } if ours <= theirs => &["up-to-date"],
+                VoteRefusal::LogBehind { .. } => &["candidate-last"],
                 VoteRefusal::StaleTerm { .. } | VoteRefusal::Removed { .. } => &[],
             }
         }
         Note::CountsVote { .. } => &["counts-vote"],
-        Note::Leads { .. } => &["majority", "counts-vote", "joint-majority", "election-config"],
+        Note::Leads { .. } => &["majority", "counts-vote", "election-config"],
+        Note::CountsJointVote { .. }
+        | Note::CountsJointCopies { .. }
+        | Note::NotCommitted { why: NotYet::NoJointMajority { .. }, .. } => &["majority", "joint-majority"],
         Note::Follows { .. } | Note::RefusesAppend { reason: AppendRefusal::StaleTerm { .. }, .. } => {
             &["accepts-leader"]
         }
         Note::Stores { .. } => &["previous-matches", "accepts-leader"],
         Note::RefusesAppend { .. } => &["previous-matches"],
-        Note::Truncates { .. } => &["conflicts"],
-        Note::Commits { .. } => &["majority", "counts-for-commit", "joint-majority"],
+        Note::Truncates { from, theirs, .. } if from.term == *theirs => &["conflicts"],
+        Note::Commits { .. } => &["majority", "counts-for-commit"],
         Note::NotCommitted { why: NotYet::OldTerm { .. }, .. } => &["counts-for-commit"],
-        Note::NotCommitted { .. } => &["majority", "joint-majority"],
+        Note::NotCommitted { .. } => &["majority"],
         Note::LearnsCommit { .. } => &["follower-commit", "heartbeat-commit"],
-        Note::InstallsSnapshot { .. } | Note::IgnoresSnapshot { .. } => &["installs-snapshot", "snapshot-base"],
+        Note::InstallsSnapshot { .. } => &["installs-snapshot", "snapshot-base"],
+        Note::IgnoresSnapshot { .. } => &["installs-snapshot"],
         Note::ChangesMembers { .. } => &["may-change-again", "may-change-in-term", "needs-joint"],
         Note::RefusesChange { why: NoChange::Pending { .. } } => &["may-change-again"],
         Note::RefusesChange { why: NoChange::TooEarly { .. } } => &["may-change-in-term"],
         Note::ReadTooEarly { .. } | Note::HoldsRead { .. } => &["may-read"],
-        Note::AnswersRead { .. } => &["read-needs-round", "may-read", "lease-ends"],
+        Note::AnswersRead { by: Confirmed::Round(0), .. } => &["read-needs-round"],
+        Note::AnswersRead { by: Confirmed::Lease, .. } => &["may-read", "lease-ends"],
+        Note::AnswersRead { .. } => &["majority", "may-read"],
         _ => &[],
     }
 }

@@ -11,12 +11,12 @@ use super::{Line, detail, story};
 #[inline(never)]
 pub(super) fn decision(server: ServerId, note: &Note) -> Line {
     let line = match *note {
-        Note::Prepares { term, commit } => story(text!(
+        Note::Prepares { commit, .. } => story(text!(
             "{server} asks for votes, and for the voters' entries after its commit index ({commit}).",
             server,
             commit
         ))
-        .because(text!("Term {term} belongs to {server}, so it has no other candidate. Paxos calls this request \"prepare\".", term, server)),
+        .because("Paxos calls this request \"prepare\", and its term \"ballot\"."),
         Note::Promises { to, term, first, last, with_snapshot } => story(text!(
             "{server} votes for {candidate} in term {term}, and sends {content} with the vote.",
             server,
@@ -24,38 +24,52 @@ pub(super) fn decision(server: ServerId, note: &Note) -> Line {
             term,
             content = vote_content(first, last, with_snapshot)
         ))
-        .because("A voter compares no logs, and rejects all lower terms from now on. Paxos calls this vote \"promise\"."),
+        .because(
+            "A voter compares no logs, and promises to reject all lower terms. Paxos calls this vote \"promise\".",
+        ),
         Note::AsksForRest { from, received } => detail(text!(
             "{server} asks {voter} for the entries after {index}: a vote counts when all its entries have arrived.",
             server,
             voter = from,
             index = received
         )),
-        Note::Chooses { taken, other } => story(text!(
-            "{server} sees two different entries at index {index}, and takes the one of term {term}, not of term {other}.",
-            server,
-            index = taken.index,
-            term = taken.term,
-            other
-        ))
-        .because("Only the entry with the highest term can be committed."),
-        Note::TakesOver { first, last, term } => {
-            story(text!("{server} gives {entries} its own term ({term}).", server, entries = entries(first, last), term))
-                .because("A new leader proposes all entries after its commit index again, and commits them like new ones.")
+        Note::Chooses { taken, other } => {
+            let line = story(text!(
+                "{server} sees two different entries at index {index}, and takes the one of term {term}, not of term {other}.",
+                server,
+                index = taken.index,
+                term = taken.term,
+                other
+            ));
+            // Only a bug takes another one.
+            if taken.term > other {
+                line.because("Only the entry with the highest term can be committed.")
+            } else {
+                line
+            }
         }
+        Note::TakesOver { first, last, term } => story(text!(
+            "{server} gives {entries} its own term ({term}).",
+            server,
+            entries = entries(first, last),
+            term
+        ))
+        .because("A new leader proposes all entries after its commit index again, and commits them like new ones."),
         Note::FillsHole { index } => {
             story(text!("{server} fills index {index} with an empty entry: no vote has an entry there.", server, index))
         }
-        Note::OpensTerm { at } => {
-            story(text!("{leader} appends an empty entry ({entry}) at the start of its term.", leader = server, entry = at))
-        }
+        Note::OpensTerm { at } => story(text!(
+            "{leader} appends an empty entry ({entry}) at the start of its term.",
+            leader = server,
+            entry = at
+        )),
         Note::Replaces { first, last, same_commands } => {
             let entries = entries(first, last);
             story(match same_commands {
                 true => text!("{server} accepts {entries} again: only the term changes.", server, entries),
                 false => text!("{server} replaces {entries} by the leader's.", server, entries),
             })
-            .because("A follower accepts each index on its own, and deletes no later entry.")
+            .because("A follower accepts each index on its own.")
         }
         Note::Misses { leader, first } => story(text!(
             "{server} asks {leader} for the entries from {index} on: {server} does not know what the leader has there.",

@@ -6,9 +6,8 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, End, Who, format_action};
 
-use super::decisions::newer_log;
+use super::decisions::{newer_log, up_to_date};
 use super::events::{lost, outcome};
-use super::phrases::log_end;
 use super::{duration, kind, line, message, names, vote_refusal};
 use crate::why::{Counted, Fact, Found, Question, Step};
 
@@ -56,23 +55,17 @@ pub fn fact(fact: &Fact) -> Said {
         Fact::HandsOver { from, to } => {
             (text!("{leader} transfers the leadership to {target}.", leader = from, target = to), "thesis §3.10")
         }
-        Fact::DiskPending { server, left } => (
-            text!("{server} waits for a disk write before it answers: {time} more.", server, time = time(*left)),
-            "Figure 2",
-        ),
+        Fact::DiskPending { server, left } => {
+            (text!("{server}'s disk write takes {time} more.", server, time = time(*left)), "Figure 2")
+        }
 
         // Votes.
         Fact::Count { what, have, need, voters, old } => count(*what, have, *need, voters, *old),
-        Fact::Granted { voter, candidate, theirs, ours } => (
-            text!(
-                "{voter} voted for {candidate}: {candidate}'s log ({theirs}) is at least as up-to-date as {voter}'s ({ours}).",
-                voter,
-                candidate,
-                theirs = log_end(*theirs),
-                ours = log_end(*ours)
-            ),
-            "§5.4.1",
-        ),
+        Fact::Granted { voter, candidate, theirs, ours } => {
+            let voted = text!("{voter} voted for {candidate}.", voter, candidate);
+            let reason = (theirs >= ours).then(|| up_to_date(*candidate, *theirs, *voter, *ours));
+            (Text::sentences([voted, reason.unwrap_or_default()]), "§5.4.1")
+        }
         Fact::Refused { voter, candidate, reason } => return refused(*voter, *candidate, reason),
         Fact::Ignored { voter, candidate } => (
             text!(
@@ -147,11 +140,8 @@ pub fn fact(fact: &Fact) -> Said {
             "§5.3",
         ),
         Fact::CommitForgotten { index } => (
-            text!(
-                "No running server knows that entry {index} is committed. The next leader learns this when it commits an entry of its own term.",
-                index
-            ),
-            "§5.4.2",
+            text!("No running server knows that entry {index} is committed. A leader must commit it again.", index),
+            "§5.3",
         ),
         Fact::Commit { server, commit } => (text!("{server}'s commit index is {commit}.", server, commit), "§5.3"),
         Fact::NextWord { leader, server, left } => (
@@ -193,7 +183,7 @@ pub fn fact(fact: &Fact) -> Said {
         ),
         Fact::AsksLater { client, server, left } => (
             text!(
-                "{server} knew no leader. {client} asks the next server in {time}.",
+                "{server} rejected the request. {client} waits {time} more before it goes on.",
                 server,
                 client,
                 time = time(*left)
@@ -202,7 +192,7 @@ pub fn fact(fact: &Fact) -> Said {
         ),
         Fact::WaitsForEntry { server, index, applied } => (
             text!(
-                "{server} answers when it has applied entry {index}. So far, {server} has applied entries up to {applied}.",
+                "{server} can answer only after it has applied entry {index}. So far, {server} has applied entries up to {applied}.",
                 server,
                 index,
                 applied
@@ -277,7 +267,10 @@ pub fn premise(question: Question, so: bool) -> Option<Text> {
         Question::NoLeader => "There is a leader.".into(),
         Question::NotCommitted(index) => text!("Entry {index} is committed.", index),
         Question::NotKnown(server, index) => text!("{server} knows that entry {index} is committed.", server, index),
-        Question::Waits(client, _) => text!("{client} is not waiting.", client),
+        Question::Waits(client, None) => text!("{client} is not waiting.", client),
+        Question::Waits(client, Some(serial)) => {
+            text!("{client} is not waiting for request #{serial}.", client, serial)
+        }
     })
 }
 
@@ -328,9 +321,8 @@ pub fn found(found: &Found) -> Text {
             1 => "One step achieves this:".into(),
             count => text!("{count} steps achieve this:", count),
         },
-        Found::None { within } => text!(
-            "No sequence of up to {count} deliveries, timeouts, restarts and link repairs achieves this.",
-            count = within
-        ),
+        Found::None { .. } => {
+            "The search found no deliveries, timeouts, restarts and link repairs that achieve this. It does not try all sequences.".into()
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Log, Note, Position, RuleSet, ServerId, Time};
+use raft_core::{Entry, Index, Log, Note, Position, RuleSet, ServerId, Time};
 use raft_paxos::Note::TakesOver;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
@@ -61,7 +61,10 @@ impl Past<'_> {
     pub(super) fn write_not_committed(&self, server: &Server, index: Index, waiting: &Waiting) -> Vec<Reason> {
         let (at, checker) = (Position { term: waiting.term, index }, &self.world.checker);
         let (committed, leader) = (checker.committed_entry(index), self.world.leading());
-        let is_its = |entry| self.world.is_awaited(entry, waiting);
+        // Two leaders of one term can have different entries at one position.
+        let own = server.log().entry(index).filter(|own| own.term == waiting.term);
+        let is_its =
+            |entry: &Entry| self.world.is_awaited(entry, waiting) && own.is_none_or(|own| own.payload == entry.payload);
         let is_kept = server.log().entry(index).is_some_and(is_its);
         let mut reasons = Vec::new();
         match committed {
@@ -119,7 +122,10 @@ impl Past<'_> {
         let Some(view) = leader.view() else { return Vec::new() };
         let mut reasons = Vec::new();
         let rules = &self.world.in_force().rules;
-        if !rules.counts_for_commit(at.term, view.term) {
+        if self.world.protocol() == Protocol::Raft
+            && at.term < view.term
+            && !rules.counts_for_commit(at.term, view.term)
+        {
             let noted = |note: &Note| matches!(note, Note::NotCommitted { at: other, .. } if *other == at);
             let leads = |note: &Note| matches!(note, Note::Leads { .. });
             let since = self.when_decided(leader.id, noted).or_else(|| self.when_decided(leader.id, leads));
@@ -203,9 +209,15 @@ impl Past<'_> {
         reasons
     }
 
+    /// Returns the commit index of a server that has passed an index. With a broken rule, it has another entry there.
     fn knows(&self, server: &Server, index: Index) -> Reason {
-        let since = self.first_known(server.id, index);
-        Fact::KnowsCommitted { server: server.id, commit: server.commit() }.since(since)
+        let (id, commit) = (server.id, server.commit());
+        let both = server.log().entry(index).zip(self.world.checker().committed_entry(index));
+        let fact = match both.is_none_or(|(own, committed)| own.payload == committed.payload) {
+            true => Fact::KnowsCommitted { server: id, commit },
+            false => Fact::Commit { server: id, commit },
+        };
+        fact.since(self.first_known(id, index))
     }
 
     /// Returns the event at which a server first knew an index to be committed, since it last started.
@@ -263,7 +275,7 @@ impl Past<'_> {
         let under_way = self.flights(Place::Server(leader), Place::Server(id), &THERE);
         let none = under_way.is_empty();
         reasons.extend(under_way);
-        if let Some((_, due)) = leading.heartbeat_timer().filter(|_| none) {
+        if let Some((_, due)) = leading.heartbeat_timer().filter(|_| none && leading.runs()) {
             reasons.push(Fact::NextWord { leader, server: id, left: due.since(self.now()) }.alone());
         }
         reasons

@@ -109,7 +109,8 @@ impl Goal {
         match self {
             Goal::Leads(server) => *server == id || is_behind(world, *server),
             Goal::SomeLeader | Goal::Holds(_) => true,
-            _ => world.leader().is_none(),
+            // A leader steps down when it hears of a higher term, so a server with such a term needs another leader.
+            _ => world.leading().is_none_or(|leader| world.servers().iter().any(|other| other.term() > leader.term())),
         }
     }
 }

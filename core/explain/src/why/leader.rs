@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Note, RoleName, RuleSet, ServerId, Term, Time, View};
+use raft_core::{Election, Note, RoleName, RuleSet, ServerId, Term, Time, View};
 use raft_paxos::Note::{AsksForRest, Promises};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::Place;
@@ -38,6 +38,8 @@ impl Past<'_> {
             }
             _ => reasons.extend(self.waits_to_stand(server, &view)),
         }
+        let links = view.members.all_voters().into_iter().flat_map(|voter| [(id, voter), (voter, id)]);
+        reasons.extend(links.filter_map(|(from, to)| self.cut(from, to)));
         reasons
     }
 
@@ -190,10 +192,11 @@ impl Past<'_> {
         });
         if let Some((note, when)) = said.filter(|(_, when)| when.at >= since) {
             let fact = match note {
-                Note::RefusesVote { reason, .. } | Note::WouldNotVote { reason, .. } => {
-                    Fact::Refused { voter, candidate: id, reason }
+                Note::RefusesVote { reason, .. } => Fact::Refused { voter, candidate: id, reason },
+                Note::IgnoresCandidate { leader, .. } if leader != voter && leader != ServerId(0) => {
+                    Fact::Ignored { voter, candidate: id }
                 }
-                _ => Fact::Ignored { voter, candidate: id },
+                note => Fact::Decided { server: voter, note },
             };
             return [fact.since(Some(when))].into();
         }
@@ -221,8 +224,16 @@ impl Past<'_> {
         let id = server.id;
         let mut reasons = Vec::new();
         if let Some(leader) = view.leader {
-            let since = self.when_decided(id, |note| matches!(note, Note::Follows { .. }));
-            reasons.push(Fact::Follows { server: id, leader, term: view.term }.since(since));
+            // With a broken rule, a server follows the leader of another term.
+            let (term, since) = match self.decided(id, |note| matches!(note, Note::Follows { .. })) {
+                Some((Note::Follows { term, .. }, since)) => (term, Some(since)),
+                _ => (view.term, None),
+            };
+            reasons.push(Fact::Follows { server: id, leader, term }.since(since));
+        }
+        if self.world.settings().of_server(id).config().election == Election::Never {
+            let since = self.when_decided(id, |note| *note == Note::NeverStands);
+            reasons.push(Fact::Decided { server: id, note: Note::NeverStands }.since(since));
         }
         reasons.extend(self.last_try(id, view.term));
         if let Some((_, due)) = server.election_timer() {
@@ -232,13 +243,13 @@ impl Past<'_> {
         if self.world.protocol() == Protocol::MultiPaxos {
             return reasons;
         }
-        let theirs = view.last;
         let rules = &self.world.in_force().rules;
+        let theirs = rules.last_told(view.last, view.term);
         let would = |voter: ServerId| {
-            self.world.server(voter).is_some_and(|other| rules.up_to_date(theirs, other.log().last()))
+            voter == id || self.world.server(voter).is_some_and(|other| rules.up_to_date(theirs, other.log().last()))
         };
         let behind: Vec<Reason> = (view.members.all_voters().into_iter())
-            .filter(|voter| *voter != id && !would(*voter))
+            .filter(|voter| !would(*voter))
             .filter_map(|voter| self.world.server(voter))
             .map(|other| {
                 let stored = |note: &Note| {

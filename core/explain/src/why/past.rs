@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use raft_core::{Membership, Note, RuleSet, ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
-use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_engine::world::network::{Flight, Loss, Place};
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::{MessageKind, Protocol};
 
@@ -117,12 +117,14 @@ impl Past<'_> {
 
     fn flight(&self, flight: &Flight) -> Reason {
         let trip = flight.trip();
-        if let Some(loss) = flight.lost {
-            return Fact::Lost { trip, loss }.alone();
-        }
         if flight.held.is_some() {
             let held = |what: &What| matches!(what, What::Held(held) if held.id == trip.id);
             return Fact::Held(trip).since(self.when(held));
+        }
+        let is_cut = !flight.waited && self.world.network().is_cut(flight.from, flight.to);
+        let is_down = flight.to.server().and_then(|id| self.world.server(id)).is_some_and(|server| !server.is_up());
+        if let Some(loss) = flight.lost.or(is_cut.then_some(Loss::Cut)).or(is_down.then_some(Loss::Down)) {
+            return Fact::Lost { trip, loss }.alone();
         }
         Fact::UnderWay { trip, left: flight.due.since(self.now()) }.alone()
     }

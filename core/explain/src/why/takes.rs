@@ -1,4 +1,4 @@
-//! The search for the fewest deliveries, timeouts, link repairs and restarts that achieve a condition: a bounded A*
+//! The search for a few deliveries, timeouts, link repairs and restarts that achieve a condition: a bounded A*
 //! search that starts at the current world.
 //!
 //! The search executes the steps on copies of the world, so the same steps have the same effect in the world itself.
@@ -43,9 +43,9 @@ pub enum Found {
     NotYet,
     /// The steps of the solution.
     Way(Vec<Step>),
-    /// There is no solution with at most this number of steps, or the search reached its limit first.
+    /// The search found no solution. There can be one, because the search leaves out steps that rarely help.
     None {
-        /// The number of steps.
+        /// The number of steps up to which it searched.
         within: u32,
     },
 }
