@@ -13,6 +13,7 @@ mod features;
 mod golden;
 mod guide;
 mod hang;
+mod judge;
 mod language;
 mod liveness;
 mod locks;

@@ -1,6 +1,6 @@
 //! Rules that a scenario redefines: no rule stops the simulator, and links carry them.
 
-mod random;
+pub mod random;
 
 use std::ops::Range;
 use std::sync::Arc;

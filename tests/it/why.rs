@@ -1,20 +1,21 @@
-//! Why something is not so: no fact contradicts the world, and what it would take does it.
+//! Why something is not so: the answers name the right facts, and what it would take does it. `judge.rs` compares each
+//! sentence with the world.
 
 use raft_core::{Index, RoleName, ServerId, Time};
 use raft_sim::explain::narration;
-use raft_sim::explain::why::{ASKED, Answer, Cone, Counted, Fact, Found, Goal, Question, Search, Step, ask};
+use raft_sim::explain::why::{ASKED, Answer, Cone, Fact, Found, Goal, Question, Search, Step, ask};
 use raft_sim::scenario::{Action, parse};
 use raft_sim::text::Text;
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
 use raft_sim::world::kv_store::ClientId;
-use raft_sim::world::node_host::{Condition, Server};
+use raft_sim::world::node_host::Server;
 use raft_sim::world::rng::{Purpose, Random};
 
 use crate::chaos;
 
 /// All that can be asked of a world, about the end of its logs.
-fn questions(world: &World) -> Vec<Question> {
+pub fn questions(world: &World) -> Vec<Question> {
     let last = world.servers().iter().map(|server| server.log().last_index().0).max().unwrap_or(0);
     let mut all = vec![Question::NoLeader];
     for server in world.servers() {
@@ -41,89 +42,6 @@ fn moments(seeds: u64, each: u64, mut look: impl FnMut(u64, &mut Timeline)) {
             timeline.seek(Time(at));
             look(seed, &mut timeline);
         }
-    }
-}
-
-#[test]
-fn no_fact_contradicts_the_world() {
-    moments(40, 5, |seed, timeline| {
-        let world = timeline.run().world();
-        for question in questions(world) {
-            let answer = Answer::to(question, world, timeline.records());
-            let at = world.now();
-            assert!(!answer.reasons.is_empty(), "seed {seed} at {at}: {question} has no answer");
-            assert_eq!(answer.so, !Goal::of(question, world).is_reached(world));
-            for reason in &answer.reasons {
-                assert!(holds(world, &reason.fact), "seed {seed} at {at}: {question}: {:?}", reason.fact);
-                let (text, _) = narration::why::fact(&reason.fact);
-                assert!(text.ends_with('.') && !text.contains("  "), "{text}");
-                if let Some(since) = reason.since {
-                    assert!(since.at <= at && since.event <= world.events());
-                    assert!(timeline.records().iter().any(|r| (r.event, r.at) == (since.event, since.at)));
-                }
-            }
-        }
-    });
-}
-
-fn holds(world: &World, fact: &Fact) -> bool {
-    let server = |id: &ServerId| world.server(*id).expect("a server");
-    let view = |id: &ServerId| server(id).view().expect("it is up");
-    let under_way = |id: u64| world.flights().into_iter().find(|flight| flight.id == id).cloned();
-    match fact {
-        Fact::Leads { server, term } => (view(server).role, view(server).term) == (RoleName::Leader, *term),
-        Fact::NobodyLeads => world.leader().is_none(),
-        Fact::Down(id) => server(id).condition() == Condition::Down,
-        Fact::Paused(id) => server(id).condition() == Condition::Paused,
-        Fact::NoVoter { server, .. } => !view(server).members.votes(*server),
-        Fact::Follows { server, leader, term } => (view(server).leader, view(server).term) == (Some(*leader), *term),
-        Fact::TimerRuns { server: id, left } => server(id).election_timer().expect("it runs").1 == world.now() + *left,
-        Fact::Stands { server, term } => (view(server).role, view(server).term) == (RoleName::Candidate, *term),
-        Fact::AsksFirst { server, .. } => view(server).role == RoleName::PreCandidate,
-        Fact::Count { what, have, need, voters, .. } => {
-            let up = |id: &ServerId| server(id).condition() == Condition::Up;
-            let all = have.iter().all(|id| match what {
-                Counted::Up => up(id),
-                Counted::InReach(from) => up(id) && !world.is_cut(*from, *id) && !world.is_cut(*id, *from),
-                Counted::LogsBehind(of) => server(of).log().last() >= server(id).log().last(),
-                Counted::Copies(index) => server(id).log().last_index() >= *index,
-                Counted::Votes | Counted::WouldVote => true,
-            });
-            all && *need == voters.len() / 2 + 1
-        }
-        Fact::WouldRefuse { voter, candidate, ours, theirs } => {
-            ours > theirs && server(voter).log().last() == *ours && server(candidate).log().last() == *theirs
-        }
-        // What a server that grants its vote compared, it compared before what has happened since.
-        Fact::Granted { theirs, ours, .. } => theirs.term > ours.term || theirs >= ours,
-        Fact::UnderWay { trip, left } => {
-            under_way(trip.id).is_some_and(|f| f.held.is_none() && f.lost.is_none() && f.due == world.now() + *left)
-        }
-        Fact::Held(trip) => under_way(trip.id).is_some_and(|flight| flight.held.is_some()),
-        Fact::Cut { from, to } => world.is_cut(*from, *to),
-        Fact::HandsOver { from, to } => view(from).transfer == Some(*to),
-        Fact::NoEntry { index, .. } => world.servers().iter().all(|server| server.log().last_index() < *index),
-        Fact::LogEnds { server: id, last, index } => server(id).log().last() == *last && last.index < *index,
-        Fact::OtherEntry { has, theirs, .. } => {
-            let mut knowing = world.servers().iter().filter(|server| server.commit() >= theirs.index);
-            let agree = knowing.all(|server| server.log().position(theirs.index).is_none_or(|at| at == *theirs));
-            has.index == theirs.index && has != theirs && world.checker().committed() >= theirs.index && agree
-        }
-        Fact::OldTerm { at, leader, current } => at.term < *current && view(leader).term == *current,
-        Fact::Matches { leader, follower, matched } => {
-            view(leader).followers.iter().find(|f| f.server == *follower).is_none_or(|f| f.matched == *matched)
-        }
-        Fact::KnowsCommitted { server: id, commit } | Fact::Commit { server: id, commit } => {
-            server(id).commit() == *commit
-        }
-        Fact::SendsNothing { leader, server: id } => {
-            server(leader).view().is_some_and(|view| view.followers.iter().all(|follower| follower.server != *id))
-        }
-        Fact::CommitForgotten { index } => {
-            world.checker().committed() >= *index && world.servers().iter().all(|server| server.commit() < *index)
-        }
-        Fact::WaitsForEntry { index, applied, .. } | Fact::ReadAt { index, applied, .. } => applied < index,
-        _ => true,
     }
 }
 

@@ -1,0 +1,126 @@
+//! Short random runs in which much happens: both protocols, each bug, and edited rules.
+
+use raft_core::ServerId;
+use raft_sim::explore::Chance;
+use raft_sim::explore::draw::{self, Idle};
+use raft_sim::scenario::rule::EditedRule;
+use raft_sim::scenario::{Action, Protocol, Scenario, Who, parse};
+use raft_sim::world::World;
+use raft_sim::world::broken_rules::Bug;
+use raft_sim::world::node_host::Condition;
+
+use crate::rules::random;
+
+/// The rules that the first chapters of a course lack, and stricter ones that no bug has.
+const EDITS: [&str; 12] = [
+    "majority = 1",
+    "accepts-leader = true",
+    "previous-matches = true",
+    "counts-for-commit = true",
+    "up-to-date = candidate > voter",
+    "accepts-leader = false",
+    "previous-matches = previous.index < 2",
+    "counts-for-commit = false",
+    "installs-snapshot = false",
+    "may-read = false",
+    "may-change-again = false",
+    "may-change-in-term = false",
+];
+
+/// Returns the header of a run. Of eight runs, two have no broken rule, four have a bug, and two have edited rules.
+pub fn header(seed: u64, chance: &mut Chance) -> Scenario {
+    let voters = *chance.pick(&[1, 2, 3, 3, 3, 3, 4, 5, 5]);
+    let bugs: Vec<Bug> = Bug::of_both_protocols().collect();
+    let bug = (seed % 8 >= 4).then(|| bugs[(seed / 8 * 4 + seed % 4) as usize % bugs.len()]);
+    let protocol = bug.map_or(if seed % 8 == 1 { Protocol::MultiPaxos } else { Protocol::Raft }, Protocol::of_bug);
+    let mut lines = vec![format!("raft 1\nservers {voters}\nclients 4\nseed {seed}")];
+    lines.extend(draw::settings(draw::PROMISES, chance));
+    lines.extend(draw::settings(draw::SETTINGS, chance));
+    if protocol == Protocol::Raft && chance.once_in(2) {
+        lines.push(format!("learners S{}\nspares S{}", voters + 1, voters + 2));
+    }
+    for rare in ["set never-leads on on S1", "set disk-blocks on\nset fsync 60ms on S1", "set client-timeout 60ms"] {
+        lines.extend(chance.once_in(10).then(|| rare.into()));
+    }
+    let text = lines.join("\n");
+    let mut scenario = parse(&text).unwrap_or_else(|error| panic!("{text}\n{error}")).scenario;
+    if protocol == Protocol::MultiPaxos {
+        scenario = scenario.with_protocol(protocol);
+    }
+    scenario.bugs.extend(bug);
+    scenario.rules = match seed % 8 {
+        2 => vec![random::rule(chance)],
+        3 => (0..=chance.below(2)).map(|_| EditedRule::parse(chance.pick::<&str>(&EDITS)).unwrap()).collect(),
+        _ => Vec::new(),
+    };
+    scenario
+}
+
+/// Returns a random action, which can be impossible. It changes one server or one message.
+pub fn action(world: &World, chance: &mut Chance) -> Option<Action> {
+    let count = world.servers().len() as u64;
+    let [one, other] = [(); 2].map(|()| ServerId(1 + chance.below(count) as u32));
+    let leader = world.leader().unwrap_or(one);
+    let flights = world.flights();
+    let mut message = || world.select(flights.get(chance.below(flights.len().max(1) as u64) as usize)?.id);
+    let message = message();
+    Some(match chance.below(40) {
+        0..=13 => {
+            let are = |it| {
+                world
+                    .servers()
+                    .iter()
+                    .filter(|server| server.condition() == it)
+                    .map(|server| server.id.0.into())
+                    .collect()
+            };
+            draw::fault(
+                chance,
+                count,
+                &["x0.5", "x1", "x2"],
+                &mut Idle { down: are(Condition::Down), paused: are(Condition::Paused) },
+            )
+        }
+        14..=19 => draw::request(chance, count),
+        20..=22 => Action::Timeout(Who::Server(one)),
+        23 | 24 => Action::Deliver(message?),
+        25 => Action::Drop(message?),
+        26 => Action::Duplicate(message?),
+        27 => Action::Hold(message?),
+        28 => Action::Release(world.select(world.network().held.first()?.id)?),
+        29 => Action::Restart(Who::Server(one)),
+        30..=33 => {
+            let via = if chance.once_in(8) { one } else { leader };
+            Action::Reconfigure { change: draw::change(chance, count), via: Some(Who::Server(via)) }
+        }
+        choice => {
+            let usual = [
+                format!("isolate {leader}"),
+                format!("crash {leader}"),
+                format!("transfer to {one}"),
+                format!("snapshot {one}"),
+                "heal".into(),
+            ];
+            let rare = [
+                format!("wipe {one}"),
+                format!("lose {one} last 2"),
+                format!("forget-vote {one}"),
+                format!("force-new-cluster {one}"),
+                format!("cut {one}-{other}"),
+                format!("heal {one}-{other}"),
+                format!("heal {one}->{other}"),
+                format!("hold {one}->{other}"),
+                format!("release {one}->{other}"),
+                format!("heartbeat {leader}"),
+                "pause C1".into(),
+                "resume C1".into(),
+                "lock job ttl 100ms by C2".into(),
+                "write x=1 token job by C2".into(),
+            ];
+            let line = if choice < 38 { chance.pick(&usual) } else { chance.pick(&rare) };
+            let parsed = parse(&format!("raft 1\nservers {count}\nclients 4\nat 0ms {line}"));
+            assert!(parsed.is_ok() || one == other, "{line}: {parsed:?}");
+            parsed.ok()?.scenario.steps.remove(0).actions.remove(0)
+        }
+    })
+}
