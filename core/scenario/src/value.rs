@@ -11,7 +11,7 @@ const DEEPEST: usize = 16;
 /// A value.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value<'a> {
-    /// `null`, `nil`, `None`
+    /// `null`, `nil`, `None`, and what Python writes for a number that JSON lacks: `NaN`, `Infinity`
     Nothing,
     /// `true`, `false`
     Truth(bool),
@@ -126,7 +126,7 @@ impl<'a> ValueParser<'a> {
             _ => {
                 let from = self.at;
                 match self.word()? {
-                    "null" | "nil" | "None" => Ok(Value::Nothing),
+                    "null" | "nil" | "None" | "NaN" | "Infinity" => Ok(Value::Nothing),
                     "true" | "True" => Ok(Value::Truth(true)),
                     "false" | "False" => Ok(Value::Truth(false)),
                     // `nul` at the end of a text is a word that is cut off.
@@ -147,6 +147,9 @@ impl<'a> ValueParser<'a> {
 
     fn number(&mut self) -> Result<Value<'a>, usize> {
         let (from, word) = (self.at, self.word()?);
+        if word == "-Infinity" {
+            return Ok(Value::Nothing);
+        }
         let whole = word.split(['.', 'e', 'E']).next().unwrap_or_default();
         whole.parse().map(Value::Number).map_err(|_| from)
     }
@@ -224,10 +227,14 @@ impl<'a> ValueParser<'a> {
                     'r' => out.push('\r'),
                     'b' | 'f' => {}
                     'u' => {
-                        let digits = rest.get(place + 2..place + 6).ok_or(self.text.len())?;
-                        let code = u32::from_str_radix(digits, 16).map_err(|_| from + place)?;
-                        out.push(char::from_u32(code).unwrap_or('\u{FFFD}'));
-                        chars.by_ref().take(4).for_each(drop);
+                        let unit =
+                            |at: usize| u16::from_str_radix(rest.get(at..)?.strip_prefix("\\u")?.get(..4)?, 16).ok();
+                        rest.get(place + 2..place + 6).ok_or(self.text.len())?;
+                        // A character above U+FFFF is a pair of escapes (RFC 8259, section 7).
+                        let units = [unit(place).ok_or(from + place)?].into_iter().chain(unit(place + 6));
+                        let c = char::decode_utf16(units).next().and_then(Result::ok).unwrap_or('\u{FFFD}');
+                        out.push(c);
+                        chars.by_ref().take(6 * c.len_utf16() - 2).for_each(drop);
                     }
                     c @ ('"' | '\'' | '\\' | '/') => out.push(c),
                     _ => return Err(from + place),
