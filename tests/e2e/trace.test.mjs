@@ -16,7 +16,7 @@ test("a trace of 100,000 events is read while the page lives, and the planted do
   const finding = dialog.getByRole("region", { name: "Violations" }).getByRole("button").first();
   await finding.waitFor();
   assert.match(await finding.innerText(), /^line 81277: S2 voted twice in term \d+: for S\d, then for S\d \(see line \d+\)$/);
-  await dialog.getByText("100000 events of 5 servers").waitFor();
+  await dialog.getByText("Events: 100000. Servers: 5.").waitFor();
 
   // It stands where it goes wrong, and every view shows that line.
   const place = dialog.getByRole("slider", { name: "Position in the log" });

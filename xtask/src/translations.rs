@@ -39,7 +39,7 @@ const SENTENCES: [(&str, &str); 4] = [
 ];
 
 /// The code before a text of the page.
-const BEFORE: [&str; 22] = [
+const BEFORE: [&str; 23] = [
     "text!(",
     ".text(",
     ".tell(",
@@ -52,6 +52,7 @@ const BEFORE: [&str; 22] = [
     "gauge(report,",
     "title:",
     "means:",
+    "advice:",
     "does:",
     "rule:",
     "instead:",

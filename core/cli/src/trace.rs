@@ -6,13 +6,13 @@ use std::io::{BufWriter, Read, Write};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueHint};
 use flate2::read::MultiGzDecoder;
-use raft_core::Time;
 use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario as scenario;
 use raft_sim_traces as foreign_traces;
 use raft_sim_traces::decode::decode;
 use raft_sim_traces::{
-    Cause, Failure, Finding, Format, LeaderInterval, Leadership, Loss, Reading, Report, TraceError, rerun,
+    Cause, Failure, Finding, Format, Gap, LeaderInterval, Leadership, Loss, Reading, Reason, Report, Sighting,
+    TraceError,
 };
 use serde_json::{Value, json};
 
@@ -27,7 +27,8 @@ const GROUPS: usize = 5;
 
 /// Check the log of another implementation for Raft safety violations
 ///
-/// For the recording of a failed `raftlab test`, it also prints the problem of the test.
+/// For the recording of a failed `raftlab test`, it also prints the problem of the test. For the logs of a real
+/// cluster, it prints the known problems, the leaders, and why they were lost.
 #[derive(Args)]
 pub struct Trace {
     /// The log, or - for standard input; the logs of several servers are merged by time
@@ -59,22 +60,27 @@ impl Trace {
             let bytes = unpacked(file, bytes)?;
             texts.push((file.clone(), decode(&bytes).0.into_owned()));
         }
-        let report = check(texts, self.format).map_err(|error| match (self.files.get(error.file), error.line) {
+        let (report, sightings) = check(texts, self.format);
+        if report.is_err() && !self.json && !self.scenario {
+            print_sightings(&sightings, &self.files, out)?;
+        }
+        let report = report.map_err(|error| match (self.files.get(error.file), error.line) {
             (Some(file), 0) if self.files.len() == 1 => format!("{file}: {error}"),
             (Some(file), line) if line > 0 => format!("{file}:{error}"),
             _ => error.to_string(),
         })?;
         let mut out = BufWriter::new(out);
-        let again = report.leadership.first().and_then(|group| rerun(group, report.format));
+        let again = report.rerun();
         if self.scenario {
             let none = "no scenario: the log does not say who leads, or its lines have no time stamps";
             out.write_all(scenario::format(&again.ok_or(none)?).as_bytes())?;
         } else if self.json {
-            writeln!(out, "{}", to_json(&report))?;
+            writeln!(out, "{}", to_json(&report, &sightings))?;
         } else {
             print_causes(&report, &mut out)?;
-            print(&report, &mut out)?;
-            report.leadership.iter().take(GROUPS).try_for_each(|group| print_leaders(group, &mut out))?;
+            print_sightings(&sightings, &self.files, &mut out)?;
+            print(&report, is_calm(&report, &sightings), &mut out)?;
+            report.leadership.iter().take(GROUPS).try_for_each(|group| print_leaders(&report, group, &mut out))?;
             if let Some(again) = again {
                 writeln!(out, "Try this in the simulator: {}", encode(&again, &View::default()))?;
             }
@@ -103,10 +109,22 @@ fn unpacked(file: &str, bytes: Vec<u8>) -> Result<Vec<u8>, String> {
     Ok(out)
 }
 
-fn check(files: Vec<(String, String)>, format: Option<Format>) -> Result<Report, TraceError> {
-    let mut reading = Reading::of_files(files, format)?;
-    while !reading.go_on(u64::MAX)? {}
-    Ok(reading.end()?.0)
+/// Checks a log. Its known problems are there also if it has nothing to check.
+fn check(files: Vec<(String, String)>, format: Option<Format>) -> (Result<Report, TraceError>, Vec<Sighting>) {
+    let mut sightings = Vec::new();
+    let report = Reading::of_files(files, format).and_then(|mut reading| {
+        let read = std::iter::repeat_with(|| reading.go_on(u64::MAX)).find(|done| *done != Ok(false));
+        sightings = reading.sightings().to_vec();
+        read.transpose()?;
+        Ok(reading.end()?.0)
+    });
+    (report, sightings)
+}
+
+/// Returns false if the log of a real cluster shows a problem, or no leader.
+fn is_calm(report: &Report, sightings: &[Sighting]) -> bool {
+    let is_real = matches!(report.format, Format::EtcdServer | Format::Hashicorp | Format::Nats);
+    sightings.is_empty() && report.leaderless.is_none() && !(is_real && report.leadership.is_empty())
 }
 
 /// A line of the log, with its file.
@@ -116,7 +134,7 @@ fn place(report: &Report, line: u64) -> String {
 }
 
 /// Prints the problem of a failed test, a line for each finding, a summary and the notes.
-fn print(report: &Report, out: &mut impl Write) -> io::Result<()> {
+fn print(report: &Report, is_calm: bool, out: &mut impl Write) -> io::Result<()> {
     if let Some(Failure { line, text, raft }) = &report.failure {
         writeln!(out, "{}: the test failed: {text}", place(report, *line))?;
         if !raft.is_empty() {
@@ -139,7 +157,8 @@ fn print(report: &Report, out: &mut impl Write) -> io::Result<()> {
     let more = if report.more { " or more" } else { "" };
     let verdict = match (report.findings.len(), report.unclear.len()) {
         (0, 0) if report.failure.is_some() => "1 problem".to_owned(),
-        (0, 0) => "ok".to_owned(),
+        (0, 0) if is_calm => "ok".to_owned(),
+        (0, 0) => "no violation".to_owned(),
         (0, unclear) => format!("no violation is certain, {unclear}{more} unclear"),
         (wrong, _) => format!("{}{more}", count(wrong as u64, "violation")),
     };
@@ -157,21 +176,33 @@ fn print(report: &Report, out: &mut impl Write) -> io::Result<()> {
     report.notes.iter().try_for_each(|note| writeln!(out, "note: {note}"))
 }
 
-/// Prints why the cluster lost its leaders, each with the line that shows the cause, or the first sign of trouble.
+/// Prints why the cluster lost its leaders, each with the line that shows the cause, and elections without a winner.
 fn print_causes(report: &Report, out: &mut impl Write) -> io::Result<()> {
     for Cause { leader, term, line } in report.causes.iter().take(CAUSES) {
         let term = term.map(|term| format!(" in term {term}")).unwrap_or_default();
         writeln!(out, "{}: {leader} loses its leadership{term}: {}", place(report, line.line), line.meaning)?;
     }
-    let odd = report.leadership.iter().find_map(|group| group.odd.as_ref()).filter(|_| report.causes.is_empty());
-    if let Some(odd) = odd {
-        writeln!(out, "{}: first sign of trouble: {} {}", place(report, odd.line), odd.at, odd.meaning)?;
+    report.leaderless.iter().try_for_each(|odd| writeln!(out, "{}: {}", place(report, odd.line), odd.meaning))
+}
+
+/// Prints each known problem at its first line, and the advice for the one that explains most.
+fn print_sightings(sightings: &[Sighting], files: &[String], out: &mut impl Write) -> io::Result<()> {
+    for (nth, sighting) in sightings.iter().enumerate() {
+        writeln!(out, "{}: {}", first_line(sighting, files), sighting.sentence())?;
+        let advice = sighting.problem.advice();
+        if nth == 0 && !advice.is_empty() {
+            writeln!(out, "    {advice}")?;
+        }
     }
     Ok(())
 }
 
+fn first_line(sighting: &Sighting, files: &[String]) -> String {
+    format!("{}:{}", files.get(sighting.file).map_or("", String::as_str), sighting.line)
+}
+
 /// Prints who led, and for how long there was no leader.
-fn print_leaders(group: &Leadership, out: &mut impl Write) -> io::Result<()> {
+fn print_leaders(report: &Report, group: &Leadership, out: &mut impl Write) -> io::Result<()> {
     let name = group.group.as_ref().map(|name| format!(" of {name}")).unwrap_or_default();
     let wide = group.leaders.iter().map(|reign| reign.leader.chars().count()).max().unwrap_or(0).max("leader".len());
     writeln!(
@@ -181,27 +212,38 @@ fn print_leaders(group: &Leadership, out: &mut impl Write) -> io::Result<()> {
     )?;
     for reign in &group.leaders {
         let term = reign.term.map_or("?".to_owned(), |term| term.to_string());
-        let (until, cause) = reign.lost.map_or((String::new(), ""), |(at, loss)| (at.to_string(), cause(loss)));
-        let gap = reign.without.map_or(String::new(), |gap| Time(gap).to_string());
-        writeln!(out, "{term:>8}  {:wide$}  {:23}  {until:23}  {gap}{cause}", reign.leader, reign.from.to_string())?;
+        let until = reign.lost.map_or(String::new(), |(at, _)| at.to_string());
+        let after = report.ending(reign).map_or(String::new(), |ending| {
+            let gap = ending.gap.map(|gap| format!("{} ", gap.text())).unwrap_or_default();
+            format!("{gap}({})", reason(ending.reason))
+        });
+        writeln!(out, "{term:>8}  {:wide$}  {:23}  {until:23}  {after}", reign.leader, reign.from.to_string())?;
     }
     if let Some((lost, _)) = group.leaders.last().and_then(|reign| reign.lost) {
-        writeln!(out, "No leader from {lost} to the end of the log, {}.", group.ends)?;
+        writeln!(out, "The log shows no leader from {lost} to its end, {}.", group.ends)?;
     }
-    let (without, times) = group.without_leader();
-    if times > 0 {
-        writeln!(out, "No leader for {} in all, {}.", Time(without), count(times as u64, "time"))?;
+    if let Some(sum) = gaps(report, group).reduce(Gap::plus) {
+        writeln!(out, "No leader for {} in all, {}.", sum.text(), count(gaps(report, group).count() as u64, "time"))?;
     }
     Ok(())
 }
 
+/// The times without a leader.
+fn gaps(report: &Report, group: &Leadership) -> impl Iterator<Item = Gap> {
+    group.leaders.iter().filter_map(|reign| report.ending(reign)?.gap)
+}
+
 /// Why a leader was lost, behind the time without one.
-fn cause(loss: Loss) -> &'static str {
-    match loss {
-        Loss::Stopped => " (it stopped)",
-        Loss::Slow => " (slow disk or too much work)",
-        Loss::Network => " (not reachable)",
-        Loss::Unknown => "",
+fn reason(reason: Reason) -> &'static str {
+    match reason {
+        Reason::Transfer => "transfer",
+        Reason::Shutdown => "transfer before a stop",
+        Reason::Stopped => "it stopped",
+        Reason::Failed => "its disk or memory failed",
+        Reason::Slow => "it hung or was slow",
+        Reason::NoMajority => "no majority",
+        Reason::Unreachable => "not reachable",
+        _ => "no reason in the log",
     }
 }
 
@@ -210,7 +252,7 @@ fn count(number: u64, what: &str) -> String {
     format!("{number} {what}{}", if number == 1 { "" } else { "s" })
 }
 
-fn to_json(report: &Report) -> Value {
+fn to_json(report: &Report, sightings: &[Sighting]) -> Value {
     let finding = |finding: &Finding| {
         json!({
             "line": finding.line,
@@ -219,6 +261,16 @@ fn to_json(report: &Report) -> Value {
             "section": finding.rule.section(),
             "text": finding.text,
             "certainty": finding.certainty.text().map(String::from),
+        })
+    };
+    let sighting = |sighting: &Sighting| {
+        json!({
+            "name": sighting.problem.name,
+            "text": sighting.problem.means,
+            "advice": sighting.problem.advice().as_str(),
+            "count": sighting.count,
+            "line": first_line(sighting, &report.files),
+            "peers": sighting.peers,
         })
     };
     let failure = report.failure.as_ref();
@@ -237,26 +289,51 @@ fn to_json(report: &Report) -> Value {
         "unclear": report.unclear.iter().map(finding).collect::<Vec<_>>(),
         "more": report.more,
         "leadership": report.leadership.iter().map(|group| leaders(group, report)).collect::<Vec<_>>(),
+        "knownProblems": sightings.iter().map(sighting).collect::<Vec<_>>(),
         "notes": report.notes.iter().map(|note| note.as_str()).collect::<Vec<_>>(),
     })
 }
 
 fn leaders(group: &Leadership, report: &Report) -> Value {
     let reign = |reign: &LeaderInterval| {
+        let ending = report.ending(reign);
+        let gap = ending.and_then(|ending| ending.gap);
         json!({
             "term": reign.term,
             "leader": reign.leader,
             "from": reign.from.to_string(),
             "to": reign.lost.map(|(at, _)| at.to_string()),
-            "cause": reign.lost.map(|(_, loss)| cause(loss).trim_matches([' ', '(', ')'])),
-            "withoutLeader": reign.without,
+            "cause": reign.lost.map(|(_, loss)| cause(loss)),
+            "reason": ending.map(|ending| reason(ending.reason)),
+            "withoutLeader": gap.map(|gap| gap.least().0),
+            "withoutLeaderIs": gap.map(certainty),
             "line": place(report, reign.line),
         })
     };
+    let sum = gaps(report, group).reduce(Gap::plus).unwrap_or(Gap::Exact(Default::default()));
     json!({
         "group": group.group,
         "servers": group.servers,
         "terms": group.leaders.iter().map(reign).collect::<Vec<_>>(),
-        "withoutLeader": group.without_leader().0,
+        "withoutLeader": sum.least().0,
+        "withoutLeaderIs": certainty(sum),
     })
+}
+
+/// The four kinds of loss in JSON.
+fn cause(loss: Loss) -> &'static str {
+    match loss {
+        Loss::Stopped => "it stopped",
+        Loss::Slow => "slow disk or too much work",
+        Loss::Network => "not reachable",
+        Loss::Unknown => "",
+    }
+}
+
+fn certainty(gap: Gap) -> &'static str {
+    match gap {
+        Gap::Exact(_) => "exact",
+        Gap::AtLeast(_) => "atLeast",
+        _ => "unknown",
+    }
 }

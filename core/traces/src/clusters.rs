@@ -4,7 +4,7 @@
 //! A server's term never decreases, and a server that voted for another one is not a candidate in the same term. If one
 //! server violates this, the server or the log has an error. If two servers violate it within a few lines, and no
 //! server continues its earlier state, all servers are new. If one server returns to an earlier term and no other line
-//! explains it, a new cluster may begin there.
+//! explains it, a new cluster may begin there. It certainly does if all servers are in term 0 again, and go on in term 1.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
@@ -40,6 +40,8 @@ struct PossibleCluster {
 
 /// Adds the positions at which a cluster starts without a line about it. Returns those at which one may start.
 pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usize> {
+    borders.extend(all_in_term_zero(facts));
+    borders.sort_unstable();
     let mut possible = Vec::new();
     let mut marked = borders.clone().into_iter().peekable();
     let (mut cluster, mut guess): (ClusterHistory, Option<PossibleCluster>) = Default::default();
@@ -79,6 +81,27 @@ pub(crate) fn find_unmarked(facts: &[Fact], borders: &mut Vec<usize>) -> Vec<usi
     borders.sort_unstable();
     borders.dedup();
     possible
+}
+
+/// Returns the positions from which all servers are in term 0 again, and then in term 1.
+fn all_in_term_zero(facts: &[Fact]) -> Vec<usize> {
+    let mut borders = Vec::new();
+    let (mut had_term, mut in_zero, mut from) = (BTreeSet::new(), BTreeSet::new(), 0);
+    for (place, fact) in facts.iter().enumerate() {
+        if fact.event == Event::Mentions(Term(0)) {
+            from = if in_zero.is_empty() { place } else { from };
+            in_zero.insert(fact.server);
+        } else if fact.term() > Term(0) {
+            // Servers that print term 0 before they read their disks go on in a later term.
+            if fact.term() == Term(1) && had_term.len() > 1 && had_term.is_subset(&in_zero) {
+                borders.push(from);
+                had_term.clear();
+            }
+            in_zero.clear();
+            had_term.insert(fact.server);
+        }
+    }
+    borders
 }
 
 impl ClusterHistory {

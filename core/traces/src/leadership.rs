@@ -7,14 +7,10 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::signals::{Fault, Signal};
+use super::endings::{Ending, Reign};
+use super::signals::Signal;
 use super::time_stamps::Moment;
 use super::{Event, Fact, LogReader};
-
-/// The time before the end of a leadership in which its cause is searched, in microseconds.
-const CAUSE: i64 = 30_000_000;
-/// The longest election timeout of real systems, in microseconds.
-const SIGHT: i64 = 20_000_000;
 
 /// The leaders of one Raft group.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -44,7 +40,8 @@ pub struct LeaderInterval {
     pub line: u64,
     /// The end and its cause. `None` if the server was still the leader at the end of the log.
     pub lost: Option<(Moment, Loss)>,
-    /// The time without a leader after it, in microseconds. `None` if no other leader followed.
+    /// The time from its end to the next leader, in microseconds. `None` if no other leader followed. It can be too
+    /// short: [`Report::ending`](super::Report::ending) says whether it is exact.
     pub without: Option<u64>,
 }
 
@@ -91,17 +88,44 @@ impl Leadership {
     }
 }
 
-/// Returns the leaders of each Raft group, and the causes of their losses. The group with the most lines comes first. The
-/// facts are in order.
-pub(crate) fn all(reader: &LogReader) -> (Vec<Leadership>, Vec<Cause>) {
-    let mut causes = Vec::new();
-    let groups =
-        reader.facts.chunk_by(|a, b| a.group == b.group).map(|facts| Leadership::of(facts, reader, &mut causes));
-    (groups.filter(|leadership| !leadership.leaders.is_empty()).collect(), causes)
+/// The leaders of all Raft groups, and why they were lost.
+#[derive(Default)]
+pub(crate) struct Leaders {
+    /// The group with the most lines comes first.
+    pub groups: Vec<Leadership>,
+    pub causes: Vec<Cause>,
+    /// The end of each leadership, by its line and its term.
+    pub endings: BTreeMap<(u64, Option<u64>), Ending>,
+}
+
+/// Returns the leaders of a log whose facts are in order.
+pub(crate) fn all(reader: &LogReader) -> Leaders {
+    let mut all = Leaders::default();
+    for facts in reader.facts.chunk_by(|a, b| a.group == b.group) {
+        let group = Leadership::of(facts, reader, &mut all);
+        all.groups.extend(Some(group).filter(|group| !group.leaders.is_empty()));
+    }
+    all
+}
+
+/// Returns the first of the elections after the last leader of the largest Raft group, if they repeat.
+pub(crate) fn leaderless(reader: &LogReader) -> Option<Odd> {
+    let facts = reader.facts.chunk_by(|a, b| a.group == b.group).next()?;
+    let last = facts.rsplit(|fact| matches!(fact.event, Event::Leads(_) | Event::Follows)).next()?;
+    let is_candidacy = |fact: &&Fact| fact.is_own_vote() || matches!(fact.event, Event::Campaigns(_));
+    let first = last.iter().find(is_candidacy)?;
+    // Several lines belong to one election, and the next election comes a timeout later.
+    let again = last.iter().filter(is_candidacy).any(|fact| {
+        let is_later = fact.at.0 - first.at.0 > 1_000_000 || first.is_own_vote() && fact.term() > first.term();
+        fact.server == first.server && is_later
+    });
+    let server = Text::verbatim(reader.names.name(first.server));
+    let meaning = text!("{server} starts one election after another, and no line shows a winner", server);
+    again.then_some(Odd { at: first.at, line: first.line, meaning })
 }
 
 impl Leadership {
-    fn of(facts: &[Fact], reader: &LogReader, causes: &mut Vec<Cause>) -> Leadership {
+    fn of(facts: &[Fact], reader: &LogReader, all: &mut Leaders) -> Leadership {
         let names = &reader.names;
         let group = facts.first().map_or(0, |fact| fact.group);
         let name = reader.groups.iter().find(|(_, id)| **id == group).map(|(name, _)| name.clone());
@@ -121,16 +145,11 @@ impl Leadership {
             let (id, from) = (reign.server, reign.at);
             let term = Some(reign.term().0).filter(|term| *term > 0);
             let leader = names.name(id).to_string();
-            let lost = loses(facts, reign, next).map(|at| {
-                // The others can have lost the leader some time before they asked for votes.
-                let missed = |signal: &&Signal| {
-                    signal.about == Some(id) && signal.kind.fault == Fault::Network && signal.at > from
-                };
-                let seen = between(signals, |signal| signal.at, at.0 - SIGHT, at.0);
-                let since = seen.iter().find(missed).map_or(at, |signal| signal.at);
-                let (loss, line) = why(facts, (id, homes.get(&id)), from, at, signals);
-                causes.extend(line.map(|line| Cause { leader: leader.clone(), term, line }));
-                (since, loss)
+            let home = homes.get(&id).copied();
+            let lost = Reign { reader, facts, signals, start: reign, next, home }.end().map(|(at, ending, line)| {
+                all.causes.extend(line.map(|line| Cause { leader: leader.clone(), term, line }));
+                all.endings.insert((reign.line, term), ending);
+                (at, ending.reason.loss())
             });
             let without = next.zip(lost).map(|(next, (at, _))| (next.at.0 - at.0).max(0).unsigned_abs());
             leaders.push(LeaderInterval { term, leader, from, line: reign.line, lost, without });
@@ -139,7 +158,8 @@ impl Leadership {
         servers.sort_unstable();
         servers.dedup();
         let first = leaders.first().map_or(Moment::default(), |reign| reign.from);
-        let odd = signals.iter().find(|signal| signal.at > first).or(signals.first());
+        let trouble = || signals.iter().filter(|signal| signal.problem.is_trouble());
+        let odd = trouble().find(|signal| signal.at > first).or(trouble().next());
         Leadership {
             group: name,
             servers: servers.into_iter().map(|id| names.name(id).to_string()).collect(),
@@ -151,15 +171,9 @@ impl Leadership {
 }
 
 impl Odd {
-    fn of(signal: &Signal) -> Odd {
-        Odd { at: signal.at, line: signal.line, meaning: signal.kind.meaning.into() }
+    pub(crate) fn of(signal: &Signal) -> Odd {
+        Odd { at: signal.at, line: signal.line, meaning: signal.problem.means.into() }
     }
-}
-
-/// Returns the part between two times of a list in the order of time.
-fn between<T>(all: &[T], at: impl Fn(&T) -> Moment, from: i64, to: i64) -> &[T] {
-    let start = all.partition_point(|one| at(one).0 < from);
-    &all[start..all.partition_point(|one| at(one).0 <= to).max(start)]
 }
 
 /// Returns the first line of each term that names its leader. The leader's own line is preferred.
@@ -191,53 +205,4 @@ fn without_terms(facts: &[Fact]) -> Vec<&Fact> {
         }
     }
     begun
-}
-
-/// Returns the end of a leadership: the leader logs it, or the next leader asks for votes.
-fn loses(facts: &[Fact], reign: &Fact, next: Option<&Fact>) -> Option<Moment> {
-    let leader = reign.server;
-    // Nothing after the next leader matters.
-    let until = next.map_or(i64::MAX, |next| next.at.0);
-    let later = between(facts, |fact| fact.at, reign.at.0, until);
-    let later = || later.iter().filter(|fact| fact.line != reign.line);
-    let own = later().filter(|fact| fact.server == leader && fact.basis.is_in_order()).find(|fact| match fact.event {
-        Event::Follows | Event::Crash | Event::Restart => true,
-        _ => fact.term() > reign.term() && reign.term() > Term(0),
-    });
-    let stands =
-        |fact: &Fact| matches!(fact.event, Event::Campaigns(_)) || fact.is_own_vote() && fact.term() > reign.term();
-    let asks =
-        next.and_then(|next| later().find(|fact| fact.server == next.server && stands(fact) && fact.at <= next.at));
-    let unseen = later().find(|fact| reign.term() == Term(0) && fact.event == Event::NoLeader);
-    let ends = [own, asks, unseen].into_iter().flatten().map(|fact| fact.at).min();
-    ends.or(next.map(|next| next.at)).map(|at| next.map_or(at, |next| at.min(next.at)))
-}
-
-/// Returns the cause from the lines of the leader, or from those of the others, and the first line about it.
-fn why(
-    facts: &[Fact],
-    (leader, home): (ServerId, Option<&usize>),
-    from: Moment,
-    at: Moment,
-    signals: &[Signal],
-) -> (Loss, Option<Odd>) {
-    let (first, last) = (from.0.max(at.0 - CAUSE), at.0 + 1_000_000);
-    let signals = between(signals, |signal| signal.at, first, last);
-    // The leader's own lines come first.
-    let said = |fault: Fault, own: bool| {
-        let fits = |signal: &&Signal| signal.kind.fault == fault && (home == Some(&signal.origin)) == own;
-        signals.iter().find(fits).map(Odd::of)
-    };
-    let stops = |fact: &&Fact| fact.server == leader && matches!(fact.event, Event::Crash | Event::Restart);
-    let stop = || {
-        let fact = between(facts, |fact| fact.at, first, last).iter().find(stops)?;
-        Some(Odd { at: fact.at, line: fact.line, meaning: "the server restarted".into() })
-    };
-    let causes = [
-        (Loss::Stopped, said(Fault::Stop, true).or_else(stop)),
-        (Loss::Slow, said(Fault::Slow, true)),
-        (Loss::Network, said(Fault::Network, true).or_else(|| said(Fault::Network, false))),
-    ];
-    let cause = causes.into_iter().find(|(_, line)| line.is_some());
-    cause.unwrap_or((Loss::Unknown, None))
 }

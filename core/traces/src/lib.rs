@@ -9,6 +9,9 @@
 //! 3. [`check`] checks the facts of each cluster. A finding has two lines and a certainty. Missing, late or mixed lines
 //!    of a correct program never give a certain finding.
 //!
+//! The log of a real cluster also tells who led ([`leadership`]), why each leader was lost ([`endings`]), and which known
+//! [`problems`] the servers had.
+//!
 //! Programs should depend on `raft-sim`, whose paths stay the same in each version.
 #![no_std]
 
@@ -17,9 +20,12 @@ extern crate alloc;
 extern crate raft_sim_scenario;
 
 pub mod decode;
+#[doc(hidden)]
+pub mod problems;
 mod check;
 mod clocks;
 mod clusters;
+mod endings;
 mod etcd;
 mod finding;
 mod groups;
@@ -39,6 +45,7 @@ mod report;
 mod rerun;
 mod runner;
 mod server;
+mod sightings;
 mod signals;
 mod text;
 mod tidy;
@@ -60,6 +67,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::value::Value;
 
 pub use clocks::Clock;
+#[doc(hidden)]
+pub use endings::{Ending, Gap, Reason};
 pub use finding::{Certainty, Finding, Rule};
 pub use journal::{Failure, Journal, Message};
 pub use leadership::{Cause, LeaderInterval, Leadership, Loss, Odd};
@@ -67,11 +76,14 @@ pub use replay::{Replay, Step, value};
 pub use report::Report;
 pub use rerun::rerun;
 pub use server::{Change, Server};
+#[doc(hidden)]
+pub use sightings::Sighting;
 pub use time_stamps::Moment;
 pub use write::write;
 
 use names::ServerNames;
 use peers::Peers;
+use problems::Phrases;
 use report::LogCheck;
 use signals::Signal;
 use text::Lacks;
@@ -174,6 +186,8 @@ pub(crate) struct Fact {
     /// The time stamp of the line, if it has one, and its file.
     at: Moment,
     source: usize,
+    /// The true time is up to so many microseconds later, because a time stamp has few digits.
+    slack: i64,
     /// The program that wrote the line: see [`LogReader::origins`].
     origin: usize,
 }
@@ -386,6 +400,13 @@ impl<T: AsRef<str>> Reading<T> {
         Ok(false)
     }
 
+    /// Returns the known problems of real servers in the log, the one that explains most first. They are there after the
+    /// last line, also if the log is refused because it has nothing to check.
+    #[doc(hidden)]
+    pub fn sightings(&self) -> &[Sighting] {
+        &self.reader.sightings
+    }
+
     /// Returns the result of a complete check, and the changes for a replay if they were stored.
     pub fn end(self) -> Result<(Report, Replay), TraceError> {
         let mut judge = self.judge.unwrap_or_else(|| LogCheck::new(self.keeps));
@@ -438,6 +459,10 @@ pub(crate) struct LogReader {
     /// True if a line looks like a log line of a real server, and the lines about problems of such a server.
     is_server: bool,
     signals: Vec<Signal>,
+    phrases: Phrases,
+    sightings: Vec<Sighting>,
+    /// The election timeout in microseconds, if a line names it.
+    election_timeout: Option<i64>,
     /// The term of the last candidacy of each server.
     candidates: BTreeMap<(u32, String), Term>,
     /// The delimiter and the columns of a table.
@@ -490,7 +515,9 @@ struct LogFile {
     before: u64,
     /// The time of the last line with a time stamp.
     now: Moment,
-    /// The precision of its time stamps in microseconds.
+    /// The true time of that line is up to so many microseconds later.
+    slack: i64,
+    /// The precision in microseconds of the coarsest time stamp of a fact.
     exact: i64,
     /// True if a line has a fact.
     is_understood: bool,
@@ -556,11 +583,19 @@ impl LogReader {
         let is_first = self.number == source.before + 1;
         if let Some((at, exact)) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.stamped) {
             // The lines of a file are in order, even if its clock was set back.
-            (source.now, source.exact) = (source.now.max(at.after(source.now)), exact);
+            let at = at.after(source.now);
+            source.now = source.now.max(at);
+            source.slack = (at.0 + exact - 1 - source.now.0).max(0);
+            // etcd 3.4 writes whole seconds in the lines of Raft, and microseconds in the others.
+            if self.facts.len() > facts {
+                source.exact = source.exact.max(exact);
+            }
             source.stamps[usize::from(!is_first)] += 1;
         }
-        self.facts[facts..].iter_mut().for_each(|fact| (fact.at, fact.source) = (source.now, file));
-        self.signals[signals..].iter_mut().for_each(|signal| signal.at = source.now);
+        self.facts[facts..]
+            .iter_mut()
+            .for_each(|fact| (fact.at, fact.slack, fact.source) = (source.now, source.slack, file));
+        self.signals[signals..].iter_mut().for_each(|signal| (signal.at, signal.slack) = (source.now, source.slack));
     }
 
     /// Returns an error with the number of the line in its file.
@@ -749,6 +784,10 @@ impl LogReader {
         if self.is_server && self.wants(Format::Nats) && nats::read(line, self) {
             return Some(Format::Nats);
         }
+        // etcd has one Raft group, and its lines about members and clusters are no sentences about votes.
+        if self.wants(Format::EtcdServer) && records::is_of_server(line) {
+            return records::read(line, self).then_some(Format::EtcdServer);
+        }
         let grouped = groups::find(line);
         if let Some(grouped) = &grouped {
             self.set_group(&grouped.name);
@@ -857,6 +896,7 @@ impl LogReader {
     /// Completes the log after the last line.
     fn end(&mut self) -> Result<(), TraceError> {
         if !self.facts.iter().any(Fact::tells) {
+            self.sightings = sightings::all(self);
             return Err(TraceError::new(0, report::nothing(self)));
         }
         self.drop_cut_lines();
@@ -867,6 +907,10 @@ impl LogReader {
         }
         self.names.keep(&servers);
         self.name_by_origin();
+        // A program under test has refused connections on purpose.
+        if self.is_server || self.format() == Some(Format::EtcdServer) {
+            self.sightings = sightings::all(self);
+        }
         if self.sources.len() > 1 {
             self.merge();
         }
@@ -1015,7 +1059,18 @@ impl LogReader {
             _ => {}
         }
         let (line, group, run, origin) = (self.number, self.group, self.run, self.origin);
-        self.facts.push(Fact { line, server, event, basis, group, run, at: Moment::default(), source: 0, origin });
+        self.facts.push(Fact {
+            line,
+            server,
+            event,
+            basis,
+            group,
+            run,
+            at: Moment::default(),
+            slack: 0,
+            source: 0,
+            origin,
+        });
     }
 
     /// Returns true if an earlier line contains a fact about a server.

@@ -47,7 +47,9 @@ pub(crate) fn split(line: &str) -> PrefixedLine<'_> {
         let line = origin.line;
         if let Some((job, rest)) = job(line) {
             (origin.job, origin.line) = (Some(job), rest);
-        } else if let Some((name, rest)) = pod(line).or_else(|| container(line)).or_else(|| unit(line)) {
+        } else if let Some((name, rest)) =
+            pod(line).or_else(|| tailed(line)).or_else(|| container(line)).or_else(|| unit(line))
+        {
             (origin.name, origin.line) = (Some(name), rest);
         } else if let Some(rest) = collected(line) {
             origin.line = rest;
@@ -90,6 +92,15 @@ fn job(line: &str) -> Option<(&str, &str)> {
 fn pod(line: &str) -> Option<(String, &str)> {
     let (pod, rest) = line.strip_prefix("[pod/")?.split_once("] ")?;
     Some((pod.split('/').next()?.to_string(), rest))
+}
+
+/// Splits `nats-0 nats [1] …`: a pod and its container, as stern writes them.
+fn tailed(line: &str) -> Option<(String, &str)> {
+    let (pod, rest) = line.split_once(' ')?;
+    let (container, rest) = rest.split_once(' ')?;
+    let is_pod =
+        pod.contains('-') && is_name(pod) && is_name(container) && pod.split('-').any(|part| part == container);
+    (is_pod && (rest.starts_with(['[', '{']) || behind_stamp(rest).is_some())).then(|| (pod.to_string(), rest))
 }
 
 /// Splits `nats-0  | …`.
@@ -140,6 +151,7 @@ mod tests {
             ("kv_2 | 2026-03-24T17:42:28.123456789Z ", Some("kv_2")),
             ("[pod/nats-0/nats] ", Some("nats-0")),
             ("[pod/nats-0/nats] 2026-03-24T17:42:28Z ", Some("nats-0")),
+            ("nats-0 nats 2026-03-24T17:42:28Z ", Some("nats-0")),
             ("May  7 17:58:36 east consul[12]: ", Some("east")),
             ("2026-05-07T17:58:36+0200 east etcd3[12]: ", Some("east/etcd3")),
             ("<6>May  7 17:58:36 kv-1 raft: ", Some("kv-1")),
@@ -155,6 +167,7 @@ mod tests {
             "INFO | S1 votes",
             "S1 | T5 | votes",
             "2021-07-01 12:00:00.000001 I | raft: 1 x",
+            "kv-0 votes [T5]",
             "a|b",
             "",
             "é |",

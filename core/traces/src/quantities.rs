@@ -95,3 +95,21 @@ fn decimal(text: &str) -> usize {
         _ => end,
     }
 }
+
+/// Returns the duration at the start of a text in microseconds, as Go writes it: `112.5ms`, `1m2.5s`.
+pub(crate) fn micros(mut text: &str) -> Option<i64> {
+    const MICROS: [(&str, i64); 5] =
+        [("µs", 1), ("ms", 1_000), ("s", 1_000_000), ("m", 60_000_000), ("h", 3_600_000_000)];
+    let mut sum = None;
+    // Nine digits before and after the point cannot overflow.
+    while let (whole @ 1..=9, sum_before @ ..1_000_000_000_000) = (digits(text), sum.unwrap_or(0)) {
+        let fraction = text[whole..].strip_prefix('.').map_or("", super::tidy::leading_digits);
+        let rest = &text[whole + fraction.len() + usize::from(!fraction.is_empty())..];
+        let (name, unit) = MICROS.iter().find(|(name, _)| rest.starts_with(name))?;
+        let fraction = &fraction[..fraction.len().min(9)];
+        let part = fraction.parse::<i64>().unwrap_or(0) * unit / 10_i64.pow(fraction.len() as u32);
+        sum = Some(sum_before + text[..whole].parse::<i64>().ok()? * unit + part);
+        text = &rest[name.len()..];
+    }
+    sum
+}

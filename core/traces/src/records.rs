@@ -26,7 +26,12 @@ pub(crate) fn sentence(value: &Value<'_>) -> Option<String> {
     Some(out)
 }
 
-/// Reads a message of etcd's raft library. Returns true if it contains a fact.
+/// Returns true for a line of etcd that does not come from its raft library.
+pub(crate) fn is_of_server(line: &str) -> bool {
+    ["local-member-id", "etcdserver: ", "etcdserver/membership: "].iter().any(|sign| line.contains(sign))
+}
+
+/// Reads a message of etcd or its raft library. Returns true if it contains a fact.
 pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // `"msg":"published local member …","local-member-id":"8e9e…","local-member-attributes":"{Name:s1 …"`
     if let (Some(id), Some(name)) =
@@ -34,6 +39,10 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     {
         reader.names.rename(id, name);
         return false;
+    }
+    let restarted = field(line, "local-member-id=").filter(|_| line.starts_with("restarting local member"));
+    if let Some(id) = restarted.or_else(|| field(line, "etcdserver: restarting member ")) {
+        return reader.tell_early(id, Event::Restart);
     }
     // `raft: 8e9e… became leader at term 2` has words before it.
     let Some(term) = line.rfind(" at term ").or_else(|| line.find("newRaft ")) else { return false };

@@ -1,5 +1,6 @@
 //! The result of the check of a log.
 
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
@@ -11,7 +12,8 @@ use raft_sim_scenario::text::Text;
 use super::check::{ClusterCheck, LogContext, MOST_FINDINGS};
 use super::time_stamps::Moment;
 use super::{
-    Cause, Change, Clock, Failure, Finding, Format, Leadership, LogReader, MOST_SERVERS, Replay, Step, leadership,
+    Cause, Change, Clock, Ending, Failure, Finding, Format, LeaderInterval, Leadership, LogReader, MOST_SERVERS, Odd,
+    Replay, Step, leadership,
 };
 
 /// The result of the check of a log.
@@ -53,6 +55,10 @@ pub struct Report {
     pub leadership: Vec<Leadership>,
     /// The lines that explain why the leaders were lost.
     pub causes: Vec<Cause>,
+    /// The first of the elections at the end of a real cluster's log, if they repeat and no line shows a winner.
+    #[doc(hidden)]
+    pub leaderless: Option<Odd>,
+    endings: BTreeMap<(u64, Option<u64>), Ending>,
     places: Vec<(usize, u64)>,
 }
 
@@ -62,6 +68,12 @@ impl Report {
     pub fn place(&self, line: u64) -> (usize, u64) {
         let place = line.checked_sub(1).and_then(|line| self.places.get(usize::try_from(line).ok()?));
         place.copied().unwrap_or((0, line))
+    }
+
+    /// Returns why a leadership ended, and how long there was no leader after it.
+    #[doc(hidden)]
+    pub fn ending(&self, reign: &LeaderInterval) -> Option<Ending> {
+        self.endings.get(&(reign.line, reign.term)).copied()
     }
 
     /// Returns the violations, then the unclear findings.
@@ -175,7 +187,7 @@ impl LogCheck {
         let is_server = reader.is_server || format == Format::EtcdServer;
         let prefixes = reader.origins.iter().filter(|program| program.prefix.is_some()).count();
         let shows_leaders = is_server || reader.sources.len() > 1 || prefixes > 1;
-        let (leadership, causes) = if shows_leaders { leadership::all(&reader) } else { Default::default() };
+        let leaders = if shows_leaders { leadership::all(&reader) } else { Default::default() };
         let report = Report {
             format,
             lines: reader.number,
@@ -191,8 +203,10 @@ impl LogCheck {
             more: self.more,
             failure: reader.journal.failure.clone(),
             notes: notes(&reader, &self.clusters),
-            leadership,
-            causes,
+            leadership: leaders.groups,
+            causes: leaders.causes,
+            leaderless: leadership::leaderless(&reader).filter(|_| is_server),
+            endings: leaders.endings,
             files: reader.sources.iter().map(|source| source.name.clone()).collect(),
             clocks: reader.clocks,
             places: reader.places,
@@ -317,6 +331,9 @@ fn lacking(reader: &LogReader) -> Vec<Text> {
 pub(crate) fn nothing(reader: &LogReader) -> String {
     let mut out =
         vec![String::from("nothing was checked: no line says that a server votes, leads or stores an entry in a term")];
+    if !reader.sightings.is_empty() {
+        return out.concat();
+    }
     out.extend(lacking(reader).iter().map(Text::to_string));
     out.extend(reader.cut.map(|line| format!("Line {} is incomplete.", reader.shown(line))));
     if reader.unknown.is_empty() && reader.tests > 0 {
@@ -327,6 +344,6 @@ pub(crate) fn nothing(reader: &LogReader) -> String {
         out.extend(reader.unknown.iter().map(|(number, line)| format!("  {}: {line}", reader.shown(*number))));
     }
     let example = "{\"server\":\"S1\",\"event\":\"vote\",\"term\":3,\"for\":\"S2\"}";
-    out.push(format!("A line that is understood: `S1 votes for S2 in term 3`, or {example}"));
+    out.push(format!("A line that is understood: \"S1 votes for S2 in term 3\", or {example}"));
     out.join("\n")
 }

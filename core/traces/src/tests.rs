@@ -6,6 +6,8 @@ use alloc::vec::Vec;
 
 use super::*;
 
+mod real_clusters;
+
 /// Returns `term S1 1; vote S1 1 S1` as lines of JSON.
 fn lines(short: &str) -> String {
     let mut out = String::new();

@@ -62,8 +62,11 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     }
     // Lines of a real server have their own reader. Its other lines are about other events.
     let home = reader.home().filter(|_| !reader.is_server).map(String::from);
+    let end = words.all.len();
+    if let Some((name, _)) = words.starts_anew().then(|| words.subject(end, end, home.as_deref())).flatten() {
+        reader.tell(&name, Event::Mentions(Term(0)), Basis::Printed);
+    }
     let Some(act) = words.act() else {
-        let end = words.all.len();
         if let (Some((name, _)), Some(term)) = (words.subject(end, end, home.as_deref()), words.newest_term()) {
             reader.tell(&name, Event::Mentions(Term(term)), Basis::Printed);
         }
@@ -619,8 +622,18 @@ impl<'a> LineWords<'a> {
         })
     }
 
-    /// Returns the newest term with a label.
+    /// Recognises `term 0 starts as follower`.
+    fn starts_anew(&self) -> bool {
+        self.all.iter().any(|word| word.is(&["follower"])) && self.labelled_term() == Some(0)
+    }
+
+    /// Returns the newest term with a label, unless it is 0.
     fn newest_term(&self) -> Option<u64> {
+        self.labelled_term().filter(|term| *term > 0)
+    }
+
+    /// Returns the newest term with a label.
+    fn labelled_term(&self) -> Option<u64> {
         let mut newest = None;
         for (place, word) in self.all.iter().enumerate() {
             if !word.is(&["term", "epoch"]) && word.text != "T" {
@@ -642,7 +655,7 @@ impl<'a> LineWords<'a> {
                 };
             }
         }
-        newest.filter(|term| *term > 0)
+        newest
     }
 
     /// Returns the number after a label, and the position after it: `: 5`, `=5`, `(5)`, ` 5`, `-5`, `is 5`.

@@ -137,7 +137,7 @@ pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
 
 /// Returns the time that journald writes as microseconds since 1970.
 pub(crate) fn of_journal(micros: &str) -> Option<TimeStamp> {
-    micros.parse().ok().map(|micros| (Moment(micros), 1))
+    micros.parse().ok().filter(|micros| (0..100_000 * DAY).contains(micros)).map(|micros| (Moment(micros), 1))
 }
 
 #[derive(Clone, Copy)]

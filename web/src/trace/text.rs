@@ -3,7 +3,7 @@
 use raft_core::Time;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use raft_sim_traces::{Cause, Finding, Odd, Report};
+use raft_sim_traces::{Cause, Finding, Odd, Report, Sighting};
 
 /// The title of the dialog.
 pub const TITLE: &str = "Check your own Raft's log";
@@ -13,6 +13,8 @@ pub const OPEN: &str = "Check your own Raft's log …";
 pub const ABOUT: &str = "Choose the recording of a failed `raftlab test`, or the logs of your servers: one file, or one file per server. The page does not send them to a server. Formats: lines of JSON, the output of the MIT 6.5840 labs, etcd, Consul and other programs with hashicorp/raft, NATS, Maelstrom.";
 /// The button that opens files.
 pub const FILE: &str = "Log files";
+/// The heading of the known problems of real servers.
+pub const PROBLEMS: &str = "Known problems in this log";
 /// The heading of the leaders.
 pub const LEADERS: &str = "Leaders";
 /// The columns of the table of leaders.
@@ -71,7 +73,7 @@ pub fn reading(progress: u64) -> Text {
 pub fn size(report: &Report) -> Text {
     let Report { events, servers, lines, passed, leaders, commit, .. } = report;
     text!(
-        "{events} events of {servers} servers on {lines} lines ({skipped} lines skipped). Terms with a leader: {terms}. Commit index: {commit}.",
+        "Events: {events}. Servers: {servers}. Lines: {lines} ({skipped} skipped). Terms with a leader: {terms}. Commit index: {commit}.",
         events,
         servers,
         lines,
@@ -84,7 +86,11 @@ pub fn size(report: &Report) -> Text {
 /// Returns the name of a line, with its file if there are several.
 pub fn line(report: &Report, line: u64) -> Text {
     let (file, n) = report.place(line);
-    match report.files.get(file).filter(|_| report.files.len() > 1) {
+    line_of(&report.files, file, n)
+}
+
+fn line_of(files: &[String], file: usize, n: u64) -> Text {
+    match files.get(file).filter(|_| files.len() > 1) {
         Some(file) => text!("line {n} of {file}", n, file = Text::verbatim(file)),
         None => text!("line {n}", n),
     }
@@ -96,9 +102,14 @@ pub fn cause(report: &Report, cause: &Cause) -> Text {
     text!("{leader} loses its leadership: {what} ({place}).", leader, what, place)
 }
 
-/// Returns the first line about a problem.
-pub fn odd(report: &Report, odd: &Odd) -> Text {
-    text!("First sign of trouble: {what} ({place}).", what = &odd.meaning, place = line(report, odd.line))
+/// Returns the first of the elections that no server wins.
+pub fn leaderless(report: &Report, odd: &Odd) -> Text {
+    text!("{place}: {what}", place = line(report, odd.line), what = &odd.meaning)
+}
+
+/// Returns a known problem at its first line. `files` has the names of all files.
+pub fn sighting(sighting: &Sighting, files: &[String]) -> Text {
+    text!("{place}: {what}", place = line_of(files, sighting.file, sighting.line), what = sighting.sentence())
 }
 
 /// Returns the number of violations.

@@ -12,7 +12,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::recording;
 use raft_sim_traces as foreign_traces;
-use raft_sim_traces::{LeaderInterval, MOST_BYTES, Reading, Report};
+use raft_sim_traces::{Gap, LeaderInterval, MOST_BYTES, Reading, Report, Sighting};
 
 use super::text as says;
 use crate::dom::element::{El, html, path, svg};
@@ -55,7 +55,7 @@ const WIDTH: f64 = 900.0;
 
 thread_local! {
     static WALK: RefCell<Option<Walk>> = const { RefCell::new(None) };
-    /// The first sign of trouble in the log of a real cluster, with its line.
+    /// Why a real cluster lost its leader or has none, with the line that shows it.
     static CAUSE: RefCell<Option<(Text, String)>> = const { RefCell::new(None) };
     /// The number of opened logs. Only the last one is read.
     static ROUND: Cell<u32> = const { Cell::new(0) };
@@ -98,6 +98,8 @@ struct TraceDialog {
     reading: RwSignal<Option<u64>>,
     /// The error for a log that cannot be read.
     wrong: RwSignal<String>,
+    /// The known problems of the log, each with its advice. A log that cannot be checked can have some, too.
+    problems: RwSignal<Vec<(Text, Text)>>,
     /// True while a recording plays.
     plays: RwSignal<bool>,
 }
@@ -112,6 +114,7 @@ pub fn trace(page: Page) -> DialogContent {
         there: RwSignal::new(0),
         reading: RwSignal::new(None),
         wrong: RwSignal::new(String::new()),
+        problems: RwSignal::new(Vec::new()),
         plays: RwSignal::new(false),
     };
     let dropped = DROPPED.take();
@@ -125,9 +128,10 @@ pub fn trace(page: Page) -> DialogContent {
     let progress = move || desk.reading.get().map(says::reading).unwrap_or_default();
     let body = html("div")
         .class("compare trace")
-        .child(html("p").text(says::ABOUT))
+        .child(html("p").prose(says::ABOUT))
         .child(source(desk))
         .child(html("p").attr("role", "status").say(progress))
+        .slot(move || desk.problems.with(|all| problems(all)))
         .child(html("p").class("warm").attr("role", "alert").say(move || desk.wrong.get()))
         .slot(move || {
             desk.there.track();
@@ -140,13 +144,14 @@ impl TraceDialog {
     /// Reads a log, with one slice in each frame.
     fn begin(self, files: Vec<(String, String)>) {
         self.wrong.set(String::new());
+        self.problems.set(Vec::new());
         self.plays.set(false);
         WALK.set(None);
         self.there.update(|n| *n += 1);
         let round = ROUND.get().wrapping_add(1);
         ROUND.set(round);
         let files: Vec<(String, Rc<str>)> = files.into_iter().map(|(name, text)| (name, text.into())).collect();
-        let texts = files.iter().map(|(_, text)| text.clone()).collect();
+        let texts = files.clone();
         if let [(_, text)] = &*files
             && let Some(played) = recording::read(text)
         {
@@ -160,28 +165,30 @@ impl TraceDialog {
         }
     }
 
-    fn go_on(self, round: u32, mut reading: Reading<Rc<str>>, texts: Vec<Rc<str>>) {
+    fn go_on(self, round: u32, mut reading: Reading<Rc<str>>, files: Vec<(String, Rc<str>)>) {
         let until = scheduler::clock() + SLICE;
-        loop {
+        let error = loop {
             match reading.go_on(LINES) {
-                Err(error) => return self.refuse(&error.to_string()),
-                Ok(true) => break,
+                Err(error) => break Some(error),
+                Ok(true) => break None,
                 Ok(false) if scheduler::clock() > until => {
                     self.reading.set(Some(reading.progress()));
                     return scheduler::later(0, move || {
                         if ROUND.get() == round {
-                            self.go_on(round, reading, texts);
+                            self.go_on(round, reading, files);
                         }
                     });
                 }
                 Ok(false) => {}
             }
-        }
+        };
         self.reading.set(None);
-        match reading.end() {
+        let (names, texts): (Vec<String>, Vec<Rc<str>>) = files.into_iter().unzip();
+        let problem = |sighting: &Sighting| (says::sighting(sighting, &names), sighting.problem.advice());
+        self.problems.set(reading.sightings().iter().map(problem).collect());
+        match error.map_or_else(|| reading.end(), Err) {
             Ok((report, replay)) => {
-                let odd = report.leadership.first().and_then(|group| group.odd.as_ref());
-                let odd = odd.map(|odd| (says::odd(&report, odd), odd.line));
+                let odd = report.leaderless.as_ref().map(|odd| (says::leaderless(&report, odd), odd.line));
                 let cause = report.causes.first().map(|cause| (says::cause(&report, cause), cause.line.line));
                 CAUSE.set(cause.or(odd).and_then(|(said, line)| Some((said, quote(&report, &texts, line)?))));
                 WALK.set(Some(Walk::new(report, replay)));
@@ -350,6 +357,15 @@ fn walked(desk: TraceDialog) -> El {
         .child(html("div").slot(move || desk.read(|walk| diagram(desk, walk))))
 }
 
+/// Returns the known problems, with the advice for the one that explains most.
+fn problems(all: &[(Text, Text)]) -> Option<El> {
+    let item = |(nth, (problem, advice)): (usize, &(Text, Text))| {
+        let advice = (nth == 0 && !advice.is_empty()).then(|| html("p").child(html("small").text(advice)));
+        html("li").text(problem).maybe(advice)
+    };
+    (!all.is_empty()).then(|| titled(says::PROBLEMS, html("ul").children(all.iter().enumerate().map(item))))
+}
+
 /// Returns the table of leaders, with the button that runs a scenario with the same faults.
 fn leaders(desk: TraceDialog, walk: &Walk) -> Option<El> {
     let report = &walk.report;
@@ -359,19 +375,18 @@ fn leaders(desk: TraceDialog, walk: &Walk) -> Option<El> {
         let step = walk.at_line(reign.line);
         let term = reign.term.map_or(String::from("?"), |term| term.to_string());
         let from = html("button").class("quiet").click(move || desk.seek(Some(step))).verbatim(&reign.from.to_string());
-        let without = reign.without.map(|gap| Time(gap).to_string()).unwrap_or_default();
+        let without = report.ending(reign).and_then(|ending| ending.gap).map(Gap::text).unwrap_or_default();
         html("tr")
             .child(html("td").verbatim(&term))
             .child(html("td").verbatim(&reign.leader))
             .child(html("td").child(from))
-            .child(html("td").verbatim(&without))
+            .child(html("td").text(&without))
     };
     let body = html("tbody").children(group.leaders.iter().take(LEADERS).map(row));
     let table = html("table").class("grid-table").child(html("thead").child(head)).child(body);
-    let (page, again, format) = (desk.page, group.clone(), report.format);
     let play = move || {
-        if let Some(scenario) = foreign_traces::rerun(&again, format) {
-            open_run(page, scenario, Time::ZERO);
+        if let Some(scenario) = untrack(|| desk.read(|walk| walk.report.rerun())).flatten() {
+            open_run(desk.page, scenario, Time::ZERO);
         }
     };
     let again = text_button(says::TRY, play);

@@ -1,0 +1,309 @@
+//! The end of a leadership: when it was, why, and how much the log says about the time without a leader after it.
+//!
+//! A leader that crashes or hangs writes no line about it, and the others notice only after an election timeout. So the
+//! time is exact only if a line shows its start: a transfer, a leader that gives up, or a connection that closes.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+
+use raft_core::{Term, Time};
+use raft_sim_scenario::text::Text;
+
+use super::leadership::{Loss, Odd};
+use super::problems::Sign;
+use super::signals::Signal;
+use super::time_stamps::Moment;
+use super::{Event, Fact, LogReader};
+
+/// A second in microseconds, the unit of all times here.
+const SECOND: i64 = 1_000_000;
+/// The election timeout of a log that names none: that of etcd and hashicorp/raft.
+const ELECTION_TIMEOUT: i64 = SECOND;
+/// The longest time from a fault to the election that it causes.
+const SIGHT: i64 = 20 * SECOND;
+/// Lines about one event are at most so far apart. A time with a larger error is not exact.
+const MOMENT: i64 = 50_000;
+
+/// The end of a leadership.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Ending {
+    /// Its reason.
+    pub reason: Reason,
+    /// The time without a leader after it. `None` if no other leader followed.
+    pub gap: Option<Gap>,
+}
+
+/// The reason why a leadership ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Reason {
+    /// The leader transferred its leadership.
+    Transfer,
+    /// The leader was told to stop, and transferred its leadership first.
+    Shutdown,
+    /// The leader stopped or crashed.
+    Stopped,
+    /// The disk or the memory of the leader failed.
+    Failed,
+    /// The leader hung, or was too slow.
+    Slow,
+    /// The leader stepped down, because no majority answered.
+    NoMajority,
+    /// The others did not reach the leader.
+    Unreachable,
+    /// The log does not say.
+    Unknown,
+}
+
+/// A time without a leader, in whole milliseconds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Gap {
+    /// Lines show its start and its end.
+    Exact(Time),
+    /// It may have begun earlier.
+    AtLeast(Time),
+    /// The log shows no part of it.
+    Unknown,
+}
+
+impl Reason {
+    /// Returns the nearest of the four kinds of loss.
+    pub fn loss(self) -> Loss {
+        match self {
+            Reason::Shutdown | Reason::Stopped | Reason::Failed => Loss::Stopped,
+            Reason::Slow => Loss::Slow,
+            Reason::NoMajority | Reason::Unreachable => Loss::Network,
+            Reason::Transfer | Reason::Unknown => Loss::Unknown,
+        }
+    }
+}
+
+impl Gap {
+    /// Returns the sum of two times, which is exact only if both are.
+    #[must_use]
+    pub fn plus(self, other: Gap) -> Gap {
+        match (self, other) {
+            (Gap::Exact(one), Gap::Exact(other)) => Gap::Exact(one + other),
+            _ => Gap::at_least(self.least() + other.least()),
+        }
+    }
+
+    /// Returns the time with its certainty: `7ms`, `at least 1.2s` or `unknown`.
+    pub fn text(self) -> Text {
+        match self {
+            Gap::Exact(Time::ZERO) => text!("less than 1ms"),
+            Gap::Exact(time) => Text::verbatim(time),
+            Gap::AtLeast(time) => text!("at least {time}", time = Text::verbatim(time)),
+            Gap::Unknown => text!("an unknown time"),
+        }
+    }
+
+    /// Returns the time that has certainly passed.
+    pub fn least(self) -> Time {
+        match self {
+            Gap::Exact(time) | Gap::AtLeast(time) => time,
+            Gap::Unknown => Time::ZERO,
+        }
+    }
+
+    fn at_least(time: Time) -> Gap {
+        if time == Time::ZERO { Gap::Unknown } else { Gap::AtLeast(time) }
+    }
+}
+
+/// A leadership, with the lines of its Raft group in the order of time.
+pub(crate) struct Reign<'a> {
+    pub reader: &'a LogReader,
+    pub facts: &'a [Fact],
+    pub signals: &'a [Signal],
+    /// The line that names its leader, and the one that names the next leader.
+    pub start: &'a Fact,
+    pub next: Option<&'a Fact>,
+    /// The program that wrote the lines of the leader.
+    pub home: Option<usize>,
+}
+
+/// The start of a time without a leader.
+struct Since {
+    at: Moment,
+    /// The true time is up to so much later.
+    slack: i64,
+    source: usize,
+    /// False if the leader may have been lost earlier.
+    is_exact: bool,
+}
+
+impl<'a> Reign<'a> {
+    /// Returns the time of its end, the end, and the line that explains it. `None` if the log shows no end.
+    pub(crate) fn end(&self) -> Option<(Moment, Ending, Option<Odd>)> {
+        let no_leader = self.later().find(|fact| self.start.term() == Term(0) && fact.event == Event::NoLeader);
+        let own = self.step_down(self.next.map_or(i64::MAX, |next| next.at.0));
+        let first = [own, self.winning_candidacy(), no_leader].into_iter().flatten().min_by_key(|fact| fact.at);
+        let seen = first.or(self.next)?;
+        let mut since = Since { at: seen.at, slack: seen.slack, source: seen.source, is_exact: false };
+        let (reason, line) = self.reason(seen, &mut since);
+        since.is_exact &= first.is_some() || since.at < seen.at;
+        Some((since.at, Ending { reason, gap: self.next.map(|next| self.gap(&since, next)) }, line))
+    }
+
+    /// Returns the reason for the end that `seen` shows, and its line. A line that also shows the time changes `since`.
+    fn reason(&self, seen: &Fact, since: &mut Since) -> (Reason, Option<Odd>) {
+        let timeout = self.reader.election_timeout.map_or(ELECTION_TIMEOUT, |timeout| timeout.min(3 * SIGHT));
+        let (at, now) = (seen.at.0, seen.at.0 + seen.slack + MOMENT);
+        let is_own = |signal: &&Signal| self.home == Some(signal.origin);
+        let stops = self.signs(Sign::Stops, at - SIGHT, now).rfind(is_own);
+        if let Some(transfer) = self.signs(Sign::Transfer, at - timeout - SECOND, now).next() {
+            since.is_exact = true;
+            let stops = stops.map(|stops| explained(stops, text!("it was told to stop, and transfers its leadership")));
+            return (
+                if stops.is_some() { Reason::Shutdown } else { Reason::Transfer },
+                stops.or(Some(Odd::of(transfer))),
+            );
+        }
+        // A leader that hangs writes its line when it runs again, which can be long after the election.
+        let began = |stall: &Signal| stall.at.0 - stall.took.unwrap_or(0);
+        let stall = self.signs(Sign::Stall, at, at + 30 * SIGHT).find(is_own).filter(|stall| began(stall) < at);
+        if let Some(stall) = stall.filter(|stall| stops.is_none() && stall.took >= Some(timeout / 2)) {
+            let at = Moment(began(stall)).max(self.start.at);
+            *since = Since { at, slack: stall.slack, source: stall.source, is_exact: false };
+            return (Reason::Slow, Some(Odd::of(stall)));
+        }
+        if let Some(gives_up) = self.signs(Sign::NoMajority, at - SECOND, now).find(is_own).filter(|_| stops.is_none())
+        {
+            since.is_exact = seen.server == self.start.server && seen.event != Event::NoLeader;
+            return (Reason::NoMajority, Some(Odd::of(gives_up)));
+        }
+        let closed = self.closed(at);
+        if let Some(closed) = closed {
+            *since = Since { at: closed.at, slack: closed.slack, source: closed.source, is_exact: true };
+        }
+        if let Some(stops) = stops {
+            return (Reason::Stopped, Some(Odd::of(stops)));
+        }
+        if let Some(fails) = self.signs(Sign::Fails, since.at.0 - 3 * timeout, now).rfind(is_own) {
+            return (Reason::Failed, Some(Odd::of(fails)));
+        }
+        let restart = self.step_down(at + SIGHT).filter(|fact| matches!(fact.event, Event::Crash | Event::Restart));
+        let about_leader =
+            |sign: Sign, until: i64| self.signs(sign, at - 3 * timeout, until).find(|s| self.is_about(s));
+        if let Some(closed) = closed {
+            return match restart.is_some() || about_leader(Sign::Refused, at + SIGHT).is_some() {
+                true => (Reason::Stopped, Some(explained(closed, text!("it stopped, and its connections closed")))),
+                false => (Reason::Unreachable, Some(Odd::of(closed))),
+            };
+        }
+        // A slow line counts if it is near, and if its duration is near the election timeout.
+        let is_long =
+            |signal: &&Signal| signal.took.map_or(signal.problem.sign == Sign::Stall, |took| took >= timeout / 2);
+        let slow = |sign: Sign| self.signs(sign, at - 2 * timeout, at + 2 * timeout).filter(is_own).find(is_long);
+        if let Some(slow) = slow(Sign::Stall).or_else(|| slow(Sign::Slow)).filter(|slow| began(slow) <= now) {
+            return (Reason::Slow, Some(Odd::of(slow)));
+        }
+        if let Some(Fact { at, line, .. }) = restart {
+            return (Reason::Stopped, Some(Odd { at: *at, line: *line, meaning: text!("the server restarted") }));
+        }
+        let unreachable =
+            about_leader(Sign::Refused, now + SECOND).or_else(|| about_leader(Sign::Unreachable, now + SECOND));
+        unreachable.map_or((Reason::Unknown, None), |signal| (Reason::Unreachable, Some(Odd::of(signal))))
+    }
+
+    /// Returns what is known about the time from `since` to the next leader.
+    fn gap(&self, since: &Since, next: &Fact) -> Gap {
+        if since.at == Moment::default() || !self.sees_election(next) {
+            return Gap::Unknown;
+        }
+        // A clock that was corrected is known only within its limits.
+        let clock = |source: usize| self.reader.clocks.get(source).filter(|clock| clock.correction != 0);
+        let clocks = [since.source, next.source].into_iter().filter_map(clock).filter(|_| since.source != next.source);
+        let slack = since.slack + clocks.map(|clock| clock.uncertainty.unwrap_or(SECOND)).sum::<i64>();
+        let time = |micros: i64| Time::millis(micros.max(0).unsigned_abs() / 1_000);
+        match since.is_exact && slack + next.slack <= MOMENT {
+            true => Gap::Exact(time(next.at.0 - since.at.0)),
+            false => Gap::at_least(time(next.at.0 - since.at.0 - slack)),
+        }
+    }
+
+    /// Returns true if the log shows when the next leader won, and each term before it. A server that was cut off hears
+    /// of a leader late, and an excerpt can lack leaders.
+    fn sees_election(&self, next: &Fact) -> bool {
+        let near = between(self.facts, |fact| fact.at, next.at.0 - SECOND, next.at.0 + SECOND);
+        let takes_part = |fact: &Fact| match fact.event {
+            Event::Vote(term, to) => (term, to) == (next.term(), next.server),
+            Event::Leads(_) => fact.server == next.server && fact.basis.is_in_order(),
+            _ => false,
+        };
+        let term = |fact: &Fact| if let Event::Campaigns(term) = fact.event { term } else { fact.term() };
+        let terms: BTreeSet<Term> = self.later().map(term).collect();
+        let mut skipped = self.start.term().0 + 1..next.term().0;
+        near.iter().any(takes_part) && skipped.all(|skipped| terms.contains(&Term(skipped)))
+    }
+
+    /// Returns the facts after its start, up to the next leader.
+    fn later(&self) -> impl DoubleEndedIterator<Item = &'a Fact> + use<'a> {
+        self.until(self.next.map_or(i64::MAX, |next| next.at.0))
+    }
+
+    fn until(&self, until: i64) -> impl DoubleEndedIterator<Item = &'a Fact> + use<'a> {
+        let line = self.start.line;
+        between(self.facts, |fact| fact.at, self.start.at.0, until).iter().filter(move |fact| fact.line > line)
+    }
+
+    /// Returns the first line of the leader that shows that it leads no longer.
+    fn step_down(&self, until: i64) -> Option<&'a Fact> {
+        let (leader, term) = (self.start.server, self.start.term());
+        self.until(until).filter(|fact| fact.server == leader && fact.basis.is_in_order()).find(|fact| {
+            matches!(fact.event, Event::Follows | Event::Crash | Event::Restart) || fact.term() > term && term > Term(0)
+        })
+    }
+
+    /// Returns the start of the election that the next leader won. Its earlier attempts prove nothing: it may have been
+    /// cut off while the leader worked.
+    fn winning_candidacy(&self) -> Option<&'a Fact> {
+        let next = self.next?;
+        let stands = |fact: &&Fact| {
+            let is_candidacy = matches!(fact.event, Event::Campaigns(_)) || fact.is_own_vote();
+            fact.server == next.server && is_candidacy && (fact.line < next.line || !next.basis.is_in_order())
+        };
+        let last = self.later().rfind(stands)?;
+        self.later().filter(stands).find(|fact| fact.at.0 >= last.at.0 - MOMENT)
+    }
+
+    /// Returns the line at which the last of the other servers lost its connection to the leader for good.
+    fn closed(&self, at: i64) -> Option<&'a Signal> {
+        let mut closed: BTreeMap<usize, &Signal> = BTreeMap::new();
+        let mut stopped: BTreeMap<usize, Moment> = BTreeMap::new();
+        for signal in between(self.signals, |signal| signal.at, (at - SIGHT).max(self.start.at.0), at) {
+            // A server that stops closes its connections itself.
+            let stops = stopped.get(&signal.origin).is_some_and(|stop| signal.at.0 - stop.0 < 2 * SECOND);
+            match signal.problem.sign {
+                Sign::Stops if self.home != Some(signal.origin) => _ = stopped.insert(signal.origin, signal.at),
+                Sign::Closed if self.is_about(signal) && !stops => _ = closed.entry(signal.origin).or_insert(signal),
+                Sign::Reconnected if self.is_about(signal) => _ = closed.remove(&signal.origin),
+                _ => {}
+            }
+        }
+        closed.into_values().max_by_key(|signal| signal.at)
+    }
+
+    /// Returns the lines of a kind between two times, after the start of the leadership.
+    fn signs(&self, sign: Sign, from: i64, to: i64) -> impl DoubleEndedIterator<Item = &'a Signal> + use<'a> {
+        let signals = between(self.signals, |signal| signal.at, from.max(self.start.at.0 + 1), to);
+        signals.iter().filter(move |signal| signal.problem.sign == sign)
+    }
+
+    /// Returns true if the peer of a line is the leader.
+    fn is_about(&self, signal: &Signal) -> bool {
+        signal.peer.as_ref().and_then(|peer| self.reader.names.known(peer)) == Some(self.start.server)
+    }
+}
+
+fn explained(signal: &Signal, meaning: Text) -> Odd {
+    Odd { meaning, ..Odd::of(signal) }
+}
+
+/// Returns the part between two times of a list in the order of time.
+fn between<T>(all: &[T], at: impl Fn(&T) -> Moment, from: i64, to: i64) -> &[T] {
+    let start = all.partition_point(|one| at(one).0 < from);
+    &all[start..all.partition_point(|one| at(one).0 <= to).max(start)]
+}

@@ -1,0 +1,62 @@
+//! The known problems of a log, each with the number of its lines, its first line and its peers.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_sim_scenario::text::Text;
+
+use super::LogReader;
+use super::problems::{PROBLEMS, Problem};
+
+/// The maximum number of named peers.
+const PEERS: usize = 4;
+
+/// A known problem in a log.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Sighting {
+    /// The problem.
+    pub problem: &'static Problem,
+    /// The number of its lines.
+    pub count: usize,
+    /// The file of its first line, from 0.
+    pub file: usize,
+    /// The number of its first line in that file.
+    pub line: u64,
+    /// The first other servers that its lines name.
+    pub peers: Vec<String>,
+}
+
+impl Sighting {
+    /// Returns the problem with its count and its peers.
+    pub fn sentence(&self) -> Text {
+        let what = Text::from(self.problem.means);
+        let lines = if self.count == 1 { text!("1 line") } else { text!("{n} lines", n = self.count) };
+        match self.peers.is_empty() {
+            true => text!("{what} ({lines})", what, lines),
+            false => {
+                let peers = Text::list(self.peers.iter().map(Text::verbatim));
+                text!("{what} ({lines}, about {peers})", what, lines, peers)
+            }
+        }
+    }
+}
+
+/// Returns the problems of a log whose files are not merged yet, the one that explains most first.
+pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
+    let sighting = |problem: &'static Problem| {
+        let lines = || reader.signals.iter().filter(|signal| signal.problem.name == problem.name);
+        let first = lines().min_by_key(|signal| signal.at)?;
+        let mut peers: Vec<String> = Vec::new();
+        for peer in lines().filter_map(|signal| signal.peer.as_deref()) {
+            let known = reader.names.known(peer).filter(|id| reader.names.ids().any(|other| other == *id));
+            let name = known.map_or(peer, |id| reader.names.name(id));
+            if peers.len() < PEERS && peers.iter().all(|other| other != name) {
+                peers.push(name.to_string());
+            }
+        }
+        let line = first.line - reader.sources.get(first.source).map_or(0, |file| file.before);
+        Some(Sighting { problem, count: lines().count(), file: first.source, line, peers })
+    };
+    PROBLEMS.iter().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
+}

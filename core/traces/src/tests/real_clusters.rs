@@ -1,0 +1,172 @@
+//! What the logs of a real cluster show: known problems, why a leader was lost, and for how long there was none.
+
+use raft_sim_scenario::format as text_of;
+
+use super::*;
+
+/// Returns a log of etcd for lines such as `01.500 b2 became leader at term 3`, which begin with their second.
+fn etcd(lines: &str) -> String {
+    let line = |line: &str| {
+        let (second, message) = line.trim().split_once(' ').expect("a time and a message");
+        format!("2026-03-02 10:00:{second} I | raft: {message}\n")
+    };
+    lines.split(';').filter(|line| !line.trim().is_empty()).map(line).collect()
+}
+
+/// Returns the report for two servers. a1 leads term 2 from second 0, and b2 wins term 3 from second 30.000 to 30.010.
+fn change(of_leader: &str, of_follower: &str) -> Report {
+    let first = etcd(&format!("00.000 a1 became leader at term 2; {of_leader}"));
+    let wins = "30.000 b2 became candidate at term 3; 30.010 b2 became leader at term 3";
+    let second = etcd(&format!("00.002 raft.node: b2 elected leader a1 at term 2; {of_follower}; {wins}"));
+    merged(&[("a.log", &first), ("b.log", &second)])
+}
+
+/// Returns the reason and the time without a leader after the first leader.
+fn ending(report: &Report) -> (Reason, String) {
+    let ending = report.ending(&report.leadership[0].leaders[0]).expect("an end");
+    (ending.reason, ending.gap.expect("a next leader").text().to_string())
+}
+
+#[test]
+fn a_time_without_a_leader_is_exact_only_if_a_line_shows_its_start() {
+    let closed = "28.500 lost the TCP streaming connection with peer a1";
+    let restarts = "35.000 etcdserver: restarting member a1 in cluster c7c7 at commit index 9";
+    let transfers = "29.999 a1 [term 2] starts to transfer leadership to b2";
+    let read = "15.000 request took too long (112ms) to execute";
+    for (of_leader, of_follower, reason, gap) in [
+        ("", "", Reason::Unknown, "at least 9ms"),
+        ("", closed, Reason::Unreachable, "1.51s"),
+        (restarts, closed, Reason::Stopped, "1.51s"),
+        (restarts, "", Reason::Stopped, "at least 9ms"),
+        ("28.400 wal: no space left on device", closed, Reason::Failed, "1.51s"),
+        (&format!("{read}; {transfers}"), "", Reason::Transfer, "10ms"),
+        (&format!("29.998 received terminated signal, shutting down; {transfers}"), "", Reason::Shutdown, "10ms"),
+        (
+            "33.000 failed to send out heartbeat on time (exceeded the 100ms timeout for 4.2s)",
+            "",
+            Reason::Slow,
+            "at least 1.209s",
+        ),
+        ("29.000 wal: sync duration of 1.4s", "", Reason::Slow, "at least 9ms"),
+        (
+            "29.000 a1 stepped down to follower since quorum is not active; 29.000 a1 became follower at term 2",
+            "",
+            Reason::NoMajority,
+            "1.01s",
+        ),
+        // These lines are too short, too early or about another server.
+        ("29.900 request took too long (112ms) to execute", "", Reason::Unknown, "at least 9ms"),
+        ("10.000 wal: sync duration of 1.4s", "", Reason::Unknown, "at least 9ms"),
+        ("29.000 health check for peer c3 could not connect", "", Reason::Unknown, "at least 9ms"),
+        // The follower lost its connection for a moment, or by its own stop, or tried to win while it was cut off.
+        (
+            "",
+            "15.000 lost the TCP streaming connection with peer a1; 15.400 peer a1 became active",
+            Reason::Unknown,
+            "at least 9ms",
+        ),
+        (
+            "",
+            "15.000 received signal, shutting down; 15.001 lost the TCP streaming connection with peer a1",
+            Reason::Unknown,
+            "at least 9ms",
+        ),
+        ("", "12.000 b2 became pre-candidate at term 2", Reason::Unknown, "at least 9ms"),
+    ] {
+        assert_eq!(ending(&change(of_leader, of_follower)), (reason, gap.into()), "{of_leader} | {of_follower}");
+    }
+}
+
+#[test]
+fn a_time_is_no_more_exact_than_its_lines() {
+    let leads = "00.000 a1 became leader at term 2; 10.900 lost the TCP streaming connection with peer a1";
+    for (then, gap) in [
+        ("12 b2 became candidate at term 3; 12 b2 became leader at term 3", "at least 1.099s"),
+        // This server was cut off, so the new leader can be much older.
+        ("25.000 raft.node: c3 elected leader b2 at term 3", "an unknown time"),
+        // The log lacks term 3, which may have had a leader.
+        ("12.000 b2 became candidate at term 4; 12.010 b2 became leader at term 4", "an unknown time"),
+    ] {
+        assert_eq!(ending(&merged(&[("all.log", &etcd(&format!("{leads}; {then}")))])).1, gap, "{then}");
+    }
+    let nats = "n-0 n [1] 2026/03/02 10:00:01.000000 [INF] Self is new JetStream cluster metadata leader\n\
+                n-1 n [1] 2026/03/02 10:01:05.200000 [INF] Self is new JetStream cluster metadata leader\n";
+    let report = merged(&[("all.log", nats)]);
+    assert_eq!((&*report.leadership[0].leaders[1].leader, &*ending(&report).1), ("n-1", "an unknown time"));
+}
+
+#[test]
+fn the_scenario_of_a_log_has_only_the_faults_that_the_log_shows() {
+    let faults = |report: &Report| {
+        let scenario = report.rerun().expect("a scenario");
+        let text = text_of(&scenario);
+        let (run, has_ended) = raft_sim_engine::world::run::Run::played(scenario, 100_000);
+        assert!(has_ended && run.failures().is_empty(), "{text}");
+        let all = ["crash", "pause", "isolate", "partition", "transfer to"];
+        all.into_iter().filter(|fault| text.contains(&format!("{fault} S"))).collect::<Vec<_>>()
+    };
+    assert_eq!(faults(&change("", "")), [""; 0]);
+    assert_eq!(faults(&change("29.999 a1 [term 2] starts to transfer leadership to b2", "")), ["transfer to"]);
+    let again = "00.000 a1 became leader at term 3; 05.000 a1 stepped down to follower since quorum is not active; \
+                 05.000 a1 became follower at term 3; 08.000 a1 became candidate at term 4; 08.004 a1 became leader at term 4";
+    assert_eq!(faults(&merged(&[("a.log", &etcd(again))])), ["partition"]);
+}
+
+#[test]
+fn an_excerpt_without_terms_has_its_problems_with_count_first_line_and_peers() {
+    let log = "starting\n\
+               health check for peer 91bc could not connect: dial tcp 192.0.2.1:2380: connect: connection refused\n\
+               slow fdatasync\n\
+               {\"msg\":\"unhealthy\",\"remote-peer-id\":\"8e9e\",\"error\":\"connection refused\"}\n";
+    let mut reading = Reading::new(log, None).expect("a log");
+    assert!(reading.go_on(u64::MAX).is_err(), "nothing was checked");
+    let seen: Vec<String> =
+        reading.sightings().iter().map(|seen| format!("{}: {}", seen.line, seen.sentence())).collect();
+    let refused = "2: a server cannot be reached: its port is closed (2 lines, about 91bc and 8e9e)";
+    assert_eq!(seen, ["3: a write to disk took too long (1 line)", refused]);
+}
+
+#[test]
+fn elections_without_a_winner_are_reported() {
+    let stands = "01.000 a1 became candidate at term 41; 02.400 a1 became candidate at term 42";
+    let leaderless = |lines: &str| merged(&[("a.log", &etcd(lines))]).leaderless.map(|odd| odd.line);
+    assert_eq!(leaderless(stands), Some(1));
+    assert_eq!(leaderless("01.000 a1 became candidate at term 41"), None);
+    assert_eq!(leaderless(&format!("{stands}; 02.410 a1 became leader at term 42")), None);
+}
+
+#[test]
+fn a_member_of_etcd_that_restarts_is_the_same_server_of_the_same_group() {
+    let log = r#"{"ts":"2026-03-02T10:00:00Z","caller":"raft/raft.go:1","msg":"8e1a1a1a became leader at term 2"}
+{"ts":"2026-03-02T10:01:00Z","msg":"restarting local member","cluster-id":"d4d4d4d4","local-member-id":"8e1a1a1a"}
+"#;
+    let report = check(log, None).expect("a log");
+    assert_eq!((report.servers, report.clusters, report.notes.len()), (1, 1, 0), "{report:?}");
+    assert_eq!(report.leadership[0].leaders[0].lost.map(|(_, loss)| loss), Some(Loss::Stopped));
+}
+
+#[test]
+fn servers_that_all_begin_again_in_term_0_are_another_cluster() {
+    let begins =
+        |servers: &[u8]| servers.iter().map(|n| format!("node {n} term 0 starts as follower\n")).collect::<String>();
+    let elects = |n: u8| format!("node 0 term 1 votes for node {n}\nnode {n} term 1 becomes leader\n");
+    for (again, is_new) in [(&[0, 1, 2][..], true), (&[2], false)] {
+        let report = check(&[begins(&[0, 1, 2]), elects(1), begins(again), elects(2)].concat(), None).expect("a log");
+        assert_eq!((report.clusters, report.findings.is_empty()), (1 + usize::from(is_new), is_new), "{report:?}");
+    }
+}
+
+#[test]
+fn json_has_pairs_of_escapes_and_python_writes_numbers_that_are_none() {
+    let read = |text| value::Value::read(text);
+    assert_eq!(read(r#""a\ud83d\ude00\u00e9\ud83dz""#), Ok(value::Value::Text("a😀é\u{fffd}z".into())));
+    for time in ["NaN", "Infinity", "-Infinity"] {
+        let vote =
+            |to: &str| format!("{{\"t\":{time},\"server\":\"S2\",\"event\":\"vote\",\"term\":2,\"for\":\"{to}\"}}\n");
+        assert_eq!(
+            check(&[vote("S1"), vote("S3")].concat(), None).map(|report| report.findings.len()),
+            Ok(1),
+            "{time}"
+        );
+    }
+}
