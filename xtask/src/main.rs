@@ -33,6 +33,7 @@ mod compat;
 mod deny;
 mod dist;
 mod engines;
+mod etcd;
 mod explore;
 mod files;
 mod licences;

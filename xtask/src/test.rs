@@ -6,9 +6,9 @@ use std::time::{Duration, Instant};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use crate::engines::{FIREFOX, WEBKIT};
-use crate::run::{Outcome, cargo, output_of, run};
+use crate::run::{Outcome, cargo, output_of, run, with_path};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
-use crate::{browser, compat, dist, node, packages, tools, workspaces};
+use crate::{browser, compat, dist, etcd, node, packages, tools, workspaces};
 
 /// A group of tests that can run alone.
 struct Part {
@@ -24,7 +24,7 @@ struct Part {
 }
 
 /// The quick ones first, and among them those that find most mistakes per second.
-const PARTS: [Part; 15] = [
+const PARTS: [Part; 16] = [
     part("format", "the format of the code", format),
     part("lint", "warnings of clippy", lint),
     part("packages", "the crates can be packed", packages::pack),
@@ -55,6 +55,15 @@ const PARTS: [Part; 15] = [
         "builds raft-rs, and only a change of the core can break it",
         workspaces::peer_tests,
     ),
+    Part {
+        left_out: etcd::missing,
+        ..long(
+            "etcd",
+            "`raftlab trace` tells the truth about three real servers of etcd",
+            "installs etcd, and waits a minute for its elections",
+            real_etcd,
+        )
+    },
     long(DIST, "the release folder builds", "optimises the page for its size, which takes many minutes", dist::dist),
     on_dist(
         "browser",
@@ -80,6 +89,9 @@ const PARTS: [Part; 15] = [
 ];
 
 const DIST: &str = "dist";
+
+/// The module of the tests that need etcd.
+const REAL_ETCD: &str = "real_etcd::";
 
 /// The profile for long simulations: see Cargo.toml.
 pub const CHECKED: &str = "checked";
@@ -216,7 +228,17 @@ fn native() -> Outcome {
 
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
 fn long_native() -> Outcome {
-    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored"]))
+    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD]))
+}
+
+/// Runs the tests that need etcd.
+fn real_etcd() -> Outcome {
+    if etcd::missing().is_some() {
+        return Ok(());
+    }
+    let mut tests = workspace_tests();
+    with_path(&mut tests, &[etcd::install()?]);
+    run(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
 }
 
 /// The command for the tests of all packages. The two tools of xtask are tested by the pages that they build.

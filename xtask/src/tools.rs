@@ -163,13 +163,15 @@ fn provide(tool: &Tool) -> Outcome<Option<PathBuf>> {
 
 /// Installs a tool from conda-forge. Returns false if that is not possible.
 fn from_conda(tool: &Tool, folder: &Path) -> bool {
-    if !tool.on_conda || find("micromamba").is_none() {
-        return false;
-    }
+    let is_created = tool.on_conda && conda(&format!("{}={}", tool.package, tool.version), folder);
+    is_created && version_of(tool, &folder.join("bin").join(tool.program)).as_deref() == Some(tool.version)
+}
+
+/// Installs a package of conda-forge into a folder of its own. Returns false if that is not possible.
+pub fn conda(package: &str, folder: &Path) -> bool {
     let mut create = command("micromamba");
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
-    let created = run(create.arg(folder).arg(format!("{}={}", tool.package, tool.version)));
-    created.is_ok() && version_of(tool, &folder.join("bin").join(tool.program)).as_deref() == Some(tool.version)
+    find("micromamba").is_some() && run(create.arg(folder).arg(package)).is_ok()
 }
 
 fn install(tool: &Tool, root: Option<&Path>) -> Outcome {

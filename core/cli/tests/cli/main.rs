@@ -9,6 +9,8 @@ mod kv_store;
 mod seeds;
 mod own_raft;
 mod page;
+#[cfg(unix)]
+mod real_etcd;
 
 use std::io::Write;
 use std::process::{Command, Stdio};
