@@ -152,6 +152,6 @@ test("a pasted log of etcd fills the numbers of the cluster, and the page names 
 test("an empty result says what to try", async (t) => {
   const page = await openPage(t);
   await ask(page, "xylophone");
-  await page.getByText(/^No answer has these words\. Try a name such as nextIndex/).waitFor();
+  await page.getByText(/^Nothing fits\. Try fewer words, a name such as nextIndex/).waitFor();
   await axe(page);
 });

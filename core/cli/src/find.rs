@@ -4,7 +4,7 @@ use std::io::Write;
 
 use clap::Args;
 use raft_library::scenarios::fix_of;
-use raft_library::search::{Found, Library};
+use raft_library::search::{Found, Hit, Library};
 use serde_json::{Value, json};
 
 use crate::arguments::count;
@@ -19,7 +19,7 @@ pub struct Find {
     /// A question, a name of the paper, a symptom or a line of a log
     #[arg(required = true, value_name = "WORDS")]
     words: Vec<String>,
-    /// Print at most this many scenarios
+    /// Print at most this many results
     #[arg(long, value_name = "N", value_parser = count, default_value_t = 3)]
     limit: u64,
     /// Print the address of each answer and scenario in your playground, for a ticket or a chat [default: $PLAYGROUND_URL, else the address
@@ -37,26 +37,42 @@ Examples:
   raftlab find \"why does my leader change when the disk is slow\"
   raftlab find \"tocommit(3730) is out of range [lastIndex(0)]\"";
 
+const NOTHING: &str = "nothing fits: the search knows only Raft and its clusters. Try fewer words, a name such as \
+    nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log";
+
 impl Find {
-    /// Prints the scenarios that fit best, the best first.
+    /// Prints the results that fit, the best first.
     pub fn run(self, out: &mut Output) -> Outcome {
         let library = Library::new();
-        let found: Vec<Found<'_>> = library.ask(&self.words.join(" ")).into_iter().take(self.limit as usize).collect();
+        let hits: Vec<Hit<'_>> = library.search(&self.words.join(" ")).into_iter().take(self.limit as usize).collect();
         let address = self.url.map(base).transpose()?;
+        if hits.is_empty() {
+            note(NOTHING);
+        }
         if self.json {
-            let found: Vec<Value> = found.iter().map(|found| as_json(found, address.as_deref())).collect();
-            writeln!(out, "{}", Value::from(found))?;
-        } else {
-            let found: Vec<String> = found.iter().map(|found| as_text(found, address.as_deref())).collect();
-            out.write_all(found.join("\n").as_bytes())?;
+            // The list has only scenarios, and a problem outside Raft has none.
+            hits.iter().filter(|hit| hit.found.is_none()).for_each(|hit| note(problem(hit).trim_end()));
+            let found = hits.iter().filter_map(|hit| Some(as_json(&hit.found?, hit, address.as_deref())));
+            let found: Vec<Value> = found.collect();
+            writeln!(out, "{}", json!(found))?;
+            return Ok(verdict(!found.is_empty()));
         }
-        if found.is_empty() {
-            note(
-                "nothing has these words: try a name such as nextIndex, a problem such as \"the leader changes often\", or a line of the log",
-            );
+        if hits.first().is_some_and(|hit| !hit.fits) {
+            writeln!(out, "Nothing fits well. These scenarios have some of your words:\n")?;
         }
-        Ok(verdict(!found.is_empty()))
+        let text = |hit: &Hit<'_>| {
+            problem(hit) + &hit.found.map(|found| as_text(&found, address.as_deref())).unwrap_or_default()
+        };
+        out.write_all(hits.iter().map(text).collect::<Vec<_>>().join("\n").as_bytes())?;
+        Ok(verdict(!hits.is_empty()))
     }
+}
+
+/// Returns the meaning of a known line of a log, and what to do.
+fn problem(hit: &Hit<'_>) -> String {
+    let Some(problem) = hit.problem else { return String::new() };
+    let advice = Some(problem.advice()).filter(|advice| !advice.is_empty());
+    format!("The log says: {}.\n{}", problem.means, advice.map(|advice| format!("  {advice}\n")).unwrap_or_default())
 }
 
 fn as_text(found: &Found<'_>, address: Option<&str>) -> String {
@@ -77,7 +93,7 @@ fn as_text(found: &Found<'_>, address: Option<&str>) -> String {
     [head, run, fix.unwrap_or_default(), pages.unwrap_or_default()].concat()
 }
 
-fn as_json(found: &Found<'_>, address: Option<&str>) -> Value {
+fn as_json(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> Value {
     let entry = found.entry;
     let name = entry.shipped.name;
     let answer = found.answer.map(|answer| {
@@ -89,11 +105,16 @@ fn as_json(found: &Found<'_>, address: Option<&str>) -> Value {
             "page": address.and_then(|address| answer_page(address, answer.name)),
         })
     });
+    let problem = hit
+        .problem
+        .map(|problem| json!({"name": problem.name, "text": problem.means, "advice": problem.advice().as_str()}));
     json!({
         "name": name,
         "title": entry.title,
         "about": entry.about,
         "answer": answer,
+        "problem": problem,
+        "fits": hit.fits,
         "link": link(name),
         "fix": fix_of(name).map(|fix| link(fix.name)),
         "page": address.map(|address| page(address, name)),

@@ -6,7 +6,7 @@
 //! - [`catalogue`]: each scenario with its title, topic and sections of the paper.
 //! - [`symptoms`]: the words with which people look for a scenario.
 //! - [`answers`]: the answers to frequent questions, each with the moment of a run that shows it.
-//! - [`search`]: the ranking.
+//! - [`search`]: what fits a question, the best first.
 //! - [`forecast`]: the effect of the numbers of a real cluster.
 //!
 //! The page and `raftlab find` use the same catalogue and the same search.

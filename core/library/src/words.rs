@@ -16,7 +16,7 @@ const STOP_WORDS: &str = " a about after all also am an and any are as at be bec
 
 /// Each group is one word for the search.
 const SYNONYMS: [&str; 35] = [
-    "server node member peer machine host instance replica broker",
+    "server node member peer machine host instance replica broker manager",
     "majority quorum",
     "leader leadership master primary",
     "election elect chosen",
@@ -99,6 +99,14 @@ pub fn words(text: &str) -> Vec<String> {
         }
     }
     all
+}
+
+/// Returns the set of the words that say what a text asks for, with a bit for each. They tell `why do we need a leader`
+/// from `which server is the leader`.
+pub fn question_words(text: &str) -> u32 {
+    const ASKING: [&str; 10] = ["why", "what", "when", "how", "who", "which", "can", "need", "happens", "no"];
+    let bit = |word: &str| ASKING.iter().position(|asking| word.eq_ignore_ascii_case(asking));
+    text.split(|c: char| !c.is_alphanumeric()).filter_map(bit).fold(0, |set, bit| set | 1 << bit)
 }
 
 /// Returns each two and three words that stand together as one word: `next index` is `nextindex`.

@@ -4,6 +4,7 @@
 use raft_library::search::Library;
 use raft_sim_engine::share_link::{self, LinkError};
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::text::Text;
 
 use super::question_text as words;
 
@@ -26,9 +27,9 @@ const OWN_RAFT: [&str; 8] = [
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Offer {
     /// The question that it answers, the title of a scenario, or an action.
-    pub title: String,
+    pub title: Text,
     /// The answer, or what the scenario shows. Only the first row has a complete answer.
-    pub text: String,
+    pub text: Text,
     /// What it opens.
     pub opens: Opens,
 }
@@ -48,6 +49,8 @@ pub enum Opens {
     Exercises,
     /// The answer to "Could these logs exist?".
     PossibleLogs,
+    /// The legend of the picture.
+    Legend,
     /// The editor for the reader's own Raft.
     Program,
 }
@@ -55,27 +58,37 @@ pub enum Opens {
 /// Returns the rows for a text, the best first. No row means that nothing was found.
 pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
     let text = text.trim();
-    let of_reader = |title: &str, opens: Opens| Offer { title: title.into(), text: String::new(), opens };
+    let of_reader = |title: &'static str, opens: Opens| Offer { title: title.into(), text: Text::default(), opens };
     let is_link =
         !matches!(share_link::decode(text), Err(LinkError::Unknown(_) | LinkError::Empty | LinkError::TooLong));
     if is_link || scenario::has_opening(text) {
         return vec![of_reader(words::OPEN, Opens::Given(text.into()))];
     }
     let mut offers: Vec<Offer> = Vec::new();
-    for found in library.ask(text).into_iter().take(MOST) {
+    for hit in library.search(text).into_iter().take(MOST) {
         let is_first = offers.is_empty();
+        if let Some(problem) = hit.problem.filter(|problem| !problem.advice().is_empty()) {
+            let advice = if is_first { problem.advice() } else { Text::default() };
+            // The run of its answer, or the log with the lines about it.
+            let opens = problem.answer.map_or_else(|| Opens::Log(text.into()), Opens::Answer);
+            offers.push(Offer { title: Text::from(problem.means).capital(), text: advice, opens });
+            continue;
+        }
+        let Some(found) = hit.found else { continue };
+        let text = match (is_first, hit.fits) {
+            (true, true) => found.text().to_owned().into(),
+            (true, false) => words::NEAR.into(),
+            (false, _) => Text::default(),
+        };
         let title = found.answer.map_or(found.entry.title.as_str(), |answer| answer.question);
         let opens = match found.answer {
             Some(answer) if answer.name == "exercises" => Opens::Exercises,
             Some(answer) if answer.name == "possible-logs" => Opens::PossibleLogs,
+            Some(answer) if answer.name == "shapes" => Opens::Legend,
             Some(answer) => Opens::Answer(answer.name),
             None => Opens::Scenario(found.entry.shipped.name),
         };
-        offers.push(Offer {
-            title: title.into(),
-            text: if is_first { found.text().into() } else { String::new() },
-            opens,
-        });
+        offers.push(Offer { title: title.to_owned().into(), text, opens });
     }
     if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
         offers.insert(0, of_reader(words::OWN_RAFT, Opens::Program));
@@ -94,7 +107,7 @@ mod tests {
     fn what_a_reader_gives_decides_what_the_page_offers() {
         let library = Library::new();
         let first = |text: &str| offers(&library, text).into_iter().next().map(|offer| (offer.title, offer.opens));
-        let open = |given: &str| Some((words::OPEN.to_owned(), Opens::Given(given.into())));
+        let open = |given: &str| Some((Text::from(words::OPEN), Opens::Given(given.into())));
         assert_eq!(first(" #demo=figure-8 "), open("#demo=figure-8"));
         assert_eq!(
             first("https://example.org/raft/#demo=figure-8&at=1s"),
@@ -104,6 +117,7 @@ mod tests {
         assert_eq!(first("homework").map(|(_, opens)| opens), Some(Opens::Exercises));
         assert_eq!(first("write my own Raft").map(|(_, opens)| opens), Some(Opens::Program));
         assert_ne!(first("shutting down raft").map(|(_, opens)| opens), Some(Opens::Program));
+        assert_eq!(first("what do the shapes mean").map(|(_, opens)| opens), Some(Opens::Legend));
         assert_eq!(first("xylophone"), None);
     }
 
@@ -114,6 +128,14 @@ mod tests {
         assert!(rows[0].text.starts_with("A server has one vote in each term"), "{:?}", rows[0]);
         assert_eq!(rows[0].opens, Opens::Answer("vote-on-disk"));
         assert!(rows[1..].iter().all(|row| row.text.is_empty()));
+    }
+
+    #[test]
+    fn a_cause_outside_raft_has_its_advice_and_no_run() {
+        let line = "x509: certificate has expired";
+        let [row] = &*offers(&Library::new(), line) else { panic!("one row") };
+        assert_eq!((row.title.as_str(), &row.opens), ("A TLS certificate is rejected", &Opens::Log(line.into())));
+        assert!(row.text.starts_with("This is no fault of Raft."), "{row:?}");
     }
 
     #[test]

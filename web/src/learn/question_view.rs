@@ -171,6 +171,7 @@ fn open(page: Page, asked: RwSignal<SearchField>, opens: Opens) {
             page.show_panel(PROGRAM);
         }
         Opens::Exercises => library_view::enter(page, Door::Exercises),
+        Opens::Legend => page.dialog.set(Some(Dialog::Help)),
         Opens::PossibleLogs => page.dialog.set(Some(Dialog::PossibleLogs)),
     });
 }

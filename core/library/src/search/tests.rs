@@ -1,7 +1,7 @@
 //! Questions and lines of logs from public threads, and the scenarios that they must find.
 
 use super::*;
-use crate::catalogue::entries;
+use crate::catalogue::Kind;
 
 /// Returns the names of the scenarios that a question finds, the best first.
 fn found(question: &str) -> Vec<&'static str> {
@@ -37,7 +37,7 @@ const QUESTIONS: [(&str, &[&str]); 20] = [
     ("kraft controllers: quorum.fetch.timeout.ms, leader without fetch requests", &["check-quorum", "round-trip-time"]),
 ];
 
-/// Questions from other threads, collected after the search was finished.
+/// Questions from other threads.
 const OTHER_QUESTIONS: [(&str, &[&str]); 10] = [
     // moby#41250
     (
@@ -101,11 +101,13 @@ fn learners_and_operators_find_their_answer_first() {
     let library = Library::new();
     let is_exercise =
         |name: &str| library.entries.iter().any(|entry| entry.kind == Kind::Exercise && entry.shipped.name == name);
-    let (mut all, mut first, mut missed) = (0, 0, Vec::new());
+    let (mut all, mut first, mut sure, mut missed) = (0, 0, 0, Vec::new());
     for line in include_str!("questions.txt").lines().filter(|line| !line.starts_with('#')) {
         let (question, right) = line.split_once('\t').expect("a tab");
         let right: Vec<&str> = right.split(' ').collect();
-        let names: Vec<&str> = library.ask(question).iter().take(3).map(|found| found.entry.shipped.name).collect();
+        let hits = library.search(question);
+        let names: Vec<&str> = hits.iter().filter_map(|hit| Some(hit.found?.entry.shipped.name)).take(3).collect();
+        sure += usize::from(hits.first().is_some_and(|hit| hit.fits));
         let fits = |name: &&str| right.contains(name) || right == ["exercises"] && is_exercise(name);
         all += 1;
         first += usize::from(names.first().is_some_and(fits));
@@ -114,6 +116,46 @@ fn learners_and_operators_find_their_answer_first() {
         }
     }
     assert!(first * 100 >= all * 80 && missed.len() * 100 <= all * 5, "{first} of {all} first\n{}", missed.join("\n"));
+    assert!(sure * 100 >= all * 70, "{sure} of {all} have a result that fits");
+}
+
+#[test]
+fn the_first_result_answers_the_question_or_there_is_none() {
+    let library = Library::new();
+    let mut wrong = Vec::new();
+    for line in include_str!("printed.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        let (question, right) = line.split_once('\t').expect("a tab");
+        let printed = match library.search(&question.replace("\\n", "\n")).first() {
+            Some(Hit { problem: Some(problem), .. }) => format!("problem {}", problem.name),
+            Some(Hit { fits: false, .. }) => "near".to_owned(),
+            Some(Hit { found: Some(Found { answer: Some(answer), .. }), .. }) => format!("answer {}", answer.name),
+            Some(Hit { found: Some(found), .. }) => format!("scenario {}", found.entry.shipped.name),
+            _ => "nothing".to_owned(),
+        };
+        if printed != right {
+            wrong.push(format!("{question}: {printed}, and not {right}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn each_answer_is_the_first_result_for_its_own_question() {
+    let library = Library::new();
+    let first = |answer: &Answer| library.ask(answer.question).first().and_then(|found| Some(found.answer?.name));
+    let answers = crate::answers::answers();
+    let wrong: Vec<_> = answers.iter().map(|answer| (answer.name, first(answer))).collect();
+    let wrong: Vec<_> = wrong.into_iter().filter(|(name, first)| Some(*name) != *first).collect();
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn each_known_problem_has_advice_or_an_answer_of_the_library() {
+    let library = Library::new();
+    for problem in raft_sim_traces::problems::PROBLEMS.iter().filter(|problem| !problem.means.is_empty()) {
+        assert_eq!(library.answer_to(problem).is_some(), problem.answer.is_some(), "{}", problem.name);
+        assert!(problem.answer.is_some() || !problem.advice().is_empty(), "{}", problem.name);
+    }
 }
 
 #[test]
@@ -135,6 +177,7 @@ fn an_answer_comes_with_the_moment_that_shows_it() {
 
 #[test]
 fn lines_of_logs_are_found_with_their_numbers_and_labels() {
+    let library = Library::new();
     for (line, right) in [
         (
             r#"{"level":"warn","ts":"2026-02-16T18:41:05.652Z","caller":"clientv3/retry_interceptor.go:61","msg":"retrying of unary invoker failed","error":"rpc error: code = FailedPrecondition desc = etcdserver: can only promote a learner member which is in sync with leader"}"#,
@@ -143,7 +186,7 @@ fn lines_of_logs_are_found_with_their_numbers_and_labels() {
         ("2019-09-17 14:24:57,200 ERROR: failed to update leader lock", "leader-key-not-renewed"),
         ("etcd[2305]: rejecting member add: not healthy for reconfigure", "add-before-remove"),
     ] {
-        assert_eq!(found(line).first(), Some(&right), "{line}");
+        assert_eq!(library.ask(line).first().map(|found| found.entry.shipped.name), Some(right), "{line}");
     }
 }
 
