@@ -20,6 +20,16 @@ const MOST_LINES: usize = 10_000;
 /// The maximum number of lines of a question. A longer text is a log.
 const QUESTION_LINES: usize = 3;
 
+/// The marks of a line that a server wrote, in small letters.
+const LOG_MARKS: [&str; 11] =
+    ["[err", "[warn", "[wrn]", "[inf", "[ftl]", "level=", "\"level\":", "raft: ", " e | ", " w | ", " i | "];
+
+/// The products whose failures operators report.
+const SERVERS: [&str; 6] = ["etcd", "k3s", "consul", "nomad", "vault", "nats"];
+
+/// The words with which an operator reports a failure.
+const FAILURES: [&str; 7] = ["error", "fails", "failed", "unable", "cannot", "can't", "won't"];
+
 /// All scenarios and answers, ready for questions.
 pub struct Library {
     /// The scenarios.
@@ -68,10 +78,14 @@ impl Library {
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
         let problems = self.phrases.of_lines(text.lines().take(MOST_LINES));
         if problems.is_empty() && text.trim().lines().count() <= QUESTION_LINES {
-            let hit = |Ranked { place, answer, fits }| Hit {
-                problem: None,
-                found: Some(Found { entry: &self.entries[place], answer }),
-                fits,
+            // A scenario shows one cause of a failure, and shared words do not show that it is the reader's cause.
+            let small = text.to_lowercase();
+            let has = |words: &[&str]| words.iter().any(|word| small.contains(word));
+            let (is_log, is_report) = (has(&LOG_MARKS), has(&FAILURES) && has(&SERVERS));
+            let hit = |Ranked { place, answer, fits }| {
+                let answer = answer.filter(|_| !is_log);
+                let fits = fits && (answer.is_some() || !is_log && !is_report);
+                Hit { problem: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
             };
             return self.index.hits(text.trim(), |_| true).into_iter().map(hit).collect();
         }

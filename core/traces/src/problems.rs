@@ -165,6 +165,10 @@ mod tests {
             ("a1 is starting a new election at term 4\nslow fdatasync", &["slow-disk"]),
             ("lost TCP streaming connection with remote peer: context canceled", &[]),
             ("stream 'a > b' is no longer falling behind", &[]),
+            ("no known peers, aborting election\nlookup s2: no such host", &["unknown-name", "no-peers"]),
+            ("lookup s2: no such host\nunknown wal version in data dir /data", &["version", "unknown-name"]),
+            ("failed to send snapshot to s2: connection refused", &["refused"]),
+            ("vault shutdown triggered\nvault is sealed", &["told-to-stop", "sealed"]),
             ("the showroom killed it", &[]),
         ] {
             let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|problem| problem.name).collect();
@@ -175,7 +179,7 @@ mod tests {
     #[test]
     fn advice_that_deletes_data_has_its_condition_and_a_warning() {
         let deletes = |problem: &&Problem| problem.advice.contains("empty data directory");
-        assert_eq!(PROBLEMS.iter().filter(deletes).count(), 4);
+        assert_eq!(PROBLEMS.iter().filter(deletes).count(), 5);
         for Problem { advice, .. } in PROBLEMS.iter().filter(deletes) {
             assert!(advice.contains("Only if") && advice.contains("This deletes its data"), "{advice}");
         }
