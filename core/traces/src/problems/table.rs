@@ -110,7 +110,7 @@ pub static PROBLEMS: [Problem; 50] = [
         advice: "One of them began a cluster of its own, or has an old data directory: find out which one. Only if you need \
             none of its data and the others have a leader: add it to their cluster with an empty data directory. This \
             deletes its data.",
-        phrases: "cluster id mismatch|cluster name*does not match|part of wrong datacenter|\
+        phrases: "cluster id mismatch|part of wrong datacenter|\
             has a conflicting datacenter",
         ..OUTSIDE
     },
@@ -166,6 +166,7 @@ pub static PROBLEMS: [Problem; 50] = [
         advice: "Compare them: the list of members, bootstrap_expect, and the flag that the line names. At most one \
             server may have bootstrap mode.",
         phrases: "member count is unequal|error validating peerurls|has a conflicting expect value|\
+            cluster name*does not match|\
             has bootstrap mode. expect disabled|are both in bootstrap mode|critical configuration value mismatch",
         ..OUTSIDE
     },
