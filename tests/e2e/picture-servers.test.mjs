@@ -79,7 +79,7 @@ test("another server is let lead from its menu", async (t) => {
 });
 
 test("in joint consensus every server says where it votes", async (t) => {
-  const page = await openPage(t, { hash: "#demo=joint-consensus&at=230ms" });
+  const page = await openPage(t, { hash: "#demo=joint-consensus&at=250ms" });
   await page.getByText("Joint consensus: a decision needs a majority of the old servers (S1, S2 and S3)").waitFor();
   for (const [server, side] of [["S1", "old \\+ new"], ["S2", "old"], ["S4", "new"]]) {
     await page.getByRole("button", { name: new RegExp(`^${server} .*, ${side} voter(,|$)`) }).waitFor();

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { arrange, arrangement, atRest, centreOf, wordsOf } from "./lib/picture.mjs";
-import { button, goTo, scenario } from "./lib/play.mjs";
+import { button, goTo, play, scenario } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -107,15 +107,15 @@ test("the page offers to draw a wall, and a line across the logs makes one", asy
 });
 
 test("a question hides the facts of the cluster that would answer it", async (t) => {
-  const page = await openPage(t, { hash: "#demo=figure-8&at=0ms", reducedMotion: "reduce" });
-  const question = page.getByRole("main").getByText("Is it committed?");
-  await page.getByRole("combobox", { name: /speed/i }).selectOption("1×");
-  while (!(await question.isVisible())) await button(page, /^(Play|Continue)$/).click({ timeout: 1_000 }).catch(() => {});
-  await atRest(page);
-  assert.deepEqual(await texts(page, ".count .standing"), []);
+  const page = await openPage(t, { hash: run(['at 115ms ask "Is x=1 committed?" Yes (No)'], "112ms") });
+  const count = page.locator(".picture .count");
+  await count.getByText("needs 3 copies").waitFor();
+  await play(page);
+  await page.getByRole("main").getByText("Is x=1 committed?").waitFor();
+  await count.waitFor({ state: "detached" });
   await page.getByRole("button", { name: "No", exact: true }).click();
   await button(page, /^Continue/).click();
-  await page.locator(".picture .count").getByText("not committed").waitFor();
+  await count.waitFor();
 });
 
 test("the parts of a figure keep their meaning, and `rows` is the whole picture", async (t) => {
