@@ -1,15 +1,14 @@
 //! A file as text inside a page. `starter.js` reads this form.
 
-use std::io::Write;
-
-use flate2::Compression;
-use flate2::write::GzEncoder;
+use libdeflater::{CompressionLvl, Compressor};
 
 /// Returns the element that holds a compressed file.
 pub fn element(name: &str, kind: &str, content: &[u8]) -> String {
-    let mut gzip = GzEncoder::new(Vec::new(), Compression::best());
-    let compressed = gzip.write_all(content).and_then(|()| gzip.finish()).expect("a vector takes all bytes");
-    let text = as_text(&compressed);
+    // The best level of this library is a twentieth smaller than that of zlib, and browsers read both.
+    let mut gzip = Compressor::new(CompressionLvl::best());
+    let mut compressed = vec![0; gzip.gzip_compress_bound(content.len())];
+    let length = gzip.gzip_compress(content, &mut compressed).expect("the bound is large enough");
+    let text = as_text(&compressed[..length]);
     format!("<script type=\"application/gzip\" data-file=\"{name}\" data-type=\"{kind}\">{text}</script>\n")
 }
 
