@@ -118,8 +118,11 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position,
     add_copies(&mut line, sheet, count.copies.old.map_or("", |_| text::NEW), count.copies.voters, colour);
     let standing = view.say(text::standing(count.standing, count.copies));
     let standing = Label::new("standing", Point::default(), standing, font, Colour::Ink);
-    let is_in_column =
-        grid.step >= 120.0 && island.foot > 40.0 && line.width.max(font.width(&standing.words)) <= grid.step;
+    // The count of a committed entry stands below the bracket, which reaches its column.
+    let is_in_column = count.standing != Standing::Committed
+        && grid.step >= 120.0
+        && island.foot > 40.0
+        && line.width.max(font.width(&standing.words)) <= grid.step;
     let (left, y) = if is_in_column {
         line.marks.push(Label { at: point(line.width / 2.0, 21.0), ..standing }.into());
         (x - line.width / 2.0, island.rows_bottom + 10.0)
@@ -155,14 +158,7 @@ pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
     };
     let Some(island) = seating.islands.iter().max_by_key(copies).filter(|island| copies(island) > 0) else { return };
     let (y, margin) = (island.rows_bottom + 5.0, (grid.step - grid.width) / 2.0);
-    let (left, mut right) = (grid.left + margin, grid.edge(last.0) - margin);
-    // A count of the last entry in its column says the same.
-    let counted = Subject::Count(Position { term: entry.term, index: last });
-    let is_counted =
-        |mark: &Mark| matches!(mark, Mark::Group(it) if it.subject == counted && (it.at.y - y).abs() < 6.0);
-    if sheet.layers[Layer::Facts as usize].iter().any(is_counted) {
-        right = grid.edge(last.0 - 1) - margin;
-    }
+    let (left, right) = (grid.left + margin, grid.edge(last.0) - margin);
     if right <= left || !sheet.is_free(Rect::new(left, y - 1.0, right - 8.0, y)) {
         return;
     }

@@ -100,7 +100,8 @@ impl Seating {
             return Curve([start, point(start.x, end.y).towards(start, 0.5), point(start.x, end.y), end]);
         }
         let start = match is_above {
-            true => point(card.left + 16.0, card.bottom),
+            // The curves of cards above each other start apart.
+            true => point((card.left + 2.0 + 2.0 * card.top).min(card.right - 16.0), card.bottom),
             false => point(card.right, card.centre().y),
         };
         if self.ring > 0.5 && seat.side < 0.0 && !is_above {

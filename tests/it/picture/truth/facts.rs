@@ -157,15 +157,10 @@ fn check_bracket(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler, group:
         findings.see("a bracket under different logs");
     }
     let last = last.min(columns.first + columns.count - 1);
-    // A count that says "committed" can stand in place of its last column.
-    let has_count = case.groups.iter().any(|(group, _)| {
-        matches!(group.subject, Subject::Count(at) if at.index.0 == last)
-            && reading::text(group, "standing") == Some("committed")
-    });
     let ends_after = |last: u64| match last >= columns.first {
         true => ruler.index_at(right).is_none_or(|index| index.floor() == last as f64),
         false => ruler.folded_edge(last).is_none_or(|edge| (edge - right).abs() < 6.0),
     };
-    let is_right = ends_after(last) || has_count && ends_after(last - 1);
+    let is_right = ends_after(last);
     findings.check("the bracket ends with the committed entries", is_right, &(last, ruler.index_at(right)));
 }
