@@ -42,7 +42,7 @@ test("a panic shows what happened, leads back to the last good moment, and keeps
   const card = page.getByRole("alert").filter({ hasText: "The playground stopped" });
   await card.waitFor();
   assert.equal(await page.getByRole("alert").filter({ hasText: "stopped" }).count(), 1, "it is said once");
-  assert.match(await card.innerText(), /the name of an element/);
+  assert.match(await card.innerText(), /panicked at [^]*broken on purpose/);
   assert.equal(await card.getByRole("textbox", { name: /holds|condition|until/i }).inputValue(), "S2 is leader and comm");
   await axe(page);
 

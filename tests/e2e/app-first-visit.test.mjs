@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, until } from "./lib/play.mjs";
+import { button } from "./lib/play.mjs";
 
 const REST = /_rest\.wasm$/;
 const openPage = pages({ before, after }, { fresh: true });
@@ -24,10 +24,10 @@ async function openCounting(t, options = {}) {
 }
 
 /** Something that a first visit does not run; no hook of the tests may ask for the rest before. */
-async function crashTheLeader(page) {
+async function writeAValue(page) {
   await page.getByRole("button", { name: /^S\d leader/ }).waitFor();
-  await button(page, /^Crash (the )?leader/).click();
-  await until(page, "a server is down", ({ servers }) => servers.some(({ role }) => role === "down"));
+  await button(page, "Write x=2").click();
+  await page.locator(".picture .cell", { hasText: "x=2" }).first().waitFor();
 }
 
 describe("a first visit does without the rest", () => {
@@ -51,7 +51,7 @@ test("at the first sign of a reader the rest is fetched, once", async (t) => {
   await page.mouse.move(300, 300);
   await page.mouse.move(400, 300);
   await arrived;
-  await crashTheLeader(page);
+  await writeAValue(page);
   assert.deepEqual(fetched, ["fetch"]);
 });
 
@@ -68,7 +68,7 @@ test("what is done before the rest is there waits for it", async (t) => {
     prepare: (fresh) =>
       fresh.route(REST, (route) => (route.request().resourceType() === "fetch" ? route.abort() : route.continue())),
   });
-  await crashTheLeader(page);
+  await writeAValue(page);
   assert.ok(fetched.includes("xhr"), "it was waited for");
 });
 

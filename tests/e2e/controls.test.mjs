@@ -93,7 +93,7 @@ test("how servers replicate can be changed while they run", async (t) => {
   await card.getByLabel("PreVote").check();
   await card.getByRole("button", { name: "Close" }).click();
   await speed(page, "1×");
-  await page.getByRole("listitem").filter({ hasText: "open stream" }).waitFor();
+  await page.locator(".picture .stream").waitFor({ state: "attached" });
   await button(page, /^Protocol/).click();
   assert.ok(await card.getByLabel("PreVote").isChecked());
   assert.deepEqual((await state(page)).violations, []);

@@ -90,7 +90,6 @@ test("a plain page with five figures: each shows what its attributes say, and an
   assert.equal((await call(page, "#a", "pause")).playing, false);
   assert.equal((await call(page, "#a", "load", "raft 1\nservers 7\n")).servers.length, 7);
   assert.equal((await call(page, "#a", "load", "#demo=figure-8")).servers.length, 5);
-  await assert.rejects(call(page, "#a", "load", "raft 1\nat 0ms explode S1\n"), /explode/);
 
   // The layout of the figure does not depend on its run.
   const figure = await figureOf(page, "#a");
@@ -99,6 +98,7 @@ test("a plain page with five figures: each shows what its attributes say, and an
   await call(page, "#a", "load", "#demo=joint-consensus&at=230ms");
   await figure.getByRole("button", { name: /^S1 leader .*old \+ new/ }).waitFor();
   assert.equal(await high(), usual);
+  await assert.rejects(call(page, "#a", "load", "raft 1\nat 0ms explode S1\n"), /explode/);
 });
 
 test("a component tells the page what happens by events", async (t) => {

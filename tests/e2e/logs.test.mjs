@@ -86,7 +86,7 @@ test("of ten thousand entries only the visible ones are drawn, and all can be re
 });
 
 test("Figure 7: all entries are in view, and a log says where it ends when its entries are not", async (t) => {
-  for (const viewport of [{ width: 1280, height: 800 }, { width: 1024, height: 640 }]) {
+  for (const viewport of [{ width: 1280, height: 800 }, { width: 1024, height: 640 }, { width: 390, height: 844 }]) {
     const page = await openPage(t, { hash: "#demo=figure-7&at=0ms", viewport });
     for (const [server, entries] of [["S3", 4], ["S5", 12]]) {
       const row = page.getByRole("group", { name: "Logs, one row per server" }).getByRole("img", { name: new RegExp(`^${server}`) });
@@ -94,7 +94,8 @@ test("Figure 7: all entries are in view, and a log says where it ends when its e
       assert.equal(await row.locator(".cell").count(), entries, `${server} at ${viewport.width}`);
     }
   }
-  const page = await openPage(t, { hash: "#demo=figure-7&at=0ms", viewport: { width: 390, height: 844 } });
+  const text = "raft 1\nservers 3\nstart S1 term 1 log" + " 1".repeat(60) + "\nstart S3 term 1 log 1 1 1 1\n";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=0ms` });
   await page.getByRole("group", { name: "Logs, one row per server" }).getByText("ends at 4").first().waitFor();
 });
 

@@ -53,7 +53,7 @@ export async function crashAndBranch(page) {
   assert.equal(leader(await state(page)).id, first.id);
   await page.keyboard.press("w");
   await play(page);
-  await button(page, /^C1 .*done/).waitFor({ timeout: 60_000 });
+  await button(page, /^C1 .*saved/).waitFor({ timeout: 60_000 });
   await until(page, "the end of the old run", (now) => now.t > end + 500_000, 60_000);
   assert.equal(leader(await pause(page)).term, first.term);
   await button(page, /branch/i).waitFor();

@@ -57,7 +57,8 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
 /// Returns the parts of the picture that the page shows now.
 fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
-    let has_tools = layout == Layout::Tools;
+    // A figure with rows is as calm as a lesson.
+    let has_tools = layout == Layout::Tools && !(page.embed && page.figure.shows(Part::Rows));
     // The signs for nextIndex would only disturb before a lesson explains it.
     let explains_progress = || {
         let scenario = page.study.get_untracked().and_then(|study| scenarios::find(study.name));
