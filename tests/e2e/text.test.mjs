@@ -87,7 +87,9 @@ test("from right to left, in a language that is made up: all texts pass the tabl
       const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
       while (walk.nextNode()) {
         const { parentElement, data } = walk.currentNode;
-        if (/[A-Za-z]/.test(data) && !data.includes("⟦") && !parentElement.closest("[lang]:not(html), textarea")) found.push(data);
+        // A sentence is in pieces at the things that it names, and names are the same in each language.
+        const isPlain = !(parentElement.closest(".sentence")?.textContent ?? data).includes("⟦") && !/^[SC]\d+$/.test(data);
+        if (/[A-Za-z]/.test(data) && isPlain && !parentElement.closest("[lang]:not(html), textarea")) found.push(data);
       }
       return found;
     });

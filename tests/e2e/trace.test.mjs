@@ -183,7 +183,7 @@ test("the recorded run of a program opens like any other run", async (t) => {
   const roles = async () => (await state(page)).servers.map((server) => server.role);
   assert.deepEqual(await roles(), ["leader", "leader"]);
   await page.getByText("S2: S2 waits").waitFor();
-  await page.getByRole("region", { name: "Logs", exact: true }).waitFor();
+  await page.getByRole("group", { name: "Logs, one row per server" }).waitFor();
 
   // The past is there. For another future, the page needs the program.
   await command(page, "seek", { t: 10_000 });

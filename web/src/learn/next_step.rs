@@ -47,13 +47,16 @@ pub struct Hint {
     pub deed: Deed,
     /// False while the deed is impossible, or would cut short what the reader is watching.
     pub is_due: bool,
+    /// True if nothing is wrong or under way. Only then can the sentence depend on what the reader has tried.
+    pub is_quiet: bool,
 }
 
 /// Returns the hint for a moment.
 pub fn hint(world: &World, tried: Tried) -> Hint {
     let cluster = Cluster::of(world);
     let deed = cluster.next_deed(tried);
-    let (now, wait) = (|deed, says| Hint { says, deed, is_due: true }, |says| Hint { says, deed, is_due: false });
+    let now = |deed, says| Hint { says, deed, is_due: true, is_quiet: false };
+    let wait = |says| Hint { is_due: false, ..now(deed, says) };
     if !cluster.is_majority(|id| cluster.is_up(id)) {
         let voters = cluster.members.all_voters();
         let up = voters.iter().filter(|id| cluster.is_up(**id)).count();
@@ -82,14 +85,16 @@ pub fn hint(world: &World, tried: Tried) -> Hint {
     if let Some(says) = cluster.open_write(leader) {
         return wait(says);
     }
+    let is_quiet = cluster.down.is_none() && !cluster.has_cuts;
     // Until a new leader has committed an entry of its term, its value can be older than the latest committed one.
     let (log, term) = (leader.log(), leader.term());
     if deed != Deed::Wall && log.last().term == term && log.term(leader.commit()) != Some(term) {
         let says = text!("{leader} has won the election of term {term}.", leader = leader.id, term);
         // The reader first sees that the value has survived the crash.
-        return Hint { says, deed, is_due: !matches!(deed, Deed::Restart(_)) };
+        return Hint { says, deed, is_due: !matches!(deed, Deed::Restart(_)), is_quiet };
     }
-    now(deed, cluster.calm(leader, deed))
+    let subject = cluster.down.filter(|_| !cluster.has_cuts).map_or(deed, Deed::Restart);
+    Hint { is_quiet, ..now(deed, cluster.calm(leader, subject)) }
 }
 
 /// The facts of a moment that several sentences need.

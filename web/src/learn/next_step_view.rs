@@ -9,7 +9,8 @@ use super::{course_view, library_text};
 use crate::dom::element::El;
 use crate::dom::signal::Memo;
 use crate::state::app_state::{Dialog, Page};
-use crate::state::sentence::pointing_while;
+use crate::state::layout::Layout;
+use crate::state::sentence::pointing_modestly;
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -39,9 +40,14 @@ pub fn Sentence(page: Page, hint: Memo<Hint>) -> impl IntoView {
     // The cards of a lens, a violation and an exercise take the place of this sentence.
     let is_shown = move || {
         let is_exercise = page.watch(|playback| !playback.scenario().goals.is_empty());
-        !is_exercise && page.lens.with(Option::is_none) && page.cluster.with(|cluster| cluster.broken.is_empty())
+        // With all tools, a cluster in which nothing happens would be pale for good.
+        let is_idle = page.layout.get() == Layout::Tools && hint.with(|hint| hint.is_quiet);
+        !is_exercise
+            && !is_idle
+            && page.lens.with(Option::is_none)
+            && page.cluster.with(|cluster| cluster.broken.is_empty())
     };
-    let says = pointing_while(page, is_shown, move || hint.with(|hint| hint.says.clone()));
+    let says = pointing_modestly(page, is_shown, move || hint.with(|hint| hint.says.clone()));
     view! { <p class="says">{says.view()}</p> }
 }
 

@@ -30,6 +30,20 @@ pub fn pointing_while<T: Say>(page: Page, leads: impl Fn() -> bool + 'static, te
     sentence(page, said)
 }
 
+/// Returns the same for a sentence that leads only if no other one does.
+pub fn pointing_modestly<T: Say>(page: Page, leads: impl Fn() -> bool + 'static, text: impl Fn() -> T + 'static) -> El {
+    let said = Memo::new(move || text().said());
+    lead_as(page, Memo::new(leads), said, Rank::Last);
+    sentence(page, said)
+}
+
+/// The place of a sentence that begins to lead, among those that lead already.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rank {
+    First,
+    Last,
+}
+
 /// Returns a sentence whose words look like their things, and which leaves the picture as it is.
 pub fn with_words<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
     sentence(page, Memo::new(move || text().said()))
@@ -41,15 +55,19 @@ fn sentence(page: Page, said: Memo<String>) -> El {
 
 /// Lets a text lead the picture while a condition holds.
 pub fn lead_while(page: Page, leads: Memo<bool>, said: Memo<String>) {
+    lead_as(page, leads, said, Rank::First);
+}
+
+fn lead_as(page: Page, leads: Memo<bool>, said: Memo<String>, rank: Rank) {
     react(Box::new(move || {
         if leads.get() {
-            lead(page, said);
+            lead(page, said, rank);
         }
     }));
 }
 
 /// Keeps the things of a sentence in the page's list while the current owner exists.
-fn lead(page: Page, said: Memo<String>) {
+fn lead(page: Page, said: Memo<String>, rank: Rank) {
     static NUMBER: AtomicU32 = AtomicU32::new(0);
     let number = NUMBER.fetch_add(1, Ordering::Relaxed);
     react(Box::new(move || {
@@ -64,7 +82,7 @@ fn lead(page: Page, said: Memo<String>) {
         }
         page.sentences.update(|all| match all.iter_mut().find(|(other, _)| *other == number) {
             Some((_, known)) => *known = named,
-            None => all.push((number, named)),
+            None => all.insert(if rank == Rank::First { all.len() } else { 0 }, (number, named)),
         });
     }));
     on_cleanup(move || page.sentences.update(|all| all.retain(|(other, _)| *other != number)));

@@ -58,6 +58,7 @@ pub fn paint(painter: &mut Painter, playback: &Playback, span: Time, aloud: bool
             painter.say("scrub-open-name", leader_name(interval, wide));
         }
         None => {
+            painter.write("scrub-leader", "class", String::new());
             painter.write("scrub-open", "width", "0".to_owned());
             painter.say("scrub-open-name", String::new());
         }

@@ -67,7 +67,7 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
         let (mut deeds, mut said, mut waited) = (Vec::new(), String::new(), 0);
         while deeds.last() != Some(&Deed::Course) {
             assert!(playback.now() < Time::seconds(20), "{deeds:?}: {said}");
-            let Hint { says, deed, is_due } = hint(playback.world(), tried);
+            let Hint { says, deed, is_due, .. } = hint(playback.world(), tried);
             check_truth(&says, playback.world());
             said.push_str(&says);
             waited = if is_due { waited + 1 } else { 0 };
