@@ -131,13 +131,13 @@ fn texts(picture: &str, percent: Option<u64>) -> Vec<&str> {
         let Some((percent, name)) = percent.zip(between(tag, "class=\"s\" style=\"animation-name:", "\"")) else {
             return !tag.contains(" opacity=\"0\"");
         };
-        let keyframes = between(picture, &format!("@keyframes {name}{{"), "}}").expect("its keyframes").split('}');
+        let mut keyframes = between(picture, &format!("@keyframes {name}{{"), "}}").expect("its keyframes").split('}');
         let has_passed = |keyframe: &&str| {
             let time = keyframe.split('%').next().expect("a time");
             let whole: u64 = time.split('.').next().and_then(|whole| whole.parse().ok()).expect("a number");
             whole + u64::from(time.contains('.')) <= percent
         };
-        keyframes.filter(has_passed).last().expect("one at the start").ends_with('1')
+        keyframes.rfind(has_passed).expect("one at the start").ends_with('1')
     };
     let (mut around, mut texts) = (vec![], vec![]);
     for (tag, text) in picture.split('<').filter_map(|piece| piece.split_once('>')) {
