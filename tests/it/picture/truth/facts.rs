@@ -157,10 +157,9 @@ fn check_bracket(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler, group:
         findings.see("a bracket under different logs");
     }
     let last = last.min(columns.first + columns.count - 1);
-    let ends_after = |last: u64| match last >= columns.first {
+    let is_right = match last >= columns.first {
         true => ruler.index_at(right).is_none_or(|index| index.floor() == last as f64),
-        false => ruler.folded_edge(last).is_none_or(|edge| (edge - right).abs() < 6.0),
+        false => ruler.folded_edge(last).is_none_or(|(least, most)| (least - 6.0..most + 6.0).contains(&right)),
     };
-    let is_right = ends_after(last);
     findings.check("the bracket ends with the committed entries", is_right, &(last, ruler.index_at(right)));
 }

@@ -15,8 +15,8 @@ pub struct Ruler {
     columns: Vec<(f64, f64)>,
     /// The left edge of the logs.
     left: f64,
-    /// The width of one folded index, if a stripe shows it.
-    folded: Option<f64>,
+    /// The least and the greatest width of one folded index that fit the stripes, which end at whole pixels.
+    folded: Option<(f64, f64)>,
 }
 
 impl Ruler {
@@ -26,9 +26,18 @@ impl Ruler {
         Some(first.0 + (x - first.1) * (other.0 - first.0) / (other.1 - first.1))
     }
 
-    /// Returns the right edge of a folded index.
-    pub fn folded_edge(&self, index: u64) -> Option<f64> {
-        Some(self.left + self.folded? * index as f64)
+    /// Returns the least and the greatest right edge of a folded index.
+    pub fn folded_edge(&self, index: u64) -> Option<(f64, f64)> {
+        let (least, most) = self.folded?;
+        Some((self.left + least * index as f64, self.left + most * index as f64))
+    }
+
+    /// Takes the right edge of a folded index. Returns false if no scale fits it and the earlier ones.
+    fn fits_folded(&mut self, index: u64, right: f64) -> bool {
+        let (least, most) = self.folded.get_or_insert((0.0, f64::MAX));
+        *least = least.max((right - self.left - 0.01) / index as f64);
+        *most = most.min((right - self.left + 1.0) / index as f64);
+        least < most
     }
 }
 
@@ -102,36 +111,38 @@ fn check_cells(findings: &mut Findings, case: &Case<'_>, server: &Server, cells:
 fn check_fold(findings: &mut Findings, case: &Case<'_>, server: &Server, fold: &Group, ruler: &mut Ruler) {
     let (log, first) = (server.log(), case.drawn.columns.first);
     let (base, end) = (log.base().index.0, log.last_index().0.min(first - 1));
-    findings.check("a row has the snapshot of its log", subgroups(fold).count() == usize::from(base > 0), &server.id);
-    for words in subgroups(fold).flat_map(|snapshot| reading::texts(snapshot, "")) {
+    let (shapes, terms) = match subgroups(fold).collect::<Vec<_>>()[..] {
+        [shapes, terms] => (shapes, &terms.marks[..]),
+        _ => (fold, &[][..]),
+    };
+    findings.check("a row has the snapshot of its log", subgroups(shapes).count() == usize::from(base > 0), &server.id);
+    for words in subgroups(shapes).flat_map(|snapshot| reading::texts(snapshot, "")) {
         findings.see("a snapshot");
         findings.check("a snapshot says its end", words == "snapshot" || words == format!("snapshot 1–{base}"), &words);
     }
-    let (mut after, mut term) = (base, None);
-    for mark in &fold.marks {
-        match mark {
-            Mark::Shape(stripe) => {
-                // A grey stripe stands for several terms.
-                let (shown, colour) = look(stripe);
-                term = log.term(Index(after + 1)).filter(|_| colour != 0);
-                let is_in = |n: &u64| state(server, *n) == shown && (colour == 0 || log.term(Index(*n)) == term);
-                let last = after + (after + 1..=end).take_while(is_in).count() as u64;
-                let is_right = last > after && term.is_none_or(|term| hue(term) == colour);
-                findings.see("a stripe");
-                findings.check("a stripe has the state and term of its entries", is_right, &(server.id, after, stripe));
-                let area = reading::area(stripe).grown(0.75);
-                if area.width() > 2.01 && is_right {
-                    ruler.folded.get_or_insert((area.right + 1.0 - ruler.left) / last as f64);
-                    let is_in_scale = (ruler.folded_edge(last).unwrap() - area.right - 1.0).abs() < 0.01;
-                    findings.check("all stripes have one scale", is_in_scale, &(server.id, after, last));
-                }
-                after = last;
-            }
-            Mark::Label(label) => {
-                findings.check("a stripe says its term", term.is_some_and(|it| is_term(&label.words, it)), label);
-            }
-            _ => {}
+    let (mut after, mut stripes) = (base, Vec::new());
+    for mark in &shapes.marks {
+        let Mark::Shape(stripe) = mark else { continue };
+        // A grey stripe stands for several terms.
+        let (shown, colour) = look(stripe);
+        let term = log.term(Index(after + 1)).filter(|_| colour != 0);
+        let is_in = |n: &u64| state(server, *n) == shown && (colour == 0 || log.term(Index(*n)) == term);
+        let last = after + (after + 1..=end).take_while(is_in).count() as u64;
+        let is_right = last > after && term.is_none_or(|term| hue(term) == colour);
+        findings.see("a stripe");
+        findings.check("a stripe has the state and term of its entries", is_right, &(server.id, after, stripe));
+        let area = reading::area(stripe).grown(0.75);
+        if area.width() > 2.01 && is_right {
+            let is_in_scale = ruler.fits_folded(last, area.right + 1.0);
+            findings.check("all stripes have one scale", is_in_scale, &(server.id, after, last));
         }
+        stripes.push((area, term));
+        after = last;
+    }
+    for mark in terms {
+        let Mark::Label(label) = mark else { panic!("{mark:?} is no term") };
+        let term = stripes.iter().rfind(|(area, _)| (area.left..area.right).contains(&label.at.x)).and_then(|it| it.1);
+        findings.check("a stripe says its term", term.is_some_and(|it| is_term(&label.words, it)), label);
     }
     findings.check("the stripes reach the columns", after >= end, &(server.id, after, end));
 }
