@@ -31,18 +31,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_menu_is_beside_its_server_and_covers_none() {
+    fn a_menu_covers_no_server_and_is_beside_its_own_wherever_there_is_room() {
         let mut moment = Moment::default();
         moment.servers = (1..=5).map(|n| ServerState::new(ServerId(n))).collect();
-        // Rows have room beside each server. A ring can be so small that only the room under the picture is free.
-        for (arrangement, farthest) in [(Arrangement::Ring, 110.0), (Arrangement::Rows, 24.0)] {
+        let menu_at = |corner: Point| Rect::new(0.0, 0.0, 240.0, 200.0).moved(corner);
+        for arrangement in [Arrangement::Ring, Arrangement::Rows] {
             let seating = Seating::of(&moment, &View::new(820.0, 440.0, arrangement));
+            let is_free = |menu: Rect| seating.servers.iter().all(|other| !seating.body(other).overlaps(menu));
             for seat in &seating.servers {
-                let corner =
-                    nearest_free(&seating, seating.body(seat), Rect::new(0.0, 0.0, 820.0, 640.0), 240.0, 200.0);
-                let menu = Rect::new(0.0, 0.0, 240.0, 200.0).moved(corner);
-                assert!(seating.servers.iter().all(|other| !seating.body(other).overlaps(menu)), "{menu:?}");
-                assert!(menu.grown(farthest).overlaps(seating.body(seat)), "{menu:?} is far from {seat:?}");
+                let (body, room) = (seating.body(seat), Rect::new(0.0, 0.0, 820.0, 640.0));
+                let menu = menu_at(nearest_free(&seating, body, room, 240.0, 200.0));
+                assert!(is_free(menu), "{menu:?}");
+                let is_beside = |menu: Rect| menu.grown(24.0).overlaps(body);
+                // Rows have room beside each server. In a small ring, its neighbours can stand in the way.
+                let corners = (4..570).flat_map(|x| (4..430).map(move |y| point(f64::from(x), f64::from(y))));
+                let has_room = arrangement == Arrangement::Rows
+                    || corners.map(menu_at).any(|other| is_beside(other) && is_free(other.grown(14.0)));
+                assert!(is_beside(menu) || !has_room, "{menu:?} is far from {seat:?}");
             }
         }
     }
