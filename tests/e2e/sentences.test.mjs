@@ -104,7 +104,10 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
 
     test("the selected line of the story, and the answer of Why?", async (t) => {
       const page = await openPage(t, { query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
-      await points(page, page.locator(".says"), ["S1"]);
+      // With all tools, nothing is pale in a quiet cluster.
+      const all = ["S1", "S2", "S3", "S4", "S5"];
+      await page.locator(".says .word-server", { hasText: "S1" }).waitFor();
+      await lights(page, all);
       const line = page.locator(".story .line", { hasText: /^350\.0/ });
       await line.locator("time").click();
       await page.mouse.move(3, 3);
@@ -113,7 +116,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       assert.equal(await page.locator(".story .sentence").count(), 1);
       await page.keyboard.press("Escape");
       await command(page, "seek", { t: 600_000 });
-      await lights(page, ["S1"]);
+      await lights(page, all);
       assert.equal(await page.locator(".story .sentence").count(), 0);
       await page.keyboard.press("2");
       await page.keyboard.press("/");
