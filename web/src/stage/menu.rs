@@ -14,7 +14,7 @@ use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Set, Who};
 
 use super::{menu_place, text};
 use crate::dom::browser;
-use crate::dom::element::{El, html};
+use crate::dom::element::{El, html, react};
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{Memo, RwSignal};
 use crate::dom::widgets::close_button;
@@ -62,7 +62,12 @@ pub fn menu(page: Page) -> Option<El> {
         .follow("aria-label", move || raft_sim_scenario::text!("Actions for {title}", title = title.get()))
         .on("keydown", move |event| menu_key(page, &event));
     let element: HtmlElement = menu.as_node();
-    watch_size(&menu.as_node(), move |width, height| {
+    let size = RwSignal::new(None);
+    watch_size(&menu.as_node(), move |width, height| size.set(Some((width, height))));
+    react(Box::new(move || {
+        // A wall or a new server moves the servers while the menu is open.
+        page.seats.track();
+        let Some((width, height)) = size.get() else { return };
         let frame = element.parent_element().and_then(|parent| parent.first_element_child());
         let scrolled = frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
         if let Some(target) = page.whereabouts(chosen) {
@@ -74,7 +79,7 @@ pub fn menu(page: Page) -> Option<El> {
             };
             corner.set(page.with(free).plus(0.0, -scrolled));
         }
-    });
+    }));
     Some(menu.child(html("h3").say(move || title.get())).slot(items).child(close))
 }
 

@@ -45,6 +45,11 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     }
     let columns = if logs.is_visible() { logs.picture.columns } else { stage.picture.columns };
     page.columns.set_if_new(columns);
+    if page.menu.get_untracked() {
+        let seating = &stage.picture.seating;
+        let resting = seating.servers.iter().filter(|_| !stage.is_sliding());
+        page.seats.set_if_new(resting.map(|seat| seating.body(seat)).collect());
+    }
     page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &stage.picture) });
     if stage.is_visible() && (anew || pass.has_servers) {
         names::name_controls(&mut model.painter, &moment, &stage.picture);

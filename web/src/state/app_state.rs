@@ -256,6 +256,8 @@ pub struct Page {
     pub cluster: RwSignal<ClusterState>,
     /// The indexes that the logs show.
     pub columns: RwSignal<Columns>,
+    /// The places of the servers while a menu is open; none while they slide.
+    pub seats: RwSignal<Vec<Rect>>,
     /// The servers and clients of the run. They change only with another run.
     pub roster: RwSignal<Roster>,
     /// The arrangement that the reader has chosen for the layout with all tools.
@@ -348,6 +350,7 @@ impl Page {
             roster: RwSignal::default(),
             chosen_arrangement: RwSignal::new(kept_arrangement()),
             sentences: RwSignal::default(),
+            seats: RwSignal::default(),
             is_drawing: RwSignal::new(false),
             logs_from: RwSignal::new(None),
             playing: RwSignal::new(false),
