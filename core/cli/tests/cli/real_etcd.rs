@@ -17,6 +17,8 @@ use super::raftlab_in;
 /// The error that an exact time may have.
 const TOLERANCE: Duration = Duration::from_millis(200);
 
+const NO_REASON: &str = "no reason in the log";
+
 struct Cluster {
     folder: PathBuf,
     options: &'static [&'static str],
@@ -116,6 +118,12 @@ impl Cluster {
         let hung = self.outage("it hung or was slow", &mut all, |leader| self.signal(leader, Signal::STOP));
         sleep(Duration::from_secs(1));
         self.signal(hung, Signal::CONT);
+        self.settle();
+        // A leader that hears of its successor before its next heartbeat writes no line about the delay.
+        let log = fs::read_to_string(self.folder.join(format!("m{hung}.log"))).expect("a log");
+        if !log.contains("failed to send out heartbeat on time") {
+            all.last_mut().expect("this outage").reason = NO_REASON;
+        }
         let ids = [0, 1, 2].map(|server| wait_for(|| self.status(server))[0]);
         self.outage("transfer", &mut all, |leader| {
             self.post(leader, "transfer-leadership", &format!("{{\"targetID\":\"{}\"}}", ids[(leader + 1) % 3]))
@@ -180,6 +188,8 @@ fn trace_names_each_cause_with_the_exact_time_or_a_lower_limit() {
     for (outage, certainty, time) in Cluster::new("etcd-json", &["--logger", "zap"]).traced() {
         if outage.reason == "it hung or was slow" {
             assert!(certainty == "atLeast" && time <= outage.measured && time > outage.measured / 2, "{outage:?}");
+        } else if outage.reason == NO_REASON {
+            assert!(certainty != "exact" && time <= outage.measured, "{outage:?}");
         } else {
             assert!(certainty == "exact" && time.abs_diff(outage.measured) < TOLERANCE, "{outage:?}");
         }
