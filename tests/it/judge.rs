@@ -151,7 +151,7 @@ fn false_in_answer(answer: &Answer, moment: &Moment, history: &History, records:
     answers::omitted_link(question, &moment.after, &told).map(|_| "a cut link is left out".into())
 }
 
-/// What the judge has found in its runs.
+/// The findings of the judge in its runs.
 #[derive(Default)]
 struct Judge {
     /// For each kind of false sentence, its number and the first one with its run.

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 struct Findings {
     /// The run, time and view of the present picture.
     place: String,
-    /// How often each claim was checked, and each kind of thing was seen.
+    /// The number of checks of each claim, and of sightings of each kind of thing.
     seen: BTreeMap<String, usize>,
     /// For each claim that failed: how often, and the first case.
     faults: BTreeMap<&'static str, (usize, String)>,

@@ -17,11 +17,11 @@ const LONGEST: usize = 4_000;
 pub struct Problem {
     /// Its name in JSON.
     pub name: &'static str,
-    /// What its lines say, as a clause.
+    /// The meaning of its lines, as a clause.
     pub means: &'static str,
     /// The name of the answer in the library that says more, if there is one.
     pub answer: Option<&'static str>,
-    /// What to do. It is empty if the answer says this.
+    /// The advice. It is empty if the answer says this.
     advice: &'static str,
     pub(crate) kind: Kind,
     pub(crate) sign: Sign,
@@ -29,7 +29,7 @@ pub struct Problem {
     phrases: &'static str,
 }
 
-/// How much a line explains.
+/// The weight of a line as an explanation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Kind {
     /// It names a cause outside Raft.
@@ -42,7 +42,7 @@ pub(crate) enum Kind {
     Harmless,
 }
 
-/// What a line says about the end of a leadership.
+/// The evidence of a line about the end of a leadership.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Sign {
     /// Its writer stops.

@@ -1,4 +1,4 @@
-//! What the judge knows: the world before and after an event, and what it has seen in earlier worlds. It reads no
+//! The judge's facts: the world before and after an event, and what it has seen in earlier worlds. It reads no
 //! records and no notes.
 
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ pub struct Moment {
     pub gone: Option<Flight>,
 }
 
-/// What happened up to a moment, inclusive.
+/// The history up to a moment, inclusive.
 #[derive(Default)]
 pub struct History {
     pub leaders: BTreeSet<(Term, ServerId)>,

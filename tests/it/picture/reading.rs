@@ -1,4 +1,4 @@
-//! What a reader sees in the marks of a picture.
+//! The marks of a picture, as a reader sees them.
 
 use raft_sim_picture::Picture;
 use raft_sim_picture::geometry::{Point, Rect, point};

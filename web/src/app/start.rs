@@ -22,7 +22,7 @@ pub fn start(page: Page, app: El) -> El {
         .child(El::of(view! { <WaysOn page /> }))
 }
 
-/// What Raft is for.
+/// The purpose of Raft.
 #[component]
 fn Purpose() -> impl IntoView {
     view! {

@@ -1,10 +1,10 @@
 //! The texts of the header, the calm start and presentation mode.
 
-/// What Raft is for.
+/// The purpose of Raft.
 pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
-/// What the picture shows of this.
+/// This purpose in the terms of the picture.
 pub const AGREE: &str = "Five servers agree on the value of x.";
-/// What the reader can try out.
+/// The claim that the reader can try out.
 pub const SURVIVE: &str = "Any two may crash, and x is safe.";
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";

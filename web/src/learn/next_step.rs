@@ -19,7 +19,7 @@ use crate::text::common;
 /// The number of entries at the end of a log in which the write of a client is looked for.
 const LATEST_ENTRIES: usize = 64;
 
-/// What the button under the sentence does.
+/// The action of the button under the sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Deed {
     /// Write a value.

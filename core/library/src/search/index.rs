@@ -129,7 +129,7 @@ struct Query {
     asks: u32,
 }
 
-/// What the lines of a scenario or of an answer have in common with a question.
+/// The match between a question and the lines of a scenario or of an answer.
 #[derive(Clone)]
 struct Overlap {
     /// For each word of the question, the highest weight of a line that has it.

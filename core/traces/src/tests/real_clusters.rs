@@ -1,4 +1,4 @@
-//! What the logs of a real cluster show: known problems, why a leader was lost, and for how long there was none.
+//! The logs of real clusters: known problems, why a leader was lost, and for how long there was none.
 
 use raft_sim_scenario::format as text_of;
 
