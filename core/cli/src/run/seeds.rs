@@ -44,11 +44,12 @@ impl Run {
         let until = loaded.time(self.until);
         let plan = Plan::new(loaded.parsed, self.from.unwrap_or_default(), until);
         let most = usize::try_from(end - start).unwrap_or(usize::MAX).max(1);
-        let run = |plan: &Plan| sample(plan, seeds.clone(), threads(self.jobs).min(most));
+        let threads = threads(self.jobs).min(most);
         if self.protocols {
+            let run = |plan: &Plan| sample(|seed| plan.sample_with_next_commit(seed), seeds.clone(), threads);
             return super::protocols::compare(&plan, run, self.json, out);
         }
-        let samples = run(&plan);
+        let samples = sample(|seed| plan.sample(seed), seeds, threads);
         let summary = plan.summary(&samples);
         note_what_is_missing(&plan, &samples, until);
         if self.csv {
@@ -63,7 +64,7 @@ impl Run {
 }
 
 /// Runs all seeds. Returns the runs in ascending order of their seeds.
-fn sample(plan: &Plan, seeds: Range<u64>, threads: usize) -> Vec<Sample> {
+fn sample<T: Send>(run: impl Fn(u64) -> T + Sync, seeds: Range<u64>, threads: usize) -> Vec<T> {
     let next = AtomicU64::new(seeds.start);
     let (found, shown) = (Mutex::new(Vec::new()), stderr().is_terminal());
     let work = || {
@@ -73,9 +74,9 @@ fn sample(plan: &Plan, seeds: Range<u64>, threads: usize) -> Vec<Sample> {
             if !seeds.contains(&seed) {
                 break;
             }
-            let run = plan.sample(seed);
+            let run = run(seed);
             let mut found = found.lock().unwrap_or_else(PoisonError::into_inner);
-            found.push(run);
+            found.push((seed, run));
             if shown && told.elapsed() > PAUSE {
                 told = Instant::now();
                 let _ = write!(stderr(), "\r{} of {} runs", found.len(), seeds.end - seeds.start);
@@ -88,8 +89,8 @@ fn sample(plan: &Plan, seeds: Range<u64>, threads: usize) -> Vec<Sample> {
         let _ = write!(stderr(), "\r\x1b[K");
     }
     let mut found = found.into_inner().unwrap_or_else(PoisonError::into_inner);
-    found.sort_by_key(|run: &Sample| run.seed);
-    found
+    found.sort_by_key(|(seed, _)| *seed);
+    found.into_iter().map(|(_, run)| run).collect()
 }
 
 /// Explains numbers that the user may not expect.

@@ -130,3 +130,32 @@ fn the_metrics_of_one_run_are_available_as_csv() {
         assert!(table.contains(&format!("\n{row},{value}\n")), "{row}: {value}");
     }
 }
+
+#[test]
+fn the_figures_of_the_paper_run_to_their_end_with_both_protocols() {
+    for figure in ["#demo=figure-6", "#demo=figure-7", "#demo=figure-8"] {
+        let answer = raftlab(&["run", "--seeds", "0..3", "--protocols", figure], "");
+        assert!(answer.code == 0 && !answer.out.contains("not done"), "{figure}: {}", answer.out);
+        assert!(answer.err.contains("with Multi-Paxos, some steps") && !answer.err.contains("with Raft"), "{figure}");
+    }
+}
+
+#[test]
+fn a_step_that_the_original_run_cannot_do_stays_a_problem() {
+    let answer = seeds("0..2", &["--protocols"], "raft 1\nwhen S1 term = 900 within 1s");
+    assert_eq!((answer.code, answer.out.matches("The step is not done").count()), (1, 2), "{}", answer.out);
+}
+
+#[test]
+fn the_next_commit_comes_one_round_trip_after_the_election() {
+    let steps = "raft 1\nset latency 10ms\nat 10ms timeout S1\nat 100ms crash S1\nat 140ms timeout S2\nat 200ms";
+    let both = json("0..1", &["--protocols"], steps);
+    for protocol in ["raft", "multiPaxos"] {
+        let median = |name: &str| {
+            let all = both[protocol]["metrics"].as_array().expect("a list");
+            all.iter().find(|spread| spread["metric"] == name).expect("the metric")["p50"]["value"].as_u64()
+        };
+        // The first election ends after 30 ms, and the second one ends 60 ms after the crash.
+        assert_eq!((median("leaderless"), median("longestUntilCommit")), (Some(90_000), Some(80_000)), "{protocol}");
+    }
+}

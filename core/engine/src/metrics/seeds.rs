@@ -3,8 +3,10 @@
 //! A run depends on its seed only. Threads can therefore share the seeds, and the result is the same for any number of
 //! threads and any length of the slices.
 
+mod adapt;
 mod csv;
 mod measure;
+mod next_commit;
 mod sentences;
 mod summary;
 #[cfg(test)]

@@ -127,7 +127,12 @@ impl Spread {
     /// Returns the distribution of a metric; `None` if no run has a value.
     pub fn of(measure: &Measure, samples: &[Sample]) -> Option<Spread> {
         let values = samples.iter().filter_map(|run| Some(Ranked { value: (measure.of)(run)?, seed: run.seed }));
-        let mut values: Vec<Ranked> = values.collect();
+        Spread::of_values(measure.name, values.collect())
+    }
+
+    /// Returns the distribution of the values of a metric; `None` if there are none.
+    #[doc(hidden)]
+    pub fn of_values(metric: &'static str, mut values: Vec<Ranked>) -> Option<Spread> {
         values.sort_unstable();
         let first_with = |value| values.partition_point(|ranked| ranked.value < value);
         // The nearest rank: the value of a run, and never a mean of two.
@@ -136,7 +141,7 @@ impl Spread {
             values.get(rank).map(|ranked| values[first_with(ranked.value)])
         };
         Some(Spread {
-            metric: measure.name,
+            metric,
             runs: values.len(),
             above_zero: values.len() - first_with(1),
             min: quantile(0)?,
