@@ -1,13 +1,51 @@
 //! The known problems of real servers, and the exact phrases by which a line of a log names one. The check of a log and
 //! the search of the library use this table.
+//!
+//! The phrases are those of etcd, k3s, hashicorp/raft (Consul, Nomad, Vault) and NATS. The order of the modules and of
+//! their rows matters: a cause stands before its effects. A meaning claims no more than its phrases show, and advice
+//! names the usual causes, the most frequent one first.
 
-mod table;
+mod harmless;
+mod machine;
+mod data;
+mod security;
+mod settings;
+mod members;
+mod load;
+mod network;
+mod effects;
 
 use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-pub use table::PROBLEMS;
+/// The parts of the table.
+static TABLE: [&[Problem]; 9] = [
+    harmless::ROWS,
+    machine::ROWS,
+    data::ROWS,
+    security::ROWS,
+    settings::ROWS,
+    members::ROWS,
+    load::ROWS,
+    network::ROWS,
+    effects::ROWS,
+];
+
+const TROUBLE: Problem = Problem {
+    name: "",
+    means: "",
+    answer: None,
+    advice: "",
+    last_resort: None,
+    kind: Kind::Trouble,
+    sign: Sign::None,
+    overrides: None,
+    phrases: "",
+};
+const OUTSIDE: Problem = Problem { kind: Kind::Outside, ..TROUBLE };
+const ROUTINE: Problem = Problem { kind: Kind::Routine, ..TROUBLE };
+const HARMLESS: Problem = Problem { kind: Kind::Harmless, ..TROUBLE };
 
 /// The number of bytes of a line that are read.
 const LONGEST: usize = 4_000;
@@ -23,10 +61,22 @@ pub struct Problem {
     pub answer: Option<&'static str>,
     /// The advice. It is empty if the answer says this.
     advice: &'static str,
+    last_resort: Option<LastResort>,
     pub(crate) kind: Kind,
     pub(crate) sign: Sign,
+    /// An earlier problem whose phrase means less in a line that also has one of these phrases.
+    overrides: Option<&'static str>,
     /// Its phrases in small letters, with `|` between them. A phrase starts with a word, and `*` stands for any text.
     phrases: &'static str,
+}
+
+/// Advice that can destroy data. Its text has the condition and a warning.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum LastResort {
+    /// Add the server again, without its data.
+    Replace,
+    /// Force a new list of members.
+    Recover,
 }
 
 /// The weight of a line as an explanation.
@@ -69,11 +119,16 @@ pub(crate) enum Sign {
     None,
 }
 
+/// Returns all known problems, those that explain most first.
+pub fn all() -> impl Iterator<Item = &'static Problem> {
+    TABLE.iter().copied().flatten()
+}
+
 impl Problem {
     /// Returns what to do, and says so if Raft is not at fault. It is empty if only the answer has advice.
     pub fn advice(&self) -> Text {
         let outside = (self.kind == Kind::Outside).then(|| text!("This is no fault of Raft."));
-        Text::sentences(outside.into_iter().chain([self.advice.into()]))
+        Text::sentences(outside.into_iter().chain([self.advice.into()]).chain(self.last_resort.map(LastResort::text)))
     }
 
     /// Returns true if a healthy cluster does not write its lines.
@@ -82,34 +137,61 @@ impl Problem {
     }
 }
 
-/// All phrases with the places of their problems in the table, sorted by their first bytes.
-pub struct Phrases(Vec<([u8; 3], usize, &'static str)>);
+impl LastResort {
+    fn text(self) -> Text {
+        match self {
+            LastResort::Replace => text!(
+                "Only if the other servers have a leader and you need none of this server's data: copy its files, \
+                remove it from the cluster, and add it again with an empty data directory. This deletes its data."
+            ),
+            LastResort::Recover => text!(
+                "Only if a majority is lost for good: make a backup, and force a new list of members as the manual of \
+                your system says. This can lose committed writes."
+            ),
+        }
+    }
+}
+
+/// All phrases, sorted by their first bytes and then by their ranks.
+pub struct Phrases(Vec<Phrase>);
+
+struct Phrase {
+    start: [u8; 3],
+    /// Of the phrases in a line, the one with the lowest rank counts.
+    rank: usize,
+    text: &'static str,
+    problem: &'static Problem,
+}
 
 impl Default for Phrases {
     fn default() -> Phrases {
-        let of = |(place, problem): (usize, &Problem)| {
-            problem.phrases.split('|').filter_map(move |phrase| Some((start(phrase.as_bytes())?, place, phrase)))
+        let of = |(place, problem): (usize, &'static Problem)| {
+            let overridden = problem.overrides.and_then(|name| all().position(|other| other.name == name));
+            let rank = overridden.map_or(2 * place + 1, |place| 2 * place);
+            let phrase = move |text: &'static str| Some(Phrase { start: start(text.as_bytes())?, rank, text, problem });
+            problem.phrases.split('|').filter_map(phrase)
         };
-        let mut all: Vec<_> = PROBLEMS.iter().enumerate().flat_map(of).collect();
-        all.sort_unstable();
-        Phrases(all)
+        let mut phrases: Vec<Phrase> = all().enumerate().flat_map(of).collect();
+        phrases.sort_unstable_by_key(|phrase| (phrase.start, phrase.rank, phrase.text));
+        Phrases(phrases)
     }
 }
 
 impl Phrases {
-    /// Returns the problem that a line names. Of several, the first one in the table counts.
+    /// Returns the problem that a line names. Of several, the first one in the table counts, unless another overrides it.
     pub(crate) fn of_line(&self, line: &str) -> Option<&'static Problem> {
         let line = &line.as_bytes()[..line.len().min(LONGEST)];
-        let mut best = PROBLEMS.len();
+        let mut best: Option<&Phrase> = None;
         let mut in_word = false;
         for (at, byte) in line.iter().enumerate() {
             let was_in_word = core::mem::replace(&mut in_word, byte.is_ascii_alphanumeric());
             let Some(first) = (in_word && !was_in_word).then(|| start(&line[at..])).flatten() else { continue };
-            let alike = self.0[self.0.partition_point(|(other, ..)| *other < first)..].iter();
-            let mut better = alike.take_while(|(other, place, _)| *other == first && *place < best);
-            best = better.find(|(.., phrase)| begins_with(&line[at..], phrase)).map_or(best, |(_, place, _)| *place);
+            let alike = self.0[self.0.partition_point(|phrase| phrase.start < first)..].iter();
+            let rank = best.map_or(usize::MAX, |best| best.rank);
+            let mut better = alike.take_while(|phrase| phrase.start == first && phrase.rank < rank);
+            best = better.find(|phrase| begins_with(&line[at..], phrase.text)).or(best);
         }
-        PROBLEMS.get(best)
+        best.map(|phrase| phrase.problem)
     }
 
     /// Returns the problems that some lines name, the one that explains most first. Lines that a healthy cluster writes
@@ -119,7 +201,7 @@ impl Phrases {
         let has_trouble = named.iter().any(|problem| problem.is_trouble());
         let counts =
             |problem: &&Problem| if has_trouble { problem.is_trouble() } else { problem.kind == Kind::Routine };
-        PROBLEMS.iter().filter(|problem| named.iter().any(|other| other.name == problem.name)).filter(counts).collect()
+        all().filter(|problem| named.iter().any(|other| other.name == problem.name)).filter(counts).collect()
     }
 }
 
@@ -137,51 +219,4 @@ fn begins_with(mut text: &[u8], phrase: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_phrase_names_its_own_problem() {
-        let phrases = Phrases::default();
-        for problem in &PROBLEMS {
-            assert_eq!(PROBLEMS.iter().filter(|other| other.name == problem.name).count(), 1, "{}", problem.name);
-            for phrase in problem.phrases.split('|') {
-                let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase());
-                assert_eq!(phrases.of_line(&line).map(|found| found.name), Some(problem.name), "{phrase}");
-            }
-        }
-    }
-
-    #[test]
-    fn the_line_that_explains_most_comes_first() {
-        let phrases = Phrases::default();
-        for (lines, expected) in [
-            ("prober detected unhealthy status: x509: certificate has expired", &["certificate"][..]),
-            (
-                "dial tcp 192.0.2.7:2380: connect: connection refused\ncluster ID mismatch",
-                &["other-cluster", "refused"],
-            ),
-            ("a1 is starting a new election at term 4", &["election"]),
-            ("a1 is starting a new election at term 4\nslow fdatasync", &["slow-disk"]),
-            ("lost TCP streaming connection with remote peer: context canceled", &[]),
-            ("stream 'a > b' is no longer falling behind", &[]),
-            ("no known peers, aborting election\nlookup s2: no such host", &["unknown-name", "no-peers"]),
-            ("lookup s2: no such host\nunknown wal version in data dir /data", &["version", "unknown-name"]),
-            ("failed to send snapshot to s2: connection refused", &["refused"]),
-            ("vault shutdown triggered\nvault is sealed", &["told-to-stop", "sealed"]),
-            ("the showroom killed it", &[]),
-        ] {
-            let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|problem| problem.name).collect();
-            assert_eq!(names, expected, "{lines}");
-        }
-    }
-
-    #[test]
-    fn advice_that_deletes_data_has_its_condition_and_a_warning() {
-        let deletes = |problem: &&Problem| problem.advice.contains("empty data directory");
-        assert_eq!(PROBLEMS.iter().filter(deletes).count(), 5);
-        for Problem { advice, .. } in PROBLEMS.iter().filter(deletes) {
-            assert!(advice.contains("Only if") && advice.contains("This deletes its data"), "{advice}");
-        }
-    }
-}
+mod tests;

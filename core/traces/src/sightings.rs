@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::text::Text;
 
 use super::LogReader;
-use super::problems::{PROBLEMS, Problem};
+use super::problems::{self, Problem};
 
 /// The maximum number of named peers.
 const PEERS: usize = 4;
@@ -58,5 +58,5 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
         let line = first.line - reader.sources.get(first.source).map_or(0, |file| file.before);
         Some(Sighting { problem, count: lines().count(), file: first.source, line, peers })
     };
-    PROBLEMS.iter().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
+    problems::all().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
 }

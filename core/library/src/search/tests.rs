@@ -152,7 +152,7 @@ fn each_answer_is_the_first_result_for_its_own_question() {
 #[test]
 fn each_known_problem_has_advice_or_an_answer_of_the_library() {
     let library = Library::new();
-    for problem in raft_sim_traces::problems::PROBLEMS.iter().filter(|problem| !problem.means.is_empty()) {
+    for problem in raft_sim_traces::problems::all().filter(|problem| !problem.means.is_empty()) {
         assert_eq!(library.answer_to(problem).is_some(), problem.answer.is_some(), "{}", problem.name);
         assert!(problem.answer.is_some() || !problem.advice().is_empty(), "{}", problem.name);
     }

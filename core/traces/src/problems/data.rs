@@ -1,0 +1,139 @@
+//! The data of a server: damaged, lost, outdated or of another cluster.
+
+use super::{LastResort, OUTSIDE, Problem, TROUBLE};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "version",
+        means: "a server meets a version or a format that it does not know",
+        advice: "Usually a server was downgraded, skipped a version, or is older than the others. Compare the \
+            versions of all servers with the steps of an upgrade that their documentation allows. Check that the data \
+            directory has no files of other programs.",
+        phrases: "cluster cannot be downgraded|incompatible with current running cluster|version incompatibility|\
+            local version is too low|unknown wal version|unsupported snapshot version|snapshot version not supported|\
+            not supported with current protocol version|rpc does not have a header|\
+            because protocol version(s) are wrong|remote version is too low|\
+            version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
+            downgrading raft is not supported|failed version compatibility check|unrecognized log type|\
+            unrecognized msg type|panic: failed to apply request|detected unsupported stream|illegal v2store content|\
+            disallowed custom content in v2store|incompatible protocol version|raft_protocol*not supported",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "bad-backup",
+        means: "a backup cannot be restored",
+        advice: "The file may be incomplete, a copy of the store instead of a snapshot, or made with other keys. The \
+            line says which check failed. etcd restores only into a new directory.",
+        phrases: "snapshot missing hash|expected sha256|data-dir*not empty or could not be read|\
+            error: data-dir*exists|could not verify hash file|failed to read snapshot file|\
+            failed to decompress snapshot|snapshot path does not exist",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "peers-json",
+        means: "a recovery with peers.json fails",
+        advice: "Check its format: Raft protocol 3 needs objects with id and address, and older ones a list of \
+            addresses. The server also needs its old data, and the list needs a voter.",
+        phrases: "failed to parse peers.json|refused to recover cluster|recovery failed: need at least one voter",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "damaged-files",
+        means: "the files of a server are damaged or incomplete",
+        advice: "Usual causes are a power failure or a hard reset with a disk that ignores fsync, a full disk, \
+            deleted or copied files, and bugs of old versions. If no healthy server is left, you need a backup.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "crc mismatch|snapshot file doesn't exist|failed to find database snapshot file|\
+            failed to get all reachable pages|invalid freelist page|wal: file not found|\
+            wal: max entry size limit exceeded|failed to load any existing snapshots|panic: page*already freed|\
+            panic: assertion failed: page|corrupt state file|wal: snapshot not found|wal: snapshot mismatch|\
+            wal: conflicting metadata found|failed to recover v3 backend from snapshot|\
+            recovering backend from snapshot error|crc checksum failed|\
+            failed to restore any of the available snapshots|cannot open database*invalid database|\
+            failed to open database*invalid database|failed to read wal|read wal error|wal: slice bounds out of range|\
+            do not increase continuously|database file*does not match with snapshot|database file*is missing|\
+            failed to find [snapshot-index]|bolt file: invalid database|bolt file: checksum error|\
+            start raft: invalid database|but self identifies as|invalid page type|freelist.go:|panic: log not found|\
+            start raft: log not found|put with unexpected smaller revision|message block data missing|\
+            failed to setup node id|failed to get last log at index|failed to load current term|missing log entry|\
+            database disk image is malformed|corrupt wal|misaligned wal|snapshot corrupt|\
+            metafile*checksums do not match|stream*could not be recovered|need non-empty snapshot|\
+            malformed or corrupt message|indexcachebuf corrupt|could not load * from wal",
+        ..TROUBLE
+    },
+    Problem {
+        name: "data-differs",
+        means: "the members have different data for the same revision",
+        advice: "etcd 3.5.0 to 3.5.2 can cause this when a member crashes or is killed, and so can a damaged disk or \
+            a restore of only some members. Upgrade, and compare the hashes of all members to find the one that \
+            differs.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "found data inconsistency|etcdserver: corrupt cluster|alarm:corrupt|found different hash values|\
+            detected compaction hash mismatch|range failed to find revision pair|range cannot find rev",
+        ..TROUBLE
+    },
+    Problem {
+        name: "lost-entries",
+        means: "a server lost entries that it had stored, for example with its data directory",
+        answer: Some("empty-disk"),
+        advice: "Usually it started with an empty or older data directory, while the cluster still knows it. Check \
+            that its volume is persistent, and do not start it again under its old name.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "tocommit*out of range|state.commit*out of range",
+        ..TROUBLE
+    },
+    Problem {
+        name: "known-member",
+        means: "a server starts as a new one, but the cluster already knows it",
+        answer: Some("empty-disk"),
+        advice: "Its data directory is empty or is another one than before, and --initial-cluster-state is new. Look \
+            for its old directory, and check that its volume is persistent.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "has already been bootstrapped|has previously registered with discovery",
+        ..TROUBLE
+    },
+    Problem {
+        name: "other-cluster",
+        means: "two servers belong to different clusters",
+        advice: "One of them began a cluster of its own, or has an old data directory: find out which one. This \
+            happens if a joining server has --initial-cluster-state new, if --initial-cluster or its token differ, \
+            and after a restore or reset of only some servers.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "cluster id mismatch",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "has-data",
+        means: "a server cannot join or begin a cluster, because it already has data",
+        advice: "It was initialised on its own, or its volume is from an earlier attempt. Initialise only one server, \
+            and let the others join it.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "cluster already has state|raft is already initialized|bootstrap only works on new clusters",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "newer-files",
+        means: "the certificates on a server's disk differ from those in the store",
+        advice: "The files were changed or restored, or this server once began a cluster of its own. Move the files \
+            that the line names to a safe place, and k3s takes them from the store.",
+        phrases: "newer than datastore",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "away-too-long",
+        means: "a server refuses to start, because it was down for too long",
+        advice: "If the whole cluster was down, keep its files, and raise server_rejoin_age_max.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "refusing to rejoin cluster because server has been offline",
+        ..TROUBLE
+    },
+    Problem {
+        name: "orphaned",
+        means: "JetStream deletes a stream that its cluster does not know",
+        advice: "This is right for a stream that was deleted meanwhile. Otherwise a single server has become a \
+            cluster, a server or the cluster was renamed, or servers lost their metadata. Copy the store of each \
+            server before the next restart.",
+        phrases: "detected orphaned stream",
+        ..TROUBLE
+    },
+];

@@ -1,0 +1,72 @@
+//! Servers that are too slow for their work.
+
+use super::{OUTSIDE, Problem, Sign, TROUBLE};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "too-large",
+        means: "a request or a message is larger than its limit",
+        advice: "Send smaller values, or raise the limit on all servers. Large entries also delay heartbeats.",
+        phrases: "etcdserver: request is too large|received message larger than max|\
+            put failed due to value being too large|maximum payload violation|maximum payload exceeded|\
+            send message larger than max|attempting to apply large raft entry|exceeded recommended request limit|\
+            entry value is too large|value exceeds * byte limit|request body*too large, max size",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "slow-disk",
+        means: "a write to disk took too long",
+        answer: Some("slow-disk"),
+        advice: "The disk is too slow, throttled, or shared with other work. Each write waits for it, so requests \
+            time out and leaders change. Give the server a fast SSD of its own.",
+        sign: Sign::Slow,
+        phrases: "slow fdatasync|sync duration of |writefullstate took",
+        ..TROUBLE
+    },
+    Problem {
+        name: "late-heartbeats",
+        means: "the leader did not send its heartbeats in time, because it hung or its disk or processor is too slow",
+        answer: Some("slow-disk"),
+        advice: "Most often the disk is slow: look at the durations of fsync. Otherwise the processor is overloaded \
+            or throttled, the machine was paused, or the heartbeat interval is too short for the network.",
+        sign: Sign::Stall,
+        phrases: "failed to send out heartbeat on time",
+        ..TROUBLE
+    },
+    Problem {
+        name: "clocks",
+        means: "the clocks of two servers differ",
+        advice: "Elections do not depend on the time of day, but leases and logs do: synchronise the clocks. A very \
+            slow connection causes the same line.",
+        phrases: "high clock drift|the clock difference against peer",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "connection-limit",
+        means: "a server rejects connections, because it has too many",
+        advice: "Find the client that opens them, or raise the limit, such as rpc_max_conns_per_client. Clients \
+            behind a proxy share one address.",
+        phrases: "rejecting client for exceeding maximum|rpc_max_conns_per_client exceeded|\
+            too many concurrent connections|maximum connections exceeded",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "overload",
+        means: "a server does not keep up with its requests",
+        advice: "Send fewer or smaller requests, or find out why it is slow: usually its disk, its processor or a \
+            slow replica. In JetStream, many consumers and calls for their state are a frequent cause.",
+        sign: Sign::Slow,
+        phrases: "etcdserver: too many requests|api queue limit reached|has high message lag|append entries pending|\
+            leader falling behind|quorum paused, falling behind|internal subscription on*took too long|\
+            readloop processing time|metalayer*snapshot took|handler queue full, dropping message|\
+            too many pending push/pull requests|queue depth*exceeds limit",
+        ..TROUBLE
+    },
+    Problem {
+        name: "slow-reader",
+        means: "a client or another server reads its messages too slowly",
+        advice: "The receiver is overloaded, or the network is too slow for the traffic or loses packets.",
+        phrases: "slow consumer detected",
+        ..TROUBLE
+    },
+];

@@ -1,0 +1,114 @@
+//! The machine of a server: its disk, its memory, its files and its limits.
+
+use super::{OUTSIDE, Problem, Sign};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "disk-full",
+        means: "a disk is full",
+        advice: "Make room on this disk, or enlarge it. Delete no file of the data directory: the server needs them \
+            all.",
+        sign: Sign::Fails,
+        phrases: "no space left on device|disk quota exceeded|not enough space on the disk|database or disk is full",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "quota",
+        means: "the store has reached its size limit",
+        advice: "Usually old revisions were never compacted, or the file was never defragmented. Compact, defragment \
+            each member, and then disarm the alarm. If the data is really that large, raise --quota-backend-bytes.",
+        phrases: "database space exceeded|alarm*nospace|etcdserver: no space|exceeded backend quota",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "stream-limits",
+        means: "JetStream has reached a limit of its storage or memory",
+        advice: "Compare max_file_store, max_memory_store, the limits of the account and the free disk with your \
+            streams. Each replica reserves the max_bytes of its stream, also while it is empty.",
+        phrases: "insufficient storage resources|insufficient memory resources|jetstream out of*resources|\
+            resource limits exceeded|account limits exceeded|account resources exceeded|server resources exceeded|\
+            no suitable peers for placement*insufficient storage|due to insufficient resources|\
+            nats: insufficient resources|maximum ha assets limit",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "locked-memory",
+        means: "Vault may not lock its memory",
+        advice: "Give it the capability IPC_LOCK, or set disable_mlock.",
+        phrases: "failed to lock memory",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-memory",
+        means: "a process has no memory left",
+        advice: "Give the server more memory, or find out what uses it: often a large store, large reads or a \
+            snapshot. A 32-bit system cannot map a large store.",
+        sign: Sign::Fails,
+        phrases: "runtime: out of memory|out of memory: kill|cannot allocate memory|oom-kill|oomkilled|\
+            fatal error: out of memory|mmap too large",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "open-files",
+        means: "a process has too many open files",
+        advice: "Raise its limit (ulimit -n), or find the clients that leave connections open.",
+        phrases: "too many open files|of file descriptors are used|of the file descriptor limit is used",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "permissions",
+        means: "a server may not read or write one of its files",
+        advice: "Usually the data directory or a key belongs to another user, for example on a new volume or after a \
+            start as root. Check the owner and the mode, and then SELinux.",
+        sign: Sign::Fails,
+        phrases: "open /*: permission denied|cannot access data directory*denied|mkdir *: permission denied|\
+            stat /*: permission denied|bolt file*permission denied|chmod /*not permitted|\
+            chown*operation not permitted|data dir*permission denied|storage directory is not writable|\
+            without desired file permission|file system permission denied",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "disk-error",
+        means: "the operating system cannot read or write a file",
+        advice: "Check the disk and its mount: the volume may be broken, detached or mounted read-only.",
+        sign: Sign::Fails,
+        phrases: "input/output error|read-only file system|stale nfs file handle|stale file handle|\
+            structure needs cleaning",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "file-system",
+        means: "the file system rejects an operation on the files of a server",
+        advice: "The store needs mmap, fsync and locks, which a shared folder of a virtual machine or a network share \
+            often lacks. Put the data directory on a local disk or a block volume.",
+        phrases: "failed to create fsm*invalid argument|bolt file: invalid argument|open database*invalid argument|\
+            sync /*: invalid argument|failed to start raft: invalid argument|no locks available|\
+            failed to fsync the parent",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "missing-file",
+        means: "a file or a directory of a server is missing",
+        advice: "Check the path in the settings, and that its volume is mounted. If the file was there before, find \
+            out what deleted it, such as a cleaner of /tmp or a second server with the same directory.",
+        phrases: "bolt file*no such file|open *raft/*: no such file|open *jetstream*: no such file|\
+            open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "port-in-use",
+        means: "another process uses the port of a server",
+        advice: "Check whether the server runs twice, or whether another program or another of its own settings has \
+            this port.",
+        phrases: "bind: address already in use|only one usage of each socket address",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "files-in-use",
+        means: "another process uses the data directory of a server",
+        advice: "Check whether the server runs twice, or whether two servers share a volume.",
+        phrases: "file already locked|db file is flocked by another process|another etcd process is using|\
+            bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout",
+        ..OUTSIDE
+    },
+];

@@ -1,0 +1,121 @@
+//! Servers that cannot be reached, and why.
+
+use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "killed",
+        means: "a process was killed, or failed the check that keeps it running",
+        advice: "Usually it reached its memory limit, or a liveness probe or a timeout of systemd gave it too little \
+            time. The events of Kubernetes or the log of the kernel say which.",
+        phrases: "status=9/kill|exit code 137|failed liveness probe",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "leaves",
+        means: "a server leaves the list of members",
+        answer: Some("restart-order"),
+        advice: "With leave_on_terminate or a leave command, a server that stops also leaves. If several leave at \
+            once or return at other addresses, the rest can lack a majority. Restart one at a time.",
+        phrases: "server starting leave|failed to remove ourself as raft peer|failed to leave raft configuration",
+        ..TROUBLE
+    },
+    Problem {
+        name: "told-to-stop",
+        means: "a server was told to stop",
+        answer: Some("restart-order"),
+        advice: "If you did not stop it, look at the log of the system that did, such as systemd or Kubernetes: a \
+            failed health check is a frequent reason.",
+        sign: Sign::Stops,
+        phrases: "received signal; shutting down|signal, shutting down|stepping down as leader before shutdown|\
+            graceful shutdown completed|gracefully shutting down|initiating shutdown|entering lame duck mode|\
+            vault shutdown triggered",
+        ..TROUBLE
+    },
+    Problem {
+        name: "other-server",
+        means: "another server answers at the address of a member",
+        advice: "Usually servers came back with other addresses, names or ids, and the list of members still has the \
+            old ones. Remove the old members, and use addresses and data directories that stay.",
+        phrases: "got ping for unexpected node|streaming request; id mismatch|message to mismatch member|\
+            streaming request ignored (id mismatch",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "unknown-name",
+        means: "the name of a server cannot be resolved",
+        advice: "Check the name and the DNS. In Kubernetes, a pod that is not ready has no name, unless its headless \
+            service has publishNotReadyAddresses. The name may also be that of a server that no longer exists.",
+        sign: Sign::Unreachable,
+        phrases: "no such host|server misbehaving|temporary failure in name resolution|dial tcp: lookup|\
+            lookup * on *:53|name does not resolve|failed to resolve*to match --initial",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "sealed",
+        means: "a server of Vault is sealed",
+        advice: "It does not vote, and no server can join it, until you unseal it. Each server needs this after each \
+            start, and the first one must be initialised before. If it should unseal itself, check its key service.",
+        phrases: "vault is sealed|waiting for unseal keys|raft storage is sealed",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "unknown-member",
+        means: "the list of members has a server whose address is not known",
+        advice: "This is normal for some seconds after a start. If it stays so, that server is gone, or came back \
+            with a new id or address, and the old one still counts for the majority. With a leader, remove the old \
+            one.",
+        last_resort: Some(LastResort::Recover),
+        sign: Sign::Unreachable,
+        phrases: "unable to get address for server|could not find address for server|leader not found in server lookup",
+        ..TROUBLE
+    },
+    Problem {
+        name: "udp",
+        means: "a server answers over TCP, but not over UDP",
+        advice: "Open the gossip port for UDP in both directions (8301 in Consul, 4648 in Nomad), also in the port \
+            mapping of a container.",
+        sign: Sign::Unreachable,
+        phrases: "udp probes failed|other probes failed, network may be misconfigured",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "refused",
+        means: "a server cannot be reached: its port is closed",
+        advice: "Usually the server is down or still starts: look at its log. Otherwise it listens at another address \
+            such as 127.0.0.1, a firewall rejects the connection, or the list of members has an old address. Without \
+            a majority of all members, there is no leader.",
+        sign: Sign::Refused,
+        phrases: "connection refused|actively refused it",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-connection",
+        means: "a server cannot be reached: its address does not answer",
+        advice: "A firewall drops the packets, or the machine is down or gone, or the server advertises a wrong \
+            address or has a new one. Open the ports between all servers, and compare the list of members with the \
+            real addresses: an old member still counts for the majority.",
+        sign: Sign::Unreachable,
+        phrases: "dial tcp*i/o timeout|no route to host|network is unreachable|connect: connection timed out|\
+            host is down|dial tcp*operation timed out|connected party did not properly respond",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "cluster-port",
+        means: "a server of Vault does not accept a connection at its cluster port",
+        advice: "Usually it is sealed, has not joined, or is not the active server. Otherwise cluster_addr names the \
+            wrong server or a load balancer: each server needs its own address, with port 8201 and no proxy that ends \
+            TLS.",
+        phrases: "no tls config found for alpn|no tls certs found for alpn|remote error: tls: internal error|\
+            cluster connection*unsupported protocol",
+        ..TROUBLE
+    },
+    Problem {
+        name: "autopilot",
+        means: "autopilot removes a server that it takes for dead or replaced",
+        advice: "Find out why that server was away or has a new id. If servers often return, set min_quorum, or \
+            switch cleanup_dead_servers off.",
+        phrases: "attempting removal of failed server|attempting removal of stale",
+        ..TROUBLE
+    },
+];

@@ -1,0 +1,127 @@
+//! The settings of a server: its name, its addresses and its list of members.
+
+use super::{OUTSIDE, Problem};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "same-name",
+        means: "two servers have the same name, id or address",
+        advice: "Each server needs its own, also on a copied machine or data directory. If this server replaces \
+            another one or has lost its data, the old one is probably still in the list of members: remove it there \
+            first.",
+        phrases: "has conflicting node id|node name*is reserved by node|duplicate node name found|\
+            remote server has a duplicate name|found duplicate id in configuration|\
+            found duplicate address in configuration|peer urls already exists|member id already exist|\
+            has duplicate url|names must be unique|name conflict for|two member with same name|duplicate server name|\
+            peerurl exists|node password rejected|server with duplicate id|server with duplicate address|\
+            unable to verify hash for node|error while renaming node id",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "changed-address",
+        means: "the address of a server is not the one in its settings or in the list of members",
+        advice: "Usually the machine got a new address or name, or chose another network interface. Give the server \
+            its old address again, or change the address in both places. Use addresses or names that stay.",
+        phrases: "not a member of the etcd cluster. found|conflicting address for|rejected ip update from",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "foreign-address",
+        means: "a server cannot listen at an address that its machine does not have",
+        advice: "The address has changed, is not up yet, or is a public one behind NAT or outside the container. \
+            Listen at a local address or 0.0.0.0, and only advertise the other one.",
+        phrases: "bind: cannot assign requested address",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "initial-cluster",
+        means: "the list of members in a server's settings does not fit its own name and address, or the cluster",
+        advice: "--initial-cluster must have this server with its --name and its advertised peer URL, and exactly the \
+            members of the cluster, also dead ones. To join, run member add first, and use the settings that it \
+            prints.",
+        phrases: "member count is unequal|error validating peerurls|unmatched member while checking peerurls|\
+            has*but missing from --initial|initial-cluster has*but missing from|couldn't find local name|\
+            advertise urls of*do not match|initial-cluster must include|peerurls: no match found|\
+            forgot to set --initial|cannot find local etcd member",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "two-bootstraps",
+        means: "several servers may each begin a cluster of their own",
+        advice: "At most one server may have bootstrap mode or bootstrap_expect 1. Give all servers the same \
+            bootstrap_expect instead. Servers that have each become a leader do not merge.",
+        phrases: "has bootstrap mode. expect disabled|are both in bootstrap mode",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "settings-differ",
+        means: "the settings of a server do not agree with those of the other servers",
+        advice: "The line names the setting, such as bootstrap_expect, the datacenter or the name of the cluster. \
+            Give it the same value on all servers, and check that this server joins the right cluster.",
+        phrases: "has a conflicting expect value|cluster name*does not match|cluster name*conflicts|\
+            critical configuration value mismatch|critical configuration mismatch|part of wrong datacenter|\
+            has a conflicting datacenter",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-address",
+        means: "a server does not know which address to advertise",
+        advice: "Set the address at which the others reach it: advertise in Consul and Nomad, cluster_addr in Vault. \
+            It cannot be 0.0.0.0.",
+        phrases: "multiple private ipv4 addresses found|no private ip*address found|address is not advertisable|\
+            cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
+            advertise address cannot be|failed to get*advertise address",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "bad-settings",
+        means: "a server rejects its own settings",
+        advice: "The line names the flag or the file. Compare it with the documentation of the version that runs.",
+        phrases: "flag provided but not defined|error verifying flags|failed to verify flags|\
+            error loading configuration from|conflicting environment variable|expected ip in url for binding|\
+            should be at least as 5 times as|cannot be larger than heartbeat timeout|\
+            must be equal or greater than heartbeat timeout|jetstream cluster requires|\
+            error setting up initial cluster|advertise-client-urls is required|url scheme must be|\
+            url address does not have the form|is too long, and should be set less|\
+            multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|etcd on unsupported platform|\
+            invalid retry_join|error in retry_join|bootstrap_expect > 0' requires|bootstrap_expect > 0' and|\
+            bootstrap requires server mode|not supported in non-clustered mode",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "loopback",
+        means: "a server is known by an address that other machines cannot reach, such as 127.0.0.1",
+        advice: "Unless all servers run on one machine, each one must advertise its address in the network.",
+        // Vault names its listener in "Node at [::]:8201", which is no fault.
+        phrases: "requestvote rpc*dial tcp*127.0.0.1:|failed to heartbeat to*dial tcp*127.0.0.1:|\
+            dial tcp 127.0.0.1:2380:|dial tcp [::1]:2380:|appendentries to*dial tcp 127.0.0.1:|\
+            requestvote rpc*dial tcp 0.0.0.0:",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "wrong-port",
+        means: "a port receives another protocol than it expects",
+        advice: "Usually an address to join has the wrong port, or only one end uses TLS or the gossip key. A health \
+            check or a port scanner causes the same line.",
+        phrases: "unrecognized rpc byte|received invalid msgtype|unknown rpc type|attempted to connect to route port|\
+            attempted to connect to wrong port|connection closed: incorrect port",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "proxy",
+        means: "a connection to another server goes through a proxy, and fails",
+        advice: "Add the addresses of all servers to NO_PROXY.",
+        phrases: "proxyconnect tcp",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "discovery",
+        means: "a server does not find the others by discovery",
+        advice: "A discovery token of etcd works for one new cluster only. For auto-join, check the tags, the \
+            permissions in the cloud, and the DNS records.",
+        phrases: "discovery token was already used|do not reuse discovery token|discovery: cluster is full|\
+            error querying dns srv|addresses from auto-join metadata|cannot discover address|no servers to join|\
+            no nomad servers advertising",
+        ..OUTSIDE
+    },
+];

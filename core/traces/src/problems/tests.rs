@@ -1,0 +1,82 @@
+//! The table of known problems: its phrases, its order and its advice.
+
+use super::*;
+
+#[test]
+fn each_phrase_names_its_own_problem() {
+    let phrases = Phrases::default();
+    let mut wrong = Vec::new();
+    for problem in all() {
+        assert_eq!(all().filter(|other| other.name == problem.name).count(), 1, "{}", problem.name);
+        assert!(problem.overrides.is_none_or(|name| all().any(|other| other.name == name)), "{}", problem.name);
+        for phrase in problem.phrases.split('|') {
+            let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase());
+            let found = phrases.of_line(&line).map(|found| found.name);
+            wrong.extend((found != Some(problem.name)).then_some((phrase, found)));
+        }
+    }
+    assert_eq!(wrong, []);
+}
+
+#[test]
+fn the_line_that_explains_most_comes_first() {
+    let phrases = Phrases::default();
+    for (lines, expected) in [
+        ("prober detected unhealthy status: x509: certificate has expired", &["certificate"][..]),
+        ("x509: certificate is valid for a, not b\ntls: bad certificate", &["certificate-name", "certificate"]),
+        ("dial tcp 192.0.2.7:2380: connect: connection refused\ncluster ID mismatch", &["other-cluster", "refused"]),
+        ("a1 is starting a new election at term 4", &["election"]),
+        ("a1 is starting a new election at term 4\nslow fdatasync", &["slow-disk"]),
+        ("no known peers, aborting election\nlookup s2: no such host", &["unknown-name", "no-peers"]),
+        ("lookup s2: no such host\nunknown wal version in data dir /data", &["version", "unknown-name"]),
+        ("failed to send snapshot to s2: connection refused", &["refused"]),
+        ("vault shutdown triggered\nvault is sealed", &["told-to-stop", "sealed"]),
+        (
+            "security barrier not initialized\nfailed to get raft challenge: no such host",
+            &["unknown-name", "not-initialised"],
+        ),
+        ("no TLS config found for ALPN\ndial tcp 192.0.2.7:8201: no route to host", &["no-connection", "cluster-port"]),
+        ("failed to create fsm: open /data/vault.db: permission denied", &["permissions"]),
+        ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["no-connection"]),
+        ("failed to heartbeat to: read tcp 192.0.2.7:8300: i/o timeout", &["no-reply"]),
+        // A client that misses its own etcd shows an effect, and no closed port between servers.
+        (
+            "dial tcp 127.0.0.1:2379: connect: connection refused\ntook too long (3s)",
+            &["slow-requests", "store-not-ready"],
+        ),
+    ] {
+        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|problem| problem.name).collect();
+        assert_eq!(names, expected, "{lines}");
+    }
+}
+
+#[test]
+fn a_line_of_a_healthy_server_or_of_another_program_names_no_problem() {
+    let phrases = Phrases::default();
+    for line in [
+        "lost TCP streaming connection with remote peer: context canceled",
+        "stream 'a > b' is no longer falling behind",
+        "entering follower state: follower=\"Node at [::]:8201 [Follower]\"",
+        "Cluster-Http-Server http: TLS handshake error from 127.0.0.1:4711: remote error: tls: bad certificate",
+        "open /run/network/subnet.env: no such file or directory",
+        "1 error occurred: permission denied",
+        "the showroom killed it",
+    ] {
+        assert_eq!(phrases.of_lines(line.lines()), [] as [&Problem; 0], "{line}");
+    }
+}
+
+#[test]
+fn advice_that_destroys_data_is_a_last_resort_with_its_condition_and_a_warning() {
+    for Problem { advice, .. } in all() {
+        let advice = advice.to_lowercase();
+        let destroys = ["add it again", "delete the", "delete its", "wipe", "force", "peers.json"];
+        assert!(!destroys.iter().any(|words| advice.contains(words)), "{advice}");
+    }
+    for (last_resort, warning) in
+        [(LastResort::Replace, "deletes its data."), (LastResort::Recover, "lose committed writes.")]
+    {
+        let advice = Problem { advice: "Look.", last_resort: Some(last_resort), ..TROUBLE }.advice();
+        assert!(advice.starts_with("Look. Only if") && advice.ends_with(warning), "{advice}");
+    }
+}
