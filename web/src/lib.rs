@@ -6,7 +6,7 @@
 //! In each folder, the file with the feature's name contains plain data and is tested without a browser. Views are
 //! compiled only for WebAssembly.
 //!
-//! - `dom`: elements, signals, animation frames. [`text`]: shared sentences and their translation.
+//! - `dom`: shared components, animation frames, storage. [`text`]: shared sentences and their translation.
 //! - [`scene`]: the data and the painting of pictures. [`state`]: the run, the reader's selection, and actions on both.
 //! - The features, one folder each.
 //! - `app`: the page as a whole, and the table of its panels.
@@ -19,18 +19,20 @@
 //!   differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its differences directly to the
 //!   elements, without signals.
 //! - **Lists and versions.** The number of an event, a record or a message means something else in another branch, so a
-//!   list has no keys. `each` keeps an element while its whole item is equal, and a debug build panics if the element
-//!   copies any other state. The elements of `repeat` follow what is at their position. A result that is stored for
+//!   list has no keys. `<Each>` keeps a view while its whole item is equal, and a debug build panics if the view
+//!   copies anything from the run. The views of `<Repeat>` follow what is at their position. A result that is stored for
 //!   later has `Playback::version` beside it, which no two runs share.
 //! - **Feature folders.** `view.rs` has the browser code, and `text.rs` the sentences. A feature calls another one only
 //!   by `page.dispatch(Task::…)`, which ends in one `match` in `app/tasks.rs`.
 //! - **Highlighting.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
 //!   highlighted together.
-//! - **Views.** New views are Leptos components. The others use the builder of `dom/element.rs`, and
-//!   `dom/components.rs` lets each contain the other.
-//! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`. A table
-//!   in `www/lang` has the same template in another language, and `cargo xtask translations` lists the texts without a
-//!   row, which stay in English. `?lang=ar-XB` is an artificial right-to-left language for tests.
+//! - **Views** are Leptos components. `use_page()` returns the `Page` from the context, and `page.state::<T>()` the state
+//!   of a feature, which outlives its views. `dom/flow.rs` says why `<When>`, `<Each>` and `<Anew>` stand in for `<Show>`
+//!   and `<For>`.
+//! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`, and a view
+//!   shows it with `t(…)`. A table in `www/lang` has the same template in another language, and
+//!   `cargo xtask translations` lists the texts without a row, which stay in English. `?lang=ar-XB` is an artificial
+//!   right-to-left language for tests.
 //! - **Embedded figures** are the same page with fewer parts. `www/embed/v1.js` gives the frame all attributes, so new
 //!   options of the page need no new version of this file.
 //! - **Storage.** All tabs share it, so a tab never stores its own copy of the reader's work: it applies its change to
@@ -56,8 +58,8 @@
 //!
 //! # Invariants
 //!
-//! - Text of a scenario, a link or a message never becomes HTML: the code creates each element by its name, and puts
-//!   text into text nodes.
+//! - Text of a scenario, a link or a message never becomes HTML: a view puts it into text nodes, and none has
+//!   `inner_html`.
 //! - Every position at rest follows from the simulated time alone, so the page can pause, jump to any time, and export
 //!   a picture of it. Only the slide of servers to new places takes real time.
 //! - After any actions, steps back and branches, the page shows the same as a fresh load of its link.

@@ -1,70 +1,97 @@
 //! The two bars at the bottom: the scrub bar, and the controls with their cards.
 
-use crate::controls::{faults, protocol, timing_view};
-use crate::dom::element::{El, html};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{expander, text_button};
-use crate::spacetime;
-use crate::state::app_state::Page;
-use crate::state::popover::{Popover, opener};
-use crate::timeline::{branches_view, go_to, scrubber, transport};
+use leptos::prelude::*;
+
+use crate::controls::faults::{NetworkCard, PartitionCard, WriteCard};
+use crate::controls::protocol::ProtocolCard;
+use crate::controls::timing_view::TimingCard;
+use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::Expander;
+use crate::spacetime::view::{ShowDiagramButton, SpaceTimeDiagram};
+use crate::state::app_state::{Page, use_page};
+use crate::state::popover::{Popover, PopoverButton};
+use crate::text::language::t;
+use crate::timeline::branches_view::{BranchesButton, BranchesCard};
+use crate::timeline::go_to::GoToCard;
+use crate::timeline::scrubber::ScrubBar;
+use crate::timeline::transport::{ControlBar, NextInStoryButton, SpeedChoice};
 
 /// The section of time: the space-time diagram, and the scrub bar under it.
-pub fn time_bar(page: Page) -> El {
-    let speed =
-        html("div").class("speed-here").child(transport::speed_choice(page)).child(transport::next_button(page));
-    let hidden = RwSignal::new(false);
-    html("section")
-        .class("time")
-        .attr("aria-label", "Time")
-        .when(move || page.diagram.get(), move || spacetime::view::space_time(page, hidden))
-        .child(scrubber::scrub(page))
-        .when(move || !page.embed && (!page.diagram.get() || hidden.get()), move || spacetime::view::opener(page))
-        .child(speed)
+#[component]
+pub fn TimeBar() -> impl IntoView {
+    let (page, hidden) = (use_page(), RwSignal::new(false));
+    view! {
+        <section class="time" aria-label=t("Time")>
+            <When holds=move || page.diagram.get()>
+                <SpaceTimeDiagram hidden />
+            </When>
+            <ScrubBar />
+            <When holds=move || !page.embed && (!page.diagram.get() || hidden.get())>
+                <ShowDiagramButton />
+            </When>
+            <div class="speed-here">
+                <SpeedChoice />
+                <NextInStoryButton />
+            </div>
+        </section>
+    }
 }
 
 /// The controls: time on the left, faults on the right.
-pub fn control_bar(page: Page) -> El {
-    transport::transport(page, || actions(page))
+#[component]
+pub fn Controls() -> impl IntoView {
+    view! {
+        <ControlBar>
+            <ActionButtons />
+        </ControlBar>
+    }
 }
 
 /// The buttons at the right end of the bar.
-fn actions(page: Page) -> El {
-    let leader = Memo::new(move || page.cluster.with(|cluster| cluster.leader));
-    let sheet = expander("Actions …", page.sheet).class("faults-button");
-    let crash = fault(page, "Crash leader", Page::crash_leader);
-    let heal = move || fault(page, "Heal links", Page::heal);
-    html("div")
-        .follow("class", move || if page.sheet.get() { "pops open" } else { "pops" })
-        .child(sheet)
-        .when(move || page.branches.get() > 0, move || branches_view::branches_button(page))
-        .child(opener(page, Popover::GoTo, "Go to …"))
-        .child(opener(page, Popover::Write, "Write …"))
-        .child(crash.flag("disabled", move || leader.get().is_none()))
-        .child(opener(page, Popover::Partition, "Partition …"))
-        .when(move || page.cluster.with(|cluster| !cluster.cuts.is_empty()), heal)
-        .child(opener(page, Popover::Network, "Network …"))
-        .child(opener(page, Popover::Protocol, "Protocol …"))
-        .slot(move || page.popover.get().map(|popover| card(page, popover)))
-}
-
-fn fault(page: Page, words: &str, act: fn(&Page)) -> El {
-    let press = move || {
-        page.sheet.set(false);
-        act(&page);
+#[component]
+fn ActionButtons() -> impl IntoView {
+    let page = use_page();
+    let has_leader = Memo::new(move |_| page.cluster.with(|cluster| cluster.leader.is_some()));
+    let press = move |act: fn(&Page)| {
+        move |_| {
+            page.sheet.set(false);
+            act(&page);
+        }
     };
-    text_button(words, press).class("fault")
+    view! {
+        <div class=move || if page.sheet.get() { "pops open" } else { "pops" }>
+            <Expander name="Actions …" open=page.sheet class="faults-button" />
+            <When holds=move || page.branches.get() != 0>
+                <BranchesButton />
+            </When>
+            <PopoverButton popover=Popover::GoTo>{t("Go to …")}</PopoverButton>
+            <PopoverButton popover=Popover::Write>{t("Write …")}</PopoverButton>
+            <button class="fault" disabled=move || !has_leader.get() on:click=press(Page::crash_leader)>
+                {t("Crash leader")}
+            </button>
+            <PopoverButton popover=Popover::Partition>{t("Partition …")}</PopoverButton>
+            <When holds=move || page.cluster.with(|cluster| !cluster.cuts.is_empty())>
+                <button class="fault" on:click=press(Page::heal)>
+                    {t("Heal links")}
+                </button>
+            </When>
+            <PopoverButton popover=Popover::Network>{t("Network …")}</PopoverButton>
+            <PopoverButton popover=Popover::Protocol>{t("Protocol …")}</PopoverButton>
+            <Anew view=move || page.popover.get().map(|popover| view! { <OpenCard popover /> }) />
+        </div>
+    }
 }
 
 /// The card that a button of the bar opens.
-fn card(page: Page, popover: Popover) -> El {
+#[component]
+fn OpenCard(popover: Popover) -> impl IntoView {
     match popover {
-        Popover::Write => faults::write_card(page),
-        Popover::Partition => faults::partition_card(page),
-        Popover::Network => faults::network_card(page),
-        Popover::Protocol => protocol::protocol_card(page),
-        Popover::Timing => timing_view::timing_card(page),
-        Popover::Branches => branches_view::branches_card(page),
-        Popover::GoTo => go_to::go_to_card(page),
+        Popover::Write => view! { <WriteCard /> }.into_any(),
+        Popover::Partition => view! { <PartitionCard /> }.into_any(),
+        Popover::Network => view! { <NetworkCard /> }.into_any(),
+        Popover::Protocol => view! { <ProtocolCard /> }.into_any(),
+        Popover::Timing => view! { <TimingCard /> }.into_any(),
+        Popover::Branches => view! { <BranchesCard /> }.into_any(),
+        Popover::GoTo => view! { <GoToCard /> }.into_any(),
     }
 }

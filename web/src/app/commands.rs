@@ -8,6 +8,7 @@ use crate::spacetime;
 use crate::state::actions::message_action;
 use crate::state::playback::Playback;
 use crate::why;
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario::{Action, Who};
 
@@ -45,7 +46,7 @@ pub fn command(page: Page, command: Command) -> bool {
         Command::ZoomOut => zoom_view::zoom(page, 1, None),
         Command::Earlier => zoom_view::turn(page, -250),
         Command::Later => zoom_view::turn(page, 250),
-        Command::Why => why::view::toggle(page),
+        Command::Why => why::inquiry::toggle(page),
         Command::Rules => rules::view::toggle(page),
         Command::Text => editor::view::toggle(page),
         Command::Lens | Command::Quorum | Command::Knowledge | Command::Commit => lenses::view::command(page, command),
@@ -136,7 +137,7 @@ fn close_one(page: Page) {
     } else if page.menu.get_untracked() {
         page.close_menu();
     } else if page.panel.get_untracked() == why::view::PANEL.id {
-        why::view::close(page);
+        why::inquiry::close(page);
     } else {
         page.pin(None);
         page.choose_nothing();

@@ -4,16 +4,21 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use leptos::mount::mount_to;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::Element;
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::Scenario;
 
-use crate::dom::element::{El, html};
-use crate::dom::widgets::outer_link;
+use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, js};
+use crate::state::app_state::link_to;
 use crate::text::common;
+use crate::text::language::t;
 
+// A panic has no context, and may have left the state of the page in use.
 thread_local! {
     static LAST_GOOD: RefCell<Option<(Arc<Scenario>, Time)>> = const { RefCell::new(None) };
     static BRANCHES: RefCell<Vec<Branch>> = const { RefCell::new(Vec::new()) };
@@ -42,44 +47,85 @@ fn show(what: &str) {
     browser::set(&browser::root(), "data-boot", "stopped");
     // If the panic occurred while the state was being stored, there may be nothing to read.
     let last = LAST_GOOD.try_with(|last| last.try_borrow().ok().and_then(|last| last.clone())).ok().flatten();
-    let _ = build(what, last.map(|(scenario, now)| crate::state::app_state::link_to(&scenario, now, None)));
-}
-
-/// Builds the screen without signals: the panic may have left them in use.
-fn build(what: &str, link: Option<String>) -> Option<()> {
-    let words = "An internal error occurred. Your run is not lost: this link opens its last valid state.";
-    let card = html("div")
-        .attr("role", "alert")
-        .child(html("h1").text("The playground stopped"))
-        .child(html("p").text(words))
-        .maybe(link.map(|link| outer_link(&link).class("button primary").text("Open the last valid state")))
-        .child(html("pre").attr("tabindex", "0").text(what));
-    let layer = html("div").class("wreck").child(card.clone());
+    let (what, link) = (what.to_owned(), last.map(|(scenario, now)| link_to(&scenario, now, None)));
     // A dialog is above all other elements.
     if let Some(dialog) = browser::find("dialog[open]") {
         js::call(&dialog, "close", &[]);
     }
-    browser::document().body()?.append_child(layer.node()).ok()?;
+    let Some(body) = browser::document().body() else { return };
+    mount_to(body, move || view! { <CrashCard what link /> }).forget();
     // This can fail again, so it comes after the rest.
-    let field = |(name, text): (String, String)| {
-        html("label").text(name).child(html("textarea").attr("readonly", "").attr("rows", "2").verbatim(&text))
-    };
-    with_branches(card)?.children(typed().into_iter().map(field));
-    Some(())
+    if let Some(card) = browser::find(".wreck > div") {
+        mount_to(card.unchecked_into(), || {
+            view! {
+                <OtherBranches />
+                <TypedTexts />
+            }
+        })
+        .forget();
+    }
 }
 
-fn with_branches(card: El) -> Option<El> {
-    let stored = BRANCHES.try_with(|all| all.try_borrow().ok().map(|all| all.clone())).ok().flatten()?;
-    if stored.is_empty() {
-        return Some(card);
-    }
-    let item = |branch: &Branch| {
-        let seen = format!("{} – {}", common::moment(branch.from), common::moment(branch.end));
-        let open = outer_link(&crate::state::app_state::link_to(&branch.scenario, branch.end, None));
-        // The name comes from the reader and is not translated.
-        html("li").child(open.verbatim(if branch.name.is_empty() { &seen } else { &branch.name }))
+/// The card. It has no signals: the panic may have left them in use.
+#[component]
+fn CrashCard(what: String, link: Option<String>) -> impl IntoView {
+    let open = |href: String| {
+        view! {
+            <OuterLink href class="button primary">
+                {t("Open the last valid state")}
+            </OuterLink>
+        }
     };
-    Some(card.child(html("p").text("Other branches")).child(html("ul").children(stored.iter().map(item))))
+    view! {
+        <div class="wreck">
+            <div role="alert">
+                <h1>{t("The playground stopped")}</h1>
+                <p>{t("An internal error occurred. Your run is not lost: this link opens its last valid state.")}</p>
+                {link.map(open)}
+                <pre tabindex="0">{what}</pre>
+            </div>
+        </div>
+    }
+}
+
+/// The links to the other branches.
+#[component]
+fn OtherBranches() -> impl IntoView {
+    let stored = BRANCHES.try_with(|all| all.try_borrow().ok().map(|all| all.clone())).ok().flatten()?;
+    let item = |branch: &Branch| {
+        // The name comes from the reader and is not translated.
+        let name = match branch.name.is_empty() {
+            true => format!("{} – {}", common::moment(branch.from), common::moment(branch.end)),
+            false => branch.name.clone(),
+        };
+        let href = link_to(&branch.scenario, branch.end, None);
+        view! {
+            <li>
+                <OuterLink href>{name}</OuterLink>
+            </li>
+        }
+    };
+    (!stored.is_empty()).then(|| {
+        view! {
+            <p>{t("Other branches")}</p>
+            <ul>{stored.iter().map(item).collect_view()}</ul>
+        }
+    })
+}
+
+/// The texts that the reader has typed, to copy.
+#[component]
+fn TypedTexts() -> impl IntoView {
+    let field = |(name, text): (String, String)| {
+        view! {
+            <label>
+                {t(name)} <textarea readonly rows="2">
+                    {text}
+                </textarea>
+            </label>
+        }
+    };
+    typed().into_iter().map(field).collect_view()
 }
 
 /// Returns the text that the reader typed into the fields of the page, with the names of the fields. The page behind

@@ -1,29 +1,30 @@
 //! Opens a file that is dropped on the page: a scenario, a link, or the recording or log of another Raft.
 
+use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{DragEvent, Event, File};
 use raft_sim_scenario::{MAX_BYTES, text};
 
 use super::url;
-use crate::dom::{browser, element};
+use crate::dom::{browser, events};
 use crate::state::app_state::{Dialog, Page};
 use crate::{grade, trace};
 
 /// Starts to accept dropped files. The browser handles text that is dragged into a field.
 pub fn accept(page: Page) {
-    element::on_window("dragover", |event| {
+    events::on_window("dragover", |event| {
         if has_files(&event) {
             event.prevent_default();
         }
     });
-    element::on_window("drop", move |event| {
+    events::on_window("drop", move |event| {
         if !has_files(&event) {
             return;
         }
         event.prevent_default();
         if matches!(page.dialog.get_untracked(), Some(Dialog::Grade | Dialog::GradeExam)) {
-            return grade::view::take_drop(&event);
+            return grade::view::take_drop(page, &event);
         }
         let mut files = files_of(&event);
         if files.len() > 1 || files.iter().any(|file| is_log(&file.name())) {

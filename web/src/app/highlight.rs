@@ -3,6 +3,9 @@
 //! Elements have their fact in `data-fact`. Messages and arrows have no elements of their own, because there are too
 //! many. They are found by their position, and a path above the picture highlights them.
 
+use std::cell::Cell;
+
+use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::web_sys::{MutationObserver, MutationObserverInit};
@@ -51,17 +54,16 @@ fn mark(highlight: &Highlight) {
 
 /// Highlights new lines of the story before they are drawn. While time runs, the page builds them again and again.
 pub fn watch(page: Page) {
-    thread_local! {
-        static WATCHES: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
-    }
+    #[derive(Default)]
+    struct IsWatched(Cell<bool>);
     let Some(side) = browser::find(".side") else { return };
-    if WATCHES.replace(true) {
+    if page.state::<IsWatched>().0.replace(true) {
         return;
     }
     let look: Closure<dyn FnMut()> = Closure::new(move || {
         page.with(|model| mark(&model.highlight));
-        lenses::view::shade();
-        causality::shade();
+        lenses::view::shade(page);
+        causality::shade(page);
     });
     if let Ok(observer) = MutationObserver::new(look.as_ref().unchecked_ref()) {
         let what = MutationObserverInit::new();

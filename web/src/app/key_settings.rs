@@ -3,52 +3,72 @@
 
 use std::cell::Cell;
 
-use leptos::web_sys::HtmlInputElement;
+use leptos::prelude::*;
 
 use crate::dom::browser;
-use crate::dom::element::{El, html};
+use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::is_character;
-
-thread_local! {
-    /// The stored setting; `None` until it has been read.
-    static OFF: Cell<Option<bool>> = const { Cell::new(None) };
-}
+use crate::text::language::t;
 
 const NAME: &str = "shortcuts";
 
-/// Returns true if single-key shortcuts are off. If the browser stores nothing, the choice lasts for this visit.
-pub fn are_off() -> bool {
-    OFF.get().unwrap_or_else(|| set(browser::stored(NAME).as_deref() == Some("off")))
+/// The switch. If the browser stores nothing, the choice lasts for this visit.
+struct Shortcuts {
+    are_off: Cell<bool>,
+}
+
+impl Default for Shortcuts {
+    fn default() -> Self {
+        let shortcuts = Shortcuts { are_off: Cell::new(false) };
+        shortcuts.set_off(browser::stored(NAME).as_deref() == Some("off"));
+        shortcuts
+    }
+}
+
+impl Shortcuts {
+    /// Also marks the root element, so that buttons hide their keys.
+    fn set_off(&self, are_off: bool) {
+        self.are_off.set(are_off);
+        browser::set_or_remove(&browser::root(), "data-keys", are_off.then_some("off"));
+    }
+}
+
+/// Returns true if single-key shortcuts are off. The first call reads the stored choice.
+pub fn are_off(page: Page) -> bool {
+    page.state::<Shortcuts>().are_off.get()
 }
 
 /// Returns true if this key is a single-key shortcut and these are off.
-pub fn is_off(pressed: &str) -> bool {
-    is_character(pressed) && are_off()
+pub fn is_off(page: Page, pressed: &str) -> bool {
+    is_character(pressed) && are_off(page)
 }
 
-/// Stores the setting, and marks the root element, so that buttons hide their keys.
-fn set(off: bool) -> bool {
-    OFF.set(Some(off));
-    browser::set_or_remove(&browser::root(), "data-keys", off.then_some("off"));
-    off
-}
-
-/// Returns the switch in the help dialog.
-pub fn switch() -> El {
-    let turn = |event| {
-        let on = leptos::prelude::event_target::<HtmlInputElement>(&event).checked();
-        set(!on);
-        browser::store(NAME, if on { "on" } else { "off" });
+/// The switch in the help dialog.
+#[component]
+pub fn ShortcutSwitch() -> impl IntoView {
+    let page = use_page();
+    let turn = move |event| {
+        let is_on = event_target_checked(&event);
+        page.state::<Shortcuts>().set_off(!is_on);
+        browser::store(NAME, if is_on { "on" } else { "off" });
     };
-    let switch = html("input")
-        .attr("type", "checkbox")
-        .attr("id", "shortcuts")
-        .attr("aria-describedby", "shortcuts-are")
-        .prop("checked", || (!are_off()).into())
-        .on("change", turn);
-    let about = html("small").attr("id", "shortcuts-are");
-    html("div")
-        .class("shortcuts")
-        .child(html("label").child(switch).child(html("span").text("Single-key shortcuts")))
-        .child(about.text("Letters, digits, punctuation and Space. When this is off, arrow keys, Home, End, Page Up, Page Down and Esc still work."))
+    view! {
+        <div class="shortcuts">
+            <label>
+                <input
+                    type="checkbox"
+                    id="shortcuts"
+                    aria-describedby="shortcuts-are"
+                    prop:checked=!are_off(page)
+                    on:change=turn
+                />
+                <span>{t("Single-key shortcuts")}</span>
+            </label>
+            <small id="shortcuts-are">
+                {t(
+                    "Letters, digits, punctuation and Space. When this is off, arrow keys, Home, End, Page Up, Page Down and Esc still work.",
+                )}
+            </small>
+        </div>
+    }
 }

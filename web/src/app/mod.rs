@@ -6,20 +6,25 @@ mod crash_screen;
 mod dialogs;
 mod dropped_file;
 mod header;
+mod help;
 mod highlight;
 mod key_settings;
+mod notices;
 mod own_program;
 mod pointer;
 mod presentation;
 mod render;
 mod shell;
+mod side_column;
 mod side_panel;
 mod stage;
 mod start;
 mod talk;
 mod tasks;
+mod tastes;
 mod text;
 mod url;
+mod window_events;
 
 use crate::dom::browser;
 use crate::text::language;
@@ -29,5 +34,5 @@ pub fn start() {
     crash_screen::watch();
     language::begin();
     let Some(root) = browser::by_id("app") else { return };
-    leptos::mount::mount_to(root, shell::app).forget();
+    leptos::mount::mount_to(root, shell::Playground).forget();
 }

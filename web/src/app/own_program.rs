@@ -7,6 +7,7 @@
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
+use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::Response;
@@ -22,8 +23,8 @@ use wasm_bindgen_futures::JsFuture;
 
 use super::url;
 use crate::dom::{browser, js, scheduler};
+use crate::program::script as editor;
 use crate::program::text as says;
-use crate::program::view as editor;
 use crate::program::{Servers, Setting, for_program};
 use crate::rules::text::first_difference;
 use crate::state::app_state::{Notice, Page};
@@ -42,28 +43,34 @@ const PAUSE: u64 = 1_000;
 /// The time between two looks at a busy program, in milliseconds.
 const SOON: u64 = 20;
 
-thread_local! {
+/// The state of the reader's program.
+#[derive(Default)]
+struct OwnProgram {
     /// The key that the command gave to its page.
-    static KEY: RefCell<String> = const { RefCell::new(String::new()) };
+    key: RefCell<String>,
     /// True while the program plays.
-    static ASKS: Cell<bool> = const { Cell::new(false) };
+    asks: Cell<bool>,
     /// True if the program's run comes from a failed test.
-    static IS_OF_TEST: Cell<bool> = const { Cell::new(false) };
+    is_of_test: Cell<bool>,
     /// The number of edited texts. Only the last one is played.
-    static EDITS: Cell<u32> = const { Cell::new(0) };
+    edits: Cell<u32>,
     /// True once the reader has started a program.
-    static HAS_PROGRAM: Cell<bool> = const { Cell::new(false) };
+    has_program: Cell<bool>,
     /// The run whose servers were chosen last.
-    static SEEN: RefCell<Option<(Arc<Scenario>, Setting)>> = const { RefCell::new(None) };
+    seen: RefCell<Option<(Arc<Scenario>, Setting)>>,
     /// The run that waits for the first answers of the program, and the time at which it opens then.
-    static STARTS: RefCell<Option<(Arc<Scenario>, Time)>> = const { RefCell::new(None) };
+    starts: RefCell<Option<(Arc<Scenario>, Time)>>,
+}
+
+fn own(page: Page) -> &'static OwnProgram {
+    page.state()
 }
 
 /// Starts the program if `raftlab play` serves this page.
 pub fn start(page: Page) {
     let Some(key) = editor::key() else { return };
-    KEY.set(key);
-    HAS_PROGRAM.set(true);
+    own(page).key.replace(key);
+    own(page).has_program.set(true);
     // A link in the address has priority, also after a reload.
     if browser::window().location().hash().is_ok_and(|hash| hash.len() <= 1) {
         open_first(page);
@@ -81,7 +88,7 @@ fn open_first(page: Page) {
 
 /// Chooses the servers of the run, if the reader has a program.
 pub fn follow(page: Page) {
-    if HAS_PROGRAM.get() {
+    if own(page).has_program.get() {
         choose_servers(page);
     }
 }
@@ -89,7 +96,7 @@ pub fn follow(page: Page) {
 fn setting(page: Page) -> Setting {
     let study = page.study.get_untracked();
     Setting {
-        is_played: !is_here(),
+        is_played: !is_here(page),
         is_recording: page.read(|playback| playback.is_recording),
         is_explained: study.is_some_and(|study| study.lesson.is_some()) || page.answer.with_untracked(Option::is_some),
         is_shipped: study.is_some(),
@@ -100,7 +107,7 @@ fn setting(page: Page) -> Setting {
 #[inline(never)]
 fn choose_servers(page: Page) {
     let (scenario, setting) = (page.scenario(), setting(page));
-    let seen = SEEN.replace(Some((scenario.clone(), setting)));
+    let seen = own(page).seen.replace(Some((scenario.clone(), setting)));
     if seen.as_ref().is_some_and(|seen| Arc::ptr_eq(&seen.0, &scenario) && seen.1 == setting) {
         return;
     }
@@ -123,39 +130,39 @@ fn hand_over(page: Page) {
     let scenario = Scenario { programs: Answers::none(), ..for_program(&page.scenario(), setting(page)) };
     page.update(|model| (model.playback.live, model.playback.is_recording) = (true, false));
     replace(page, scenario);
-    STARTS.set(Some((page.scenario(), at)));
-    IS_OF_TEST.set(false);
-    editor::say(says::STARTS);
+    own(page).starts.replace(Some((page.scenario(), at)));
+    own(page).is_of_test.set(false);
+    editor::say(page, says::STARTS);
 }
 
 /// Returns the time at which the run opens, if it waits for the first answers of the program.
 fn start_time(page: Page) -> Option<Time> {
-    STARTS.with_borrow(|starts| starts.as_ref().filter(|(run, _)| Arc::ptr_eq(run, &page.scenario())).map(|run| run.1))
+    own(page).starts.borrow().as_ref().filter(|(run, _)| Arc::ptr_eq(run, &page.scenario())).map(|run| run.1)
 }
 
 /// Lets the Raft of the page play a scenario in place of the run.
 fn take_back(page: Page, scenario: Scenario) {
     page.update(|model| model.playback.live = false);
     page.rewrite(Scenario { programs: Answers::default(), ..scenario });
-    editor::forget();
+    editor::forget(page);
 }
 
 /// Names the servers in the panel, and in a notice if the reader expects others. `is_other` is true for another scenario.
 fn announce(page: Page, servers: Servers, is_other: bool) {
-    let before = editor::show_servers(servers.clone());
-    let is_news = match is_here() {
+    let before = editor::show_servers(page, servers.clone());
+    let is_news = match is_here(page) {
         // The notice of a link says more.
         true => before == Some(Servers::Program) && !has_notice(page, &[says::MISSING]),
         false => before.as_ref() != Some(&servers) || is_other,
     };
     match servers {
-        Servers::Program if is_here() => withdraw(page, &[says::BUILT_IN, says::RECORDING, says::MISSING]),
+        Servers::Program if is_here(page) => withdraw(page, &[says::BUILT_IN, says::RECORDING, says::MISSING]),
         Servers::Program if before.is_none_or(|before| before == Servers::Program) => {}
         Servers::Program => page.inform(says::BACK, Text::default()),
         _ if !is_news => {}
         Servers::Recording => page.inform(says::RECORDING, says::NOT_ASKED),
         Servers::BuiltIn(why) => {
-            editor::forget();
+            editor::forget(page);
             page.inform(says::BUILT_IN, why);
         }
     }
@@ -175,16 +182,16 @@ fn has_notice(page: Page, heads: &[&str]) -> bool {
 /// Lets the program of the editor play the current scenario from its start. A new cluster replaces the run of a test.
 /// The program of `raftlab play` returns to its first scenario.
 pub fn run(page: Page) {
-    if !is_here() {
+    if !is_here(page) {
         return open_first(page);
     }
-    if ASKS.get() {
+    if own(page).asks.get() {
         return scheduler::later(SOON, move || run(page));
     }
-    editor::say(says::STARTS);
+    editor::say(page, says::STARTS);
     let here = for_program(&page.scenario(), setting(page));
     let new = || Scenario { servers: Scenario::first_servers(3), ..Scenario::default() };
-    let is_of_test = IS_OF_TEST.get() && here.programs.are_needed();
+    let is_of_test = own(page).is_of_test.get() && here.programs.are_needed();
     let scenario = if is_of_test || refused(&here).is_some() { new() } else { here };
     let scenario = Scenario { title: says::FIRST_RUN.into(), ..scenario };
     play(page, format(&scenario), AHEAD, begin);
@@ -195,26 +202,26 @@ pub fn show(page: Page, text: &str) {
     if let Some(played) = recording::read(text) {
         let at = played.end.since(BEFORE);
         open(page, recording::shown(played), at);
-        IS_OF_TEST.set(true);
+        own(page).is_of_test.set(true);
     }
 }
 
 fn begin(page: Page, played: Played) {
     open(page, played.scenario, Time::ZERO);
-    IS_OF_TEST.set(false);
+    own(page).is_of_test.set(false);
 }
 
 fn open(page: Page, scenario: Scenario, at: Time) {
     page.load(scenario, at, true);
     page.change(|playback| playback.live = true);
-    HAS_PROGRAM.set(true);
-    editor::say(says::PLAYS);
+    own(page).has_program.set(true);
+    editor::say(page, says::PLAYS);
 }
 
 /// Says what a change of the program changed: beside the code, if the reader writes it in the page.
 fn tell(page: Page, head: &'static str, text: Text) {
-    match is_here() {
-        true => editor::say(Text::sentences([head.into(), text])),
+    match is_here(page) {
+        true => editor::say(page, Text::sentences([head.into(), text])),
         false => {
             page.live.set(Text::sentences([head.into(), text.clone()]));
             page.notice.set(Some(Notice { head: head.into(), text, calm: true, ..Notice::default() }));
@@ -223,13 +230,13 @@ fn tell(page: Page, head: &'static str, text: Text) {
 }
 
 /// Returns true if the program runs in this page.
-fn is_here() -> bool {
-    KEY.with_borrow(String::is_empty)
+fn is_here(page: Page) -> bool {
+    own(page).key.borrow().is_empty()
 }
 
 /// Asks the program how the run goes on.
 pub fn ask(page: Page) {
-    if ASKS.get() {
+    if own(page).asks.get() {
         return;
     }
     let (asked, start) = (page.scenario(), start_time(page));
@@ -239,8 +246,8 @@ pub fn ask(page: Page) {
             return;
         }
         replace(page, played.scenario);
-        if STARTS.take().is_some() {
-            editor::say(says::PLAYS);
+        if own(page).starts.take().is_some() {
+            editor::say(page, says::PLAYS);
         }
         match start {
             Some(Time::ZERO) => page.change(Playback::halt_at_start),
@@ -253,12 +260,14 @@ pub fn ask(page: Page) {
 /// Replaces the run by that of an edited text. The reader's program plays it if it can, and otherwise the reader is told
 /// that the servers change.
 pub fn rewrite(page: Page, scenario: Scenario) {
-    EDITS.set(EDITS.get() + 1);
+    own(page).edits.set(own(page).edits.get() + 1);
     if !scenario.programs.are_needed() {
         return page.rewrite(scenario);
     }
     let why = match refused(&scenario) {
-        None if page.read(|playback| playback.live) => return play_edited(page, format(&scenario), EDITS.get()),
+        None if page.read(|playback| playback.live) => {
+            return play_edited(page, format(&scenario), own(page).edits.get());
+        }
         None => Text::from(says::ONLY_RECORDED),
         Some(refusal) => says::cannot_play(&refusal.reason),
     };
@@ -267,17 +276,17 @@ pub fn rewrite(page: Page, scenario: Scenario) {
 }
 
 fn play_edited(page: Page, text: String, edit: u32) {
-    let is_wanted = move || EDITS.get() == edit && page.read(|playback| playback.live);
+    let is_wanted = move || own(page).edits.get() == edit && page.read(|playback| playback.live);
     if !is_wanted() {
         return;
     }
-    if ASKS.get() {
+    if own(page).asks.get() {
         return scheduler::later(SOON, move || play_edited(page, text, edit));
     }
     play(page, text, page.now() + AHEAD, move |page, played| {
         if is_wanted() {
             page.rewrite(played.scenario);
-            IS_OF_TEST.set(false);
+            own(page).is_of_test.set(false);
         }
     });
 }
@@ -293,34 +302,34 @@ fn replace(page: Page, scenario: Scenario) {
 
 /// Plays a scenario with the program.
 fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) + 'static) {
-    if ASKS.replace(true) {
+    if own(page).asks.replace(true) {
         return;
     }
     spawn_local(async move {
-        let answer = match is_here() {
-            true => editor::play(&text, until).await,
-            false => fetch("POST", &format!("run?{}", until.0), Some(&text)).await,
+        let answer = match is_here(page) {
+            true => editor::play(page, &text, until).await,
+            false => fetch(page, "POST", &format!("run?{}", until.0), Some(&text)).await,
         };
         if let Some(played) = answer.as_ref().and_then(|answer| recording::read(answer)) {
-            ASKS.set(false);
-            editor::explain("");
+            own(page).asks.set(false);
+            editor::explain(page, "");
             withdraw(page, &[says::CANNOT_GO_ON]);
             return then(page, played);
         }
-        if !is_here() || !editor::explain(answer.as_deref().unwrap_or_default()) {
+        if !is_here(page) || !editor::explain(page, answer.as_deref().unwrap_or_default()) {
             match answer {
-                None if is_here() => page.tell(says::CANNOT_GO_ON, NOT_LOADED, ""),
+                None if is_here(page) => page.tell(says::CANNOT_GO_ON, NOT_LOADED, ""),
                 why => page.tell(says::CANNOT_GO_ON, Text::default(), why.unwrap_or("raftlab play has ended.".into())),
             }
         }
-        scheduler::later(PAUSE, || ASKS.set(false));
+        scheduler::later(PAUSE, move || own(page).asks.set(false));
     });
 }
 
 /// Plays the same run again when a file of the program changes.
 fn watch(page: Page, known: String) {
     spawn_local(async move {
-        let Some(now) = fetch("GET", &format!("changed?{known}"), None).await else {
+        let Some(now) = fetch(page, "GET", &format!("changed?{known}"), None).await else {
             return scheduler::later(PAUSE, move || watch(page, known));
         };
         if !known.is_empty() && now != known && page.read(|playback| playback.live) {
@@ -332,7 +341,7 @@ fn watch(page: Page, known: String) {
 
 /// Plays the same run with the changed program, as soon as the program has finished the last one.
 pub fn again(page: Page) {
-    if ASKS.get() {
+    if own(page).asks.get() {
         return scheduler::later(SOON, move || again(page));
     }
     // The run has nothing to compare yet, and asks by itself.
@@ -376,8 +385,8 @@ fn say_difference(page: Page, before: Arc<Scenario>, until: Time) {
 }
 
 /// Sends a request to the command. Returns `None` if it does not answer.
-async fn fetch(method: &str, address: &str, body: Option<&str>) -> Option<String> {
-    let headers = js::object(&[("x-raftlab", KEY.with_borrow(|key| key.into()))]);
+async fn fetch(page: Page, method: &str, address: &str, body: Option<&str>) -> Option<String> {
+    let headers = js::object(&[("x-raftlab", own(page).key.borrow().as_str().into())]);
     let init = js::object(&[("method", method.into()), ("headers", headers), ("body", body.into())]);
     let response =
         JsFuture::from(browser::window().fetch_with_str_and_init(address, init.unchecked_ref())).await.ok()?;

@@ -1,10 +1,11 @@
 //! Highlights the fact at the pointer or the keyboard focus. This code runs only after the whole page has loaded.
 
+use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 use crate::dom::browser::{self, closest};
-use crate::dom::element::El;
+use crate::dom::events;
 use crate::scene::geometry::Point;
 use crate::scene::highlight::{Fact, at};
 use crate::scene::links::{Link, link_at};
@@ -32,8 +33,13 @@ const SIGNS: [&str; 9] = [
 ];
 
 /// Listens to the pointer and the focus.
-pub fn listen(page: Page, all: El) -> El {
-    all.on_later(&SIGNS, move |event| heard(page, event))
+pub fn listen(page: Page, all: &Element) {
+    let hear = move |event: Event| {
+        if browser::whole() {
+            heard(page, &event);
+        }
+    };
+    SIGNS.into_iter().for_each(|sign| events::listen(all, sign, Box::new(hear)));
 }
 
 fn heard(page: Page, event: &Event) {
@@ -80,7 +86,7 @@ fn heard(page: Page, event: &Event) {
 
 /// Keeps the clicked fact highlighted. A click on an empty part of a picture ends the highlighting.
 fn click(page: Page, target: &Element, event: &MouseEvent) {
-    if wall_gesture::take_drawn() {
+    if wall_gesture::take_drawn(page) {
         return;
     }
     let found = under(page, target, event, NEAR_MESSAGE);
@@ -127,7 +133,7 @@ fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option
         return page.with(|model| model.stage.picture.message_at(here(picture), reach)).map(Fact::Message).or(own);
     }
     if let Some(diagram) = closest(target, "#st") {
-        return own.or_else(|| page.with(|model| in_diagram(model, here(diagram))));
+        return own.or_else(|| page.with(|model| in_diagram(page, model, here(diagram))));
     }
     own
 }
@@ -146,10 +152,10 @@ fn point_at_link(page: Page, link: Option<Link>) {
     }
 }
 
-fn in_diagram(model: &Model, point: Point) -> Option<Fact> {
+fn in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
     let playback = &model.playback;
     let story = &playback.history.story[..playback.history.current(playback.place())];
-    at(point, &spacetime::view::now_in(playback), playback.world(), playback.records(), story)
+    at(point, &spacetime::view::now_in(page, playback), playback.world(), playback.records(), story)
 }
 
 fn carried(target: &Element) -> Option<Fact> {

@@ -4,6 +4,7 @@
 use std::cell::RefCell;
 
 use js_sys::Promise;
+use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use raft_core::Time;
 use raft_sim_engine::timeline::go_to::{Goal, Stop};
@@ -11,22 +12,21 @@ use raft_sim_engine::world::World;
 use wasm_bindgen_futures::JsFuture;
 
 use super::text as says;
-use crate::dom::element::El;
-use crate::dom::widgets::text_button;
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js, scheduler};
-use crate::state::app_state::Page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
 use crate::state::layout::Layout;
+use crate::text::language::t;
 use crate::timeline::go_to::{Find, look_for};
 use crate::timeline::text as going_says;
 
 /// The simulated time in which the next section must start.
 const FAR: Time = Time::seconds(600);
 
-thread_local! {
-    /// The theme and the layout before the presentation.
-    static BEFORE: RefCell<Option<(Option<String>, Layout)>> = const { RefCell::new(None) };
-}
+/// The theme and the layout before the presentation.
+#[derive(Default)]
+struct BeforePresentation(RefCell<Option<(Option<String>, Layout)>>);
 
 /// Goes to the next or previous section and pauses there. Before the first section is the start.
 pub fn section(page: Page, forward: bool) {
@@ -43,8 +43,8 @@ pub fn section(page: Page, forward: bool) {
 
 /// Starts or ends presentation mode.
 pub fn toggle(page: Page) {
-    let root = browser::root();
-    let theme = match BEFORE.take() {
+    let (root, BeforePresentation(before)) = (browser::root(), page.state());
+    let theme = match before.take() {
         Some((theme, layout)) => {
             let _ = root.remove_attribute("data-present");
             if is_full() {
@@ -54,7 +54,7 @@ pub fn toggle(page: Page) {
             theme
         }
         None => {
-            BEFORE.set(Some((root.get_attribute("data-theme"), page.layout.get_untracked())));
+            before.replace(Some((root.get_attribute("data-theme"), page.layout.get_untracked())));
             page.layout.set_if_new(Layout::Present);
             browser::set(&root, "data-present", "");
             if !is_full() {
@@ -68,8 +68,8 @@ pub fn toggle(page: Page) {
 }
 
 /// Keeps the theme that was chosen during the presentation.
-pub fn forget() {
-    if BEFORE.take().is_some() {
+pub fn forget(page: Page) {
+    if page.state::<BeforePresentation>().0.take().is_some() {
         let _ = browser::root().remove_attribute("data-present");
     }
 }
@@ -80,22 +80,28 @@ pub fn full_screen(page: Page) {
 }
 
 /// The two buttons of the help dialog: presentation mode and full screen.
-pub fn buttons(page: Page) -> [El; 2] {
+#[component]
+pub fn PresentationButtons() -> impl IntoView {
+    let page = use_page();
     // The click must leave the dialog first.
     let close = move || page.leave_dialog(|| ());
     let presents = browser::root().has_attribute("data-present");
-    let present = move || {
+    let present = move |_| {
         close();
         toggle(page);
     };
-    let full = move || {
+    let full = move |_| {
         close();
         full_screen(page);
     };
-    [
-        text_button(says::PRESENT, present).truth("aria-pressed", move || presents),
-        text_button(says::FULL_SCREEN, full).truth("aria-pressed", is_full),
-    ]
+    view! {
+        <button aria-pressed=presents.to_string() on:click=present>
+            {t(says::PRESENT)}
+        </button>
+        <button aria-pressed=is_full().to_string() on:click=full>
+            {t(says::FULL_SCREEN)}
+        </button>
+    }
 }
 
 fn is_full() -> bool {

@@ -1,6 +1,9 @@
 //! Drawing the current moment: computes the scene, paints the motion, and sets the signals that differ.
 
+use leptos::prelude::*;
+
 use super::{crash_screen, highlight};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 use crate::embed::post_message;
 use crate::inspector::clients_view;
@@ -52,7 +55,7 @@ fn draw(model: &mut Model, page: Page, now: bool) {
         visible_lines::follow(model, page, now, real);
     }
     if turn.of(Turn::Diagram) {
-        scrubber::paint(&mut model.painter, &model.playback, span, aloud);
+        scrubber::paint(page, &mut model.painter, &model.playback, span, aloud);
         page.paint.set_if_new((model.playback.history.version, span));
     }
     live_region::follow(model, page, now, real);
@@ -86,10 +89,10 @@ fn pictures(model: &mut Model, page: Page, turn: Turn, real: u64, anew: bool, al
     let has_lens = page.lens.with_untracked(Option::is_some);
     let is_marked = std::mem::replace(&mut model.lens, has_lens) || has_lens;
     let is_lit = page.focus.get_untracked().shown().is_some() || model.highlight.fact.is_some();
-    let frame = spacetime::view::shown_frame(&model.playback);
+    let frame = spacetime::view::shown_frame(page, &model.playback);
     if let Some(frame) = frame.as_ref().filter(|_| page.diagram.get_untracked() && turn.of(Turn::Diagram)) {
-        spacetime::view::paint(&mut model.painter, &model.playback, aloud);
-        clients_view::paint(&mut model.painter, &model.playback, frame);
+        spacetime::view::paint(page, &mut model.painter, &model.playback, aloud);
+        clients_view::paint(page, &mut model.painter, &model.playback, frame);
     }
     if is_lit {
         highlight::find(model, page, anew);
@@ -115,7 +118,7 @@ fn pictures(model: &mut Model, page: Page, turn: Turn, real: u64, anew: bool, al
         highlight::light(model, page, frame.as_ref(), anew);
     }
     if is_marked {
-        lenses::view::shade();
+        lenses::view::shade(page);
         highlight::watch(page);
     }
 }

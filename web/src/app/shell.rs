@@ -1,38 +1,67 @@
-//! The frame of the page: its columns, notices and keys.
+//! The frame of the page: it starts the features, and arranges the parts of each layout.
 
-use crate::dom::widgets::{close_button, tab_button};
-use crate::{saved, why};
+use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, KeyboardEvent};
-use raft_sim_picture::Arrangement;
 
-use super::bars::{control_bar, time_bar};
-use super::dialogs::{dialogs, language_notice};
-use super::header::header;
-use super::side_panel::side_panel;
-use super::stage::stage;
-use super::start::start;
-use super::talk::talk;
+use super::bars::{Controls, TimeBar};
+use super::dialogs::Dialogs;
+use super::header::PageHeader;
+use super::notices::Notices;
+use super::side_column::{SideColumn, shown_tab};
+use super::stage::Stage;
+use super::start::CalmStart;
+use super::talk::Talk;
+use super::window_events::{close_outside, key};
 use super::{dropped_file, key_settings, own_program, pointer, render, tasks, url};
-use crate::dom::element::{El, html, on_window, react};
-use crate::dom::signal::RwSignal;
+use crate::dom::events::on_window;
+use crate::dom::flow::Anew;
+use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::{browser, scheduler};
 use crate::embed::{figure, post_message};
-use crate::learn::{answer_view, course_view};
-use crate::stage::view::LogsPicture;
-use crate::state::app_state::{Notice, Page, Tab};
+use crate::learn::course_view;
+use crate::saved;
+use crate::state::app_state::{Page, Tab, use_page};
 use crate::state::embed_options::Part;
-use crate::state::keymap;
 use crate::state::layout::Layout;
 use crate::state::side_panel::{DETAILS, STORY};
 use crate::state::tasks::Hooks;
-use crate::text::{common, language};
+use crate::text::common;
+use crate::text::language::t;
 
-/// Builds the page and adds it to the document.
-pub fn app() {
-    let Some(root) = browser::by_id("app") else { return };
+/// The whole page. It puts [`Page`] into the context.
+#[component]
+pub fn Playground() -> impl IntoView {
     let page = Page::new(Hooks { render: render::render, dispatch: tasks::dispatch });
+    provide_context(page);
+    start_features(page);
+    // The event that asks for another layout must leave the present elements first.
+    let built = RwSignal::new(page.layout.get_untracked());
+    react(move || {
+        page.layout.track();
+        scheduler::soon(move || built.set_if_new(page.layout.get_untracked()));
+    });
+    // A change of the language builds the elements again and keeps the state of the page.
+    let in_language = move || {
+        page.language.track();
+        let parts = move || {
+            built.track();
+            view! { <PageParts layout=page.layout.get_untracked() /> }
+        };
+        view! {
+            <Anew view=parts />
+            <Dialogs />
+            <Notices />
+        }
+    };
+    view! {
+        <div class="all">
+            <Anew view=in_language />
+        </div>
+    }
+}
+
+fn start_features(page: Page) {
     url::follow(page);
     post_message::listen(page);
     scheduler::every_frame(move |real| {
@@ -42,68 +71,23 @@ pub fn app() {
     if page.embed {
         figure::begin(page);
     } else {
-        key_settings::are_off();
+        key_settings::are_off(page);
         dropped_file::accept(page);
         own_program::start(page);
         if browser::whole() {
-            saved::view::begin(page);
+            saved::offer_view::begin(page);
         }
     }
     on_window("keydown", move |event| key(page, event.unchecked_ref()));
     on_window("pointerdown", move |event| close_outside(page, browser::target(&event)));
-    // A change of the language builds the elements again and keeps the state of the page.
-    let in_language = move |part: fn(Page) -> El| {
-        move || {
-            page.language.track();
-            Some(untrack(|| part(page)))
-        }
-    };
-    react(Box::new(move || {
+    react(move || {
         if needs_tools(page) {
             page.show_tools();
         }
-    }));
-    react(Box::new(move || page.follow_study()));
-    react(Box::new(move || page.guide_by(page.layout.get())));
+    });
+    react(move || page.follow_study());
+    react(move || page.guide_by(page.layout.get()));
     course_view::watch(page);
-    // The event that asks for another layout must leave the present elements first.
-    let built = RwSignal::new(page.layout.get_untracked());
-    react(Box::new(move || {
-        page.layout.track();
-        scheduler::soon(move || built.set_if_new(page.layout.get_untracked()));
-    }));
-    let whole = in_language(all);
-    let whole = move || {
-        built.track();
-        whole()
-    };
-    let all = html("div").class("all").slot(whole).slot(in_language(dialogs)).slot(in_language(notices));
-    let _ = root.append_child(all.node());
-}
-
-fn all(page: Page) -> El {
-    // A theme in the address has priority over the system's theme. `boot.js` has already set it.
-    let tab = move || match shown_tab(page) {
-        Tab::Logs => "logs",
-        Tab::Story => "story",
-        Tab::Time => "time",
-    };
-    let layout = page.layout.get_untracked();
-    let app = html("div").class("app").attr("data-layout", layout.name()).follow("data-tab", tab);
-    let all = match layout {
-        _ if page.embed => figure_parts(page, app),
-        Layout::Start => start(page, app.child(header(page, layout))),
-        Layout::Lesson | Layout::Answer => talk(page, app.child(header(page, layout))),
-        // An audience needs no buttons. Screen readers need a heading.
-        Layout::Present => talk(page, app.child(html("header").class("unseen").child(html("h1").text(common::NAME)))),
-        Layout::Tools => app
-            .child(header(page, layout))
-            .child(stage(page))
-            .child(side(page))
-            .child(time_bar(page))
-            .child(control_bar(page)),
-    };
-    pointer::listen(page, all)
 }
 
 /// Returns true if something is open that only the layout with all tools shows.
@@ -112,130 +96,66 @@ fn needs_tools(page: Page) -> bool {
     page.popover.with(Option::is_some) || page.lens.with(Option::is_some) || (panel != STORY && panel != DETAILS)
 }
 
-/// Returns the requested parts of an embedded figure.
-fn figure_parts(page: Page, app: El) -> El {
-    let shows = |part| page.figure.shows(part);
-    let title = move || page.title_or(common::NAME);
-    // The stage always exists, because the run's layout is measured on it. The stylesheet hides it if it was not
-    // requested. Screen readers need a heading even if none is visible.
-    let head = html("header").class(if shows(Part::Title) { "figure-title" } else { "unseen" });
-    app.child(head.child(html("h1").say(title)))
-        .child(stage(page))
-        .maybe((shows(Part::Logs) || shows(Part::Story)).then(|| side(page)))
-        .maybe(shows(Part::Time).then(|| time_bar(page)))
-        .maybe(page.figure.has_bar().then(|| control_bar(page)))
-}
-
-/// The column beside the picture. It has the logs if the picture is a ring.
-fn side(page: Page) -> El {
-    let tabs = html("div").class("side-tabs").attr("role", "tablist").attr("aria-label", "View");
-    let has_logs = move || has_logs(page);
-    let [logs, others @ ..] = TABS;
-    let tab = move |(tab, words)| side_tab(page, tab, words);
-    html("aside")
-        .class("side")
-        .attr("aria-label", "Logs and story")
-        .child(tabs.when(has_logs, move || tab(logs)).children(others.map(tab)))
-        .when(has_logs, move || El::of(view! { <LogsPicture page ask=why::view::entry_button /> }))
-        .child(side_panel(page))
-}
-
-fn has_logs(page: Page) -> bool {
-    page.arrangement() == Arrangement::Ring && page.figure.shows(Part::Logs)
-}
-
-/// Returns the tab that a narrow page shows.
-fn shown_tab(page: Page) -> Tab {
-    Some(page.tab.get()).filter(|tab| *tab != Tab::Logs || has_logs(page)).unwrap_or(Tab::Story)
-}
-
-const TABS: [(Tab, &str); 3] = [(Tab::Logs, "Logs"), (Tab::Story, "Story"), (Tab::Time, "Time")];
-
-fn side_tab(page: Page, tab: Tab, words: &str) -> El {
-    let turn = move |step| {
-        let tabs = &TABS[usize::from(!has_logs(page))..];
-        let here = tabs.iter().position(|(other, _)| *other == tab).unwrap_or(0);
-        let (to, name) = tabs[(here + tabs.len()).wrapping_add_signed(step) % tabs.len()];
-        page.tab.set(to);
-        browser::focus(&format!("side-tab-{name}"));
+/// The parts of a layout.
+#[component]
+fn PageParts(layout: Layout) -> impl IntoView {
+    let (page, all) = (use_page(), NodeRef::<html::Div>::new());
+    react(move || all.get().iter().for_each(|all| pointer::listen(page, all)));
+    let tab = move || match shown_tab(page) {
+        Tab::Logs => "logs",
+        Tab::Story => "story",
+        Tab::Time => "time",
     };
-    tab_button(move || shown_tab(page) == tab, turn)
-        .attr("id", format!("side-tab-{words}"))
-        .click(move || {
-            page.tab.set(tab);
-            scheduler::soon(move || page.repaint());
-        })
-        .text(words)
-}
-
-/// Returns the notices of the page in their own landmark, because every part of a page must be in one.
-fn notices(page: Page) -> El {
-    let live = html("p").class("unseen").attr("role", "status").attr("aria-live", "polite");
-    html("section")
-        .class("notices")
-        .attr("aria-label", "Notices")
-        .slot(move || saved::view::offered().get().map(|offer| saved::view::card(page, offer)))
-        .slot(move || page.notice.get().map(|notice| notice_card(page, &notice)))
-        .slot(move || answer_view::notice(page))
-        .maybe(language::missing().and_then(|_| language_notice(page)))
-        .child(live.say(move || page.live.get()))
-}
-
-fn notice_card(page: Page, notice: &Notice) -> El {
-    let close = close_button("Dismiss", move || page.notice.set(None));
-    let mut text = html("p").text(&notice.text);
-    if !notice.quote.is_empty() {
-        text = text.text(" ").child(html("code").text(&notice.quote));
-    }
-    html("div")
-        .class(if notice.calm { "notice calm" } else { "notice" })
-        .attr("role", if notice.calm { "status" } else { "alert" })
-        .child(html("b").text(&notice.head))
-        .child(close)
-        .child(text)
-}
-
-/// Handles a key that is pressed anywhere.
-fn key(page: Page, event: &KeyboardEvent) {
-    saved::view::follow(page);
-    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.default_prevented() {
-        return;
-    }
-    let pressed = event.key();
-    let Some(command) = keymap::command(&pressed, page.figure.raftscope) else { return };
-    // A dialog closes itself, and keys in a field are text.
-    if browser::find("dialog[open]").is_some() {
-        return;
-    }
-    // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
-    page.dialog.set_if_new(None);
-    let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
-    let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    let typing = matches!(tag.as_str(), "input" | "textarea" | "select");
-    let leaves = pressed == "Escape";
-    if typing && !leaves {
-        return;
-    }
-    if key_settings::is_off(&pressed) {
-        return;
-    }
-    if pressed == " " && matches!(tag.as_str(), "button" | "a" | "summary" | "g" | "circle") {
-        return;
-    }
-    if page.command(command) {
-        event.prevent_default();
+    let parts = match layout {
+        _ if page.embed => view! { <FigureParts /> }.into_any(),
+        Layout::Start => view! {
+            <PageHeader layout />
+            <CalmStart />
+        }
+        .into_any(),
+        Layout::Lesson | Layout::Answer => view! {
+            <PageHeader layout />
+            <Talk />
+        }
+        .into_any(),
+        // An audience needs no buttons. Screen readers need a heading.
+        Layout::Present => view! {
+            <header class="unseen">
+                <h1>{t(common::NAME)}</h1>
+            </header>
+            <Talk />
+        }
+        .into_any(),
+        Layout::Tools => view! {
+            <PageHeader layout />
+            <Stage />
+            <SideColumn />
+            <TimeBar />
+            <Controls />
+        }
+        .into_any(),
+    };
+    view! {
+        <div class="app" data-layout=layout.name() data-tab=tab node_ref=all>
+            {parts}
+        </div>
     }
 }
 
-/// Closes an open card after a click outside it.
-fn close_outside(page: Page, target: Option<Element>) {
-    saved::view::follow(page);
-    let Some(element) = target else { return };
-    let inside = |selector: &str| browser::closest(&element, selector).is_some();
-    if page.popover.get_untracked().is_some() && !inside(".pops") {
-        page.popover.set(None);
-    }
-    if page.sheet.get_untracked() && !inside(".pops") && !inside(".faults-button") {
-        page.sheet.set(false);
+/// The requested parts of an embedded figure.
+#[component]
+fn FigureParts() -> impl IntoView {
+    let page = use_page();
+    let shows = |part| page.figure.shows(part);
+    view! {
+        // Screen readers need a heading even if none is visible.
+        <header class=if shows(Part::Title) { "figure-title" } else { "unseen" }>
+            <h1>{move || t(page.title_or(common::NAME))}</h1>
+        </header>
+        // The run's layout is measured on the stage. The stylesheet hides it if it was not requested.
+        <Stage />
+        {(shows(Part::Logs) || shows(Part::Story)).then(|| view! { <SideColumn /> })}
+        {shows(Part::Time).then(|| view! { <TimeBar /> })}
+        {page.figure.has_bar().then(|| view! { <Controls /> })}
     }
 }

@@ -1,12 +1,17 @@
 //! The side panel with its tabs. To add a panel, add a line to [`PANELS`].
 
+use leptos::prelude::*;
+
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::widgets::{tab_button, text_button};
-use crate::spacetime::causality;
-use crate::state::app_state::Page;
+use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::TabButton;
+use crate::rules::view::RulesPanel;
+use crate::search::view::ViolationSearch;
+use crate::spacetime::causality::{self, CausesButton, CausesLegend};
+use crate::state::app_state::{Page, use_page};
 use crate::state::side_panel::{Panel, PanelId, STORY};
-use crate::{editor, inspector, metrics, program, rules, search, story, why};
+use crate::text::language::t;
+use crate::{editor, inspector, metrics, program, rules, story, why};
 
 /// The panels in the order of their tabs.
 static PANELS: &[Panel] = &[
@@ -14,48 +19,64 @@ static PANELS: &[Panel] = &[
     inspector::view::PANEL,
     metrics::view::PANEL,
     why::view::PANEL,
-    Panel { view: |page| rules::view::panel(page, search::view::card(page)), ..rules::view::PANEL },
+    rules::view::panel(|| {
+        view! {
+            <RulesPanel let:is_hidden>
+                <ViolationSearch is_hidden />
+            </RulesPanel>
+        }
+        .into_any()
+    }),
     editor::view::PANEL,
     program::view::PANEL,
 ];
 
-/// Returns the side panel.
-pub fn side_panel(page: Page) -> El {
-    let tabs = html("div")
-        .class("tabs")
-        .attr("role", "tablist")
-        .attr("aria-label", "Story, details or metrics")
-        .children(PANELS.iter().map(|panel| tab(page, panel)));
-    let story = move || page.panel.get() == STORY;
-    let head = html("div")
-        .class("panel-head")
-        .child(html("h2").class("unseen").text("Side panel"))
-        .child(tabs)
-        .child(html("span").class("space"))
-        .when(move || story() && causality::is_offered(page), move || causality::button(page))
-        .when(story, move || every_step(page));
-    let pane = html("div")
-        .attr("id", "pane")
-        .class("scroll")
-        .attr("role", "tabpanel")
-        .attr("tabindex", "0")
-        .follow("aria-labelledby", move || page.panel.get().tab())
-        .when(move || story() && causality::is_shown(page), move || causality::legend(page));
-    let pane = PANELS
-        .iter()
-        .fold(pane, |pane, panel| pane.when(move || page.panel.get() == panel.id, move || (panel.view)(page)));
-    html("section").class("panel tale").attr("aria-label", "Story, details and metrics").child(head).child(pane)
+/// The side panel.
+#[component]
+pub fn SidePanel() -> impl IntoView {
+    let page = use_page();
+    let shown = Memo::new(move |_| PANELS.iter().position(|panel| panel.id == page.panel.get()).unwrap_or_default());
+    let is_story = move || page.panel.get() == STORY;
+    view! {
+        <section class="panel tale" aria-label=t("Story, details and metrics")>
+            <div class="panel-head">
+                <h2 class="unseen">{t("Side panel")}</h2>
+                <div class="tabs" role="tablist" aria-label=t("Story, details or metrics")>
+                    {PANELS.iter().map(|panel| view! { <PanelTab panel /> }).collect_view()}
+                </div>
+                <span class="space" />
+                <When holds=move || is_story() && causality::is_offered(page)>
+                    <CausesButton />
+                </When>
+                <When holds=is_story>
+                    <AllEventsButton />
+                </When>
+            </div>
+            <div id="pane" class="scroll" role="tabpanel" tabindex="0" aria-labelledby=move || page.panel.get().tab()>
+                <When holds=move || is_story() && causality::is_shown(page)>
+                    <CausesLegend />
+                </When>
+                <Anew view=move || (PANELS[shown.get()].view)() />
+            </div>
+        </section>
+    }
 }
 
-fn tab(page: Page, panel: &'static Panel) -> El {
-    let on = move || page.panel.get() == panel.id;
-    let shut = !is_allowed(page, panel);
-    tab_button(on, move |step| switch(page, panel.id, step))
-        .flag("hidden", move || shut)
-        .attr("id", panel.id.tab())
-        .attr("aria-controls", "pane")
-        .click(move || show(page, panel))
-        .text(panel.title)
+/// The tab of a panel.
+#[component]
+fn PanelTab(panel: &'static Panel) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <TabButton
+            id=panel.id.tab()
+            name=panel.title
+            controls="pane"
+            is_hidden=!is_allowed(page, panel)
+            is_on=Memo::new(move |_| page.panel.get() == panel.id)
+            choose=move || show(page, panel)
+            turn=move |step| switch(page, panel.id, step)
+        />
+    }
 }
 
 fn is_allowed(page: Page, panel: &Panel) -> bool {
@@ -69,13 +90,19 @@ fn show(page: Page, panel: &Panel) {
     }
 }
 
-fn every_step(page: Page) -> El {
-    text_button("All events", move || {
+/// The button that adds the small steps to the story.
+#[component]
+fn AllEventsButton() -> impl IntoView {
+    let page = use_page();
+    let turn = move |_| {
         page.every.update(|every| *every = !*every);
         page.refresh(true);
-    })
-    .class("small")
-    .truth("aria-pressed", move || page.every.get())
+    };
+    view! {
+        <button class="small" aria-pressed=move || page.every.get().to_string() on:click=turn>
+            {t("All events")}
+        </button>
+    }
 }
 
 /// Moves between the tabs with the arrow keys.

@@ -6,34 +6,46 @@ use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
 use raft_sim_scenario::Protocol;
 
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::learn::{exercise_view, lesson_view, next_step_view, own_cluster_view, quiz_view, rule_course_view};
-use crate::rules::{first_difference, violation_card};
+use super::text as says;
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::WithSome as _;
+use crate::learn::exercise_view::ExerciseCard;
+use crate::learn::lesson_view::LessonStrip;
+use crate::learn::next_step_view::HintLine;
+use crate::learn::own_cluster_view::OwnClusterCard;
+use crate::learn::quiz_view::QuizCard;
+use crate::learn::rule_course_view::RuleStepCard;
+use crate::lenses::text::LENS;
+use crate::lenses::view::LensPanel;
+use crate::rules::first_difference::FirstDifferenceCard;
+use crate::rules::violation_card::{ImpossibleStartCard, RulesOffBanner, StallCard, UnstableCard, ViolationCard};
 use crate::stage::log_tools::LogTools;
 use crate::stage::tools::PictureTools;
-use crate::stage::view::{Poster, picture_box};
-use crate::state::app_state::Page;
+use crate::stage::view::{ClusterPicture, Poster};
+use crate::state::app_state::{Page, use_page};
 use crate::state::layout::Layout;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
-use crate::story::live_region;
-use crate::{lenses, why};
+use crate::story::live_region::PictureSummary;
+use crate::text::language::t;
+use crate::why::view::EntryQuestionButton;
 
 /// The picture and all cards that belong to it.
-pub fn stage(page: Page) -> El {
-    html("main")
-        .class("stage")
-        .attr("aria-label", "The cluster")
-        .slot(move || page.study.get().and_then(|study| own_cluster_view::card(page, study)))
-        .slot(move || page.study.get().and_then(|study| rule_course_view::card(page, study)))
-        .child(picture_area(page))
-        .maybe(
-            (!page.embed)
-                .then(|| El::of(view! { <PictureTools page ask=why::view::entry_button lenses=lenses::text::LENS /> })),
-        )
-        .child(notes(page))
-        .when(move || is_lesson(page), move || lesson_view::strip(page))
+#[component]
+pub fn Stage() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <main class="stage" aria-label=t(says::CLUSTER)>
+            <OwnClusterCard />
+            <RuleStepCard />
+            <PictureArea />
+            {(!page.embed).then(|| view! { <PictureTools ask=EntryQuestionButton lenses=LENS /> })}
+            <StageNotes />
+            <When holds=move || is_lesson(page)>
+                <LessonStrip />
+            </When>
+        </main>
+    }
 }
 
 /// Returns true if the open scenario is that of a lesson.
@@ -41,56 +53,77 @@ fn is_lesson(page: Page) -> bool {
     !page.embed && page.study.get().is_some_and(|study| study.lesson.is_some())
 }
 
-/// Returns the picture, with its description for screen readers.
-pub fn picture_area(page: Page) -> El {
+/// The picture, with its description for screen readers.
+#[component]
+pub fn PictureArea() -> impl IntoView {
+    let page = use_page();
     // With all tools, the controls of the logs are in the row under the picture.
     let has_log_tools = (page.embed || matches!(page.layout.get_untracked(), Layout::Lesson | Layout::Answer))
         && untrack(|| page.arrangement()) == Arrangement::Rows;
-    picture_box(page)
-        .maybe(has_log_tools.then(|| El::of(view! { <LogTools page ask=why::view::entry_button /> })))
-        .when(move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos), move || paxos_sign(page))
-        .when(move || !page.playing.get(), move || live_region::described(page))
-        .when(move || page.poster.get(), move || El::of(view! { <Poster page /> }))
+    view! {
+        <ClusterPicture>
+            {has_log_tools.then(|| view! { <LogTools ask=EntryQuestionButton /> })}
+            <When holds=move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos)>
+                <PaxosSign />
+            </When> <When holds=move || !page.playing.get()>
+                <PictureSummary />
+            </When> <When holds=move || page.poster.get()>
+                <Poster />
+            </When>
+        </ClusterPicture>
+    }
 }
 
-/// Returns the sign that the servers do not run Raft.
-#[inline(never)]
-fn paxos_sign(page: Page) -> El {
-    let compare = html("button").class("small").click(move || _ = page.dispatch(Task::CompareWithPaxos));
-    html("div")
-        .class("protocol")
-        .child(html("b").text(Protocol::MultiPaxos.title()))
-        .maybe((!page.embed).then(|| compare.text("Beside Raft …")))
+/// The sign that the servers do not run Raft.
+#[component]
+fn PaxosSign() -> impl IntoView {
+    let page = use_page();
+    let compare = move |_| _ = page.dispatch(Task::CompareWithPaxos);
+    view! {
+        <div class="protocol">
+            <b>{t(Protocol::MultiPaxos.title())}</b>
+            {(!page.embed)
+                .then(|| {
+                    view! {
+                        <button class="small" on:click=compare>
+                            {t("Beside Raft …")}
+                        </button>
+                    }
+                })}
+        </div>
+    }
 }
 
-/// Returns the cards under the picture: first the switched-off rules, then the card on which the reader acts.
-fn notes(page: Page) -> El {
-    let still = violation_card::warning(page);
-    // Long texts scroll here, also by keyboard.
-    let notes = html("div")
-        .class("notes")
-        .attr("tabindex", "0")
-        .slot(violation_card::rules_off(page))
-        .slot(first_difference::card(page))
-        .when(move || page.lens.with(Option::is_some), move || lenses::view::panel(page));
-    // The task comes before the texts of its run.
-    let standing = exercise_view::standing(page);
-    let notes = notes.slot(move || standing().filter(|_| !is_lesson(page)));
-    let notes = if page.embed { notes } else { next(page, notes) };
-    notes
-        .slot(violation_card::violation(page))
-        .when(move || still.with(Option::is_some), move || violation_card::still(page, still))
-        .slot(violation_card::unstable(page))
-        .slot(violation_card::impossible_start(page))
+/// The cards under the picture: first the switched-off rules, then the card on which the reader acts.
+#[component]
+fn StageNotes() -> impl IntoView {
+    let page = use_page();
+    view! {
+        // Long texts scroll here, also by keyboard.
+        <div class="notes" tabindex="0">
+            <RulesOffBanner />
+            <FirstDifferenceCard />
+            <When holds=move || page.lens.with(Option::is_some)>
+                <LensPanel />
+            </When>
+            // The task comes before the texts of its run.
+            <ExerciseCard is_hidden=move || is_lesson(page) />
+            {(!page.embed).then(|| view! { <NextNote /> })}
+            <ViolationCard />
+            <StallCard />
+            <UnstableCard />
+            <ImpossibleStartCard />
+        </div>
+    }
 }
 
-/// Returns the text or question of the scenario while the run waits for the reader, otherwise a suggestion. A lesson has
-/// its own strip.
-fn next(page: Page, notes: El) -> El {
+/// The text or question of the scenario while the run waits for the reader, otherwise a suggestion. A lesson has its own
+/// strip.
+#[component]
+fn NextNote() -> impl IntoView {
+    let page = use_page();
     // A violation has its own card.
-    let waits = Memo::new(move || page.waits.with_some(|halt| *halt != Halt::Violated));
-    notes.slot(move || {
-        let card = if waits.get() { quiz_view::card } else { next_step_view::line };
-        (!is_lesson(page)).then(|| card(page))
-    })
+    let waits = Memo::new(move |_| page.waits.with_some(|halt| *halt != Halt::Violated));
+    let note = move || if waits.get() { view! { <QuizCard /> }.into_any() } else { view! { <HintLine /> }.into_any() };
+    view! { <Anew view=move || (!is_lesson(page)).then(note) /> }
 }

@@ -1,5 +1,7 @@
 //! The feature that carries out each [`Task`].
 
+use leptos::prelude::*;
+
 use super::{commands, own_program, url};
 use crate::embed::post_message;
 use crate::learn::own_cluster_view;
@@ -19,13 +21,13 @@ pub fn dispatch(page: Page, task: Task) -> bool {
         Task::OpenLink(link) => return url::open(page, &link),
         Task::OpenGiven(given) => return url::open_given(page, &given),
         Task::OpenLog(text) => {
-            own_cluster_view::read_log(&text);
+            own_cluster_view::read_log(page, &text);
             trace::view::open_text(page, &text);
         }
         Task::OpenText(text, view) => return url::open_text(page, &text, view),
         Task::OpenShipped(shipped) => url::open_shipped(page, shipped),
         Task::OpenMoment(name, at) => url::open_moment(page, name, at),
-        Task::AnswerWhy(question, entry) => why::view::ask(page, question, entry),
+        Task::AnswerWhy(question, entry) => why::inquiry::ask(page, question, entry),
         Task::CompareBranch(place) => compare::view::open(page, place),
         Task::CompareProtocols => compare::view::protocols(page, None),
         Task::CompareWithPaxos => compare::view::with_paxos(page),
@@ -39,15 +41,15 @@ pub fn dispatch(page: Page, task: Task) -> bool {
         Task::ShowRuleChange(before) => first_difference::compare(page, before),
         Task::DrawCut => wall_gesture::ask(page, !page.is_drawing.get_untracked()),
         Task::ForgetRun => {
-            why::view::forget();
-            causality::forget();
-            first_difference::forget();
-            program::view::forget();
+            why::inquiry::forget(page);
+            causality::forget(page);
+            first_difference::forget(page);
+            program::script::forget(page);
         }
         Task::SayStep => live_region::say_step(page),
         Task::SayLens => lenses::view::say(page),
         Task::SearchEnded(progress) => go_to::ended(page, progress),
-        Task::ReportError(notice) => post_message::error(&notice),
+        Task::ReportError(notice) => post_message::error(page, &notice),
     }
     true
 }

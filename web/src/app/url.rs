@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::compare;
 use crate::editor;
 use js_sys::{Promise, Uint8Array};
+use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Headers, RequestInit, Response};
@@ -18,7 +19,7 @@ use raft_sim_scenario::{self as scenario, MAX_BYTES, Scenario, text};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::dom::{browser, element, js};
+use crate::dom::{browser, events, js};
 use crate::embed::raftscope_view;
 use crate::exam;
 use crate::learn::course::in_link;
@@ -42,7 +43,7 @@ const SEEN_OF_A_FIX: Time = Time::seconds(5);
 /// Opens the link in the address, now and after each change of the address.
 pub fn follow(page: Page) {
     open_address(page, true);
-    element::on_window("hashchange", move |_| open_address(page, false));
+    events::on_window("hashchange", move |_| open_address(page, false));
 }
 
 fn open_address(page: Page, first: bool) {
@@ -72,11 +73,11 @@ pub fn open(page: Page, text: &str) -> bool {
     if let Some(is_valid) = exam::view::open_link(page, text) {
         return is_valid;
     }
-    editor::view::came_by(text);
+    editor::view::came_by(page, text);
     match share_link::decode(text).and_then(|link| take(page, link)) {
         Ok(()) => {
             // The program of `raftlab play` takes the run.
-            if text.contains(OF_PROGRAM) && program::view::key().is_none() {
+            if text.contains(OF_PROGRAM) && program::script::key().is_none() {
                 page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The Raft of this page runs it instead.");
             }
             true
@@ -157,7 +158,7 @@ pub fn open_given(page: Page, given: &str) -> bool {
 pub fn open_text(page: Page, text: &str, view: View) -> bool {
     let repaired = scenario::repaired(text);
     let text = repaired.as_deref().unwrap_or(text);
-    editor::view::came_as(text);
+    editor::view::came_as(page, text);
     let shown = scenario::read(text)
         .map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)))
         .and_then(|parsed| show(page, parsed.scenario, view, view.at.is_none() && view.event.is_none()));

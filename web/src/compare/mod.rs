@@ -5,6 +5,8 @@ pub mod run_difference;
 pub mod with_raft;
 
 #[cfg(target_arch = "wasm32")]
+mod desk;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod side_by_side;
 #[cfg(target_arch = "wasm32")]
 mod protocols_view;

@@ -3,20 +3,21 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{self, Measure, OF_PROTOCOLS, Sample};
 use raft_sim_engine::timeline::compare::Unit;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
+use super::desk::Desk;
 use super::protocols::{Many, SEEDS};
-use super::side_by_side::{versus, versus_row};
+use super::side_by_side::{VersusRow, VersusTable};
 use super::text as says;
-use super::view::Desk;
-use crate::dom::element::{El, html};
+use crate::dom::flow::Anew;
 use crate::dom::scheduler;
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::row;
+use crate::state::app_state::use_page;
+use crate::text::language::t;
 
 /// The events between two looks at the clock.
 const EVENTS: usize = 200;
@@ -25,47 +26,59 @@ fn unit(measure: &Measure) -> Unit {
     if measure.unit == seeds::Unit::Time { Unit::Time } else { Unit::Count }
 }
 
-/// Returns the numbers of both runs, and the buttons for many seeds and for one run alone.
-pub fn numbers(desk: Desk) -> El {
-    let samples = Memo::new(move || desk.read(|compared| compared.worlds().map(Sample::of)));
-    let rows = OF_PROTOCOLS.iter().map(|measure| {
+/// The numbers of both runs, and the buttons for many seeds and for one run alone.
+#[component]
+pub fn ProtocolNumbers(desk: Desk) -> impl IntoView {
+    let samples = Memo::new(move |_| desk.read(|compared| compared.worlds().map(Sample::of)));
+    let row = move |measure: &'static Measure| {
         let values = move || samples.with(|both| both.as_ref().map(|both| both.each_ref().map(measure.of)));
-        versus_row(measure.title.into(), unit(measure), move || values().unwrap_or_default())
-    });
-    let halted = move |side: usize| {
-        let said = move || {
-            desk.read(|compared| {
-                let run = compared.sides[side].run();
-                let failure = run.failures().last().filter(|_| run.is_halted())?;
-                Some(says::halted(&compared.names[side], &failure.text))
-            })
-        };
-        html("p").class("warm").say(move || said().flatten().unwrap_or_default())
+        view! { <VersusRow title=measure.title unit=unit(measure) values=move || values().unwrap_or_default() /> }
     };
-    html("div")
-        .child(versus(desk, says::NUMBERS, rows.collect()))
-        .child(html("p").child(html("small").text(says::PROTOCOLS_DIFFER)))
-        .children([0, 1].map(halted))
-        .child(many(desk))
+    let halted = move |side: usize| {
+        let said = desk.read(|compared| {
+            let run = compared.sides[side].run();
+            let failure = run.failures().last().filter(|_| run.is_halted())?;
+            Some(says::halted(&compared.names[side], &failure.text))
+        });
+        said.flatten().unwrap_or_default()
+    };
+    view! {
+        <div>
+            <VersusTable desk title=says::NUMBERS>
+                {OF_PROTOCOLS.iter().map(row).collect_view()}
+            </VersusTable>
+            <p>
+                <small>{t(says::PROTOCOLS_DIFFER)}</small>
+            </p>
+            <p class="warm">{move || t(halted(0))}</p>
+            <p class="warm">{move || t(halted(1))}</p>
+            <ManySeeds desk />
+        </div>
+    }
 }
 
-/// Returns the button that opens one of the runs with all tools.
-fn open(desk: Desk, side: usize) -> El {
-    let open = move || {
+/// The button that opens one of the runs with all tools.
+#[component]
+fn OpenRunButton(desk: Desk, side: usize) -> impl IntoView {
+    let page = use_page();
+    let open = move |_| {
         let Some(mut scenario) = desk.peek(|compared| Scenario::clone(compared.sides[side].scenario())) else { return };
-        if desk.page.scenario().protocol != scenario.protocol {
+        if page.scenario().protocol != scenario.protocol {
             scenario.forget_texts();
         }
-        desk.page.leave_dialog(move || desk.page.load(scenario, Time::ZERO, true));
+        page.leave_dialog(move || page.load(scenario, Time::ZERO, true));
     };
-    html("button").click(open).say(move || desk.read(|compared| says::open(&compared.names[side])).unwrap_or_default())
+    let words = move || desk.read(|compared| says::open(&compared.names[side])).unwrap_or_default();
+    view! { <button on:click=open>{move || t(words())}</button> }
 }
 
-fn many(desk: Desk) -> El {
+/// The buttons below the numbers, and the results of many seeds.
+#[component]
+fn ManySeeds(desk: Desk) -> impl IntoView {
     // The work ends when this signal no longer has the runs.
-    let runs = RwSignal::new(None::<(Rc<RefCell<Many>>, Time)>);
+    let runs = RwSignal::new_local(None::<(Rc<RefCell<Many>>, Time)>);
     let done = RwSignal::new(0);
-    let begin = move || {
+    let begin = move |_| {
         let new = desk.peek(|compared| {
             let many = Many::new(compared.sides.each_ref().map(|side| &**side.scenario()), compared.end)?;
             Some((Rc::new(RefCell::new(many)), compared.end))
@@ -82,19 +95,34 @@ fn many(desk: Desk) -> El {
             let both = many.spread(measure);
             [says::median(measure.title), "p99".into()].into_iter().zip(0..).map(
                 move |(title, place): (Text, usize)| {
-                    versus_row(title, unit(measure), move || both.map(|side| Some(side?[place])))
+                    view! { <VersusRow title unit=unit(measure) values=move || both.map(|side| Some(side?[place])) /> }
                 },
             )
         });
-        let remark = html("p").attr("role", "status").text(says::counted(until, many.troubled()));
-        Some(html("div").child(versus(desk, says::MANY, rows.collect())).child(remark))
+        let rows = rows.collect_view();
+        Some(view! {
+            <div>
+                <VersusTable desk title=says::MANY>
+                    {rows}
+                </VersusTable>
+                <p role="status">{t(says::counted(until, many.troubled()))}</p>
+            </div>
+        })
     };
     let words = move || match done.get() {
         0 | SEEDS => says::RUN_MANY.into(),
         done => says::running(done),
     };
-    let buttons = row().child(html("button").click(begin).say(words)).children([0, 1].map(|side| open(desk, side)));
-    html("div").class("compare-both").child(buttons).slot(results)
+    view! {
+        <div class="compare-both">
+            <div class="row">
+                <button on:click=begin>{move || t(words())}</button>
+                <OpenRunButton desk side=0 />
+                <OpenRunButton desk side=1 />
+            </div>
+            <Anew view=results />
+        </div>
+    }
 }
 
 fn go_on(work: Weak<RefCell<Many>>, done: RwSignal<u64>) {

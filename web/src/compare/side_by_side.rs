@@ -7,16 +7,16 @@ use raft_sim_picture::moment::sides;
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
 use raft_sim_scenario::text::Text;
 
+use super::desk::{Compared, Desk};
 use super::run_difference;
 use super::text as says;
-use super::view::{Compared, Desk};
 use super::with_raft::{States, is_reported};
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::dom::widgets::spark;
+use crate::dom::charts::Spark;
+use crate::dom::flow::Anew;
 use crate::scene::still::WidePicture;
 use crate::scene::translated;
 use crate::text::common;
+use crate::text::language::t;
 
 /// The height of a server's row, which has room for three lines of words.
 const ROW: f64 = 60.0;
@@ -28,8 +28,9 @@ const AROUND: f64 = 72.0;
 const MOST_FOUND: usize = 3;
 
 /// The first difference between the runs. A screen reader announces it once, and not at every moment.
-pub fn divergence(desk: Desk) -> El {
-    let said = Memo::new(move || {
+#[component]
+pub fn FirstDivergence(desk: Desk) -> impl IntoView {
+    let said = Memo::new(move |_| {
         desk.read(|Compared { names, pair, states, .. }| {
             if let Some(states) = states {
                 return of_states(names, states);
@@ -44,11 +45,29 @@ pub fn divergence(desk: Desk) -> El {
             (says::parts(divergence.same, common::moment(divergence.at)), first.collect())
         })
     });
-    html("div").attr("role", "status").slot(move || {
+    let item = |(name, words): (Text, Text)| {
+        view! {
+            <li>
+                <b>{t(name)}</b>
+                {t(": ")}
+                {t(words)}
+            </li>
+        }
+    };
+    let list = move || {
         let (head, first) = said.get()?;
-        let item = |(name, words): &(Text, Text)| html("li").child(html("b").text(name)).text(": ").text(words);
-        Some(html("div").child(html("p").text(&head)).child(html("ul").children(first.iter().map(item))))
-    })
+        Some(view! {
+            <div>
+                <p>{t(head)}</p>
+                <ul>{first.into_iter().map(item).collect_view()}</ul>
+            </div>
+        })
+    };
+    view! {
+        <div role="status">
+            <Anew view=list />
+        </div>
+    }
 }
 
 /// Returns the first differences between the servers of two implementations.
@@ -64,47 +83,79 @@ fn of_states(names: &[Text; 2], States { until, found, .. }: &States) -> (Text, 
     (says::servers_part(common::moment(*until)), said.collect())
 }
 
-/// Returns the metrics of both runs and their differences.
-pub fn numbers(desk: Desk) -> El {
-    let values = move |measure: Measure| {
-        desk.read(|compared| compared.worlds().map(|world| measure.of(world))).unwrap_or_default()
+/// The metrics of both runs and their differences.
+#[component]
+pub fn BothMetrics(desk: Desk) -> impl IntoView {
+    let row = move |measure: Measure| {
+        let values = move || desk.read(|compared| compared.worlds().map(|world| measure.of(world))).unwrap_or_default();
+        view! { <VersusRow title=says::measure(measure) unit=measure.unit() values /> }
     };
-    let row = |measure: Measure| versus_row(says::measure(measure).into(), measure.unit(), move || values(measure));
-    versus(desk, says::NUMBERS, Measure::ALL.map(row).into())
+    view! {
+        <VersusTable desk title=says::NUMBERS>
+            {Measure::ALL.map(row).collect_view()}
+        </VersusTable>
+    }
 }
 
-/// Returns a table with a column for each run, and one for their difference.
-pub(super) fn versus(desk: Desk, title: &str, rows: Vec<El>) -> El {
-    let name = move |side: usize| move || desk.read(|compared| compared.names[side].clone()).unwrap_or_default();
-    let head = |text: El| text.attr("scope", "col");
-    let heads = html("tr")
-        .child(html("td"))
-        .child(head(html("th").say(name(0))))
-        .child(head(html("th").say(name(1))))
-        .child(head(html("th").text(says::DIFFERENCE)));
-    let body = html("tbody").children(rows);
-    titled(title, html("table").class("grid-table versus").child(html("thead").child(heads)).child(body))
+/// A table with a column for each run, and one for their difference. Its children are the rows.
+#[component]
+pub fn VersusTable(desk: Desk, title: &'static str, children: Children) -> impl IntoView {
+    let name = move |side: usize| desk.read(|compared| compared.names[side].clone()).unwrap_or_default();
+    view! {
+        <TitledTable title>
+            <table class="grid-table versus">
+                <thead>
+                    <tr>
+                        <td />
+                        <th scope="col">{move || t(name(0))}</th>
+                        <th scope="col">{move || t(name(1))}</th>
+                        <th scope="col">{t(says::DIFFERENCE)}</th>
+                    </tr>
+                </thead>
+                <tbody>{children()}</tbody>
+            </table>
+        </TitledTable>
+    }
 }
 
-/// Returns the row of a metric.
-pub(super) fn versus_row(title: Text, unit: Unit, values: impl Fn() -> [Option<u64>; 2] + Copy + 'static) -> El {
-    let cell = |side: usize| {
-        let bar = spark(move || run_difference::bars(values())[side].clone());
-        html("td").say(move || run_difference::shown(unit, values()[side])).child(bar)
+/// The row of a metric.
+#[component]
+pub fn VersusRow(
+    #[prop(into)] title: Text,
+    unit: Unit,
+    values: impl Fn() -> [Option<u64>; 2] + Copy + Send + 'static,
+) -> impl IntoView {
+    let cell = move |side: usize| {
+        view! {
+            <td>
+                {move || t(run_difference::shown(unit, values()[side]))}
+                <Spark d=move || run_difference::bars(values())[side].clone() />
+            </td>
+        }
     };
-    html("tr")
-        .child(html("th").attr("scope", "row").text(title))
-        .child(cell(0))
-        .child(cell(1))
-        .child(html("td").say(move || run_difference::difference(unit, values())))
+    view! {
+        <tr>
+            <th scope="row">{t(title)}</th>
+            {cell(0)}
+            {cell(1)}
+            <td>{move || t(run_difference::difference(unit, values()))}</td>
+        </tr>
+    }
 }
 
-/// Shows the servers of both runs with their logs, and the table of their differences.
+/// The servers of both runs with their logs, and the table of their differences.
 #[component]
 pub fn BothClusters(desk: Desk) -> impl IntoView {
-    let found = Memo::new(move || desk.read(found).flatten());
-    let names = Memo::new(move || desk.read(|compared| compared.names.clone()).unwrap_or_default());
-    let listed = move || Some(titled(says::DIFFERENCES, table(&names.get(), &found.get()?)));
+    let found = Memo::new(move |_| desk.read(found).flatten());
+    let names = Memo::new(move |_| desk.read(|compared| compared.names.clone()).unwrap_or_default());
+    let listed = move || {
+        let (names, found) = (names.get(), found.get()?);
+        Some(view! {
+            <TitledTable title=says::DIFFERENCES>
+                <DifferenceTable names found />
+            </TitledTable>
+        })
+    };
     let pane = move |side: usize| {
         let name = move || translated(names.get()[side].clone());
         let drawn = move |width| {
@@ -122,7 +173,9 @@ pub fn BothClusters(desk: Desk) -> impl IntoView {
     view! {
         <div>
             <div class="compare-panes">{pane(0)} {pane(1)}</div>
-            {html("div").slot(listed).view()}
+            <div>
+                <Anew view=listed />
+            </div>
         </div>
     }
 }
@@ -154,22 +207,44 @@ fn sentences(compared: &Compared, side: usize) -> Vec<Text> {
     servers.iter().map(|server| common::server_with_log(&server.id.to_string(), server)).collect()
 }
 
-fn titled(title: &str, table: El) -> El {
-    // If the table is wider than the page, the arrow keys scroll it.
-    let scroll = html("div").class("scroll").attr("tabindex", "0").attr("role", "group").attr("aria-label", title);
-    html("section").attr("aria-label", title).child(html("h3").text(title)).child(scroll.child(table))
+/// A table under its title.
+#[component]
+fn TitledTable(title: &'static str, children: Children) -> impl IntoView {
+    view! {
+        <section aria-label=t(title)>
+            <h3>{t(title)}</h3>
+            // If the table is wider than the page, the arrow keys scroll it.
+            <div class="scroll" tabindex="0" role="group" aria-label=t(title)>
+                {children()}
+            </div>
+        </section>
+    }
 }
 
-fn table(names: &[Text; 2], found: &[Difference]) -> El {
+/// The differences between the servers of both runs.
+#[component]
+fn DifferenceTable(names: [Text; 2], found: Vec<Difference>) -> impl IntoView {
     if found.is_empty() {
-        return html("p").text(says::NONE);
+        return view! { <p>{t(says::NONE)}</p> }.into_any();
     }
-    let heads = names.iter().map(|name| html("th").attr("scope", "col").text(name));
-    let row = |difference: &Difference| {
-        let head = format!("{} {}", says::owner(difference.of), says::aspect(difference.aspect));
-        let head = html("th").attr("scope", "row").text(&head);
-        html("tr").child(head).children(difference.values.iter().map(|value| html("td").text(value)))
+    let row = |Difference { of, aspect, values }| {
+        view! {
+            <tr>
+                <th scope="row">{t(format!("{} {}", says::owner(of), says::aspect(aspect)))}</th>
+                {values.map(|value| view! { <td>{t(value)}</td> }).collect_view()}
+            </tr>
+        }
     };
-    let head = html("thead").child(html("tr").child(html("td")).children(heads));
-    html("table").class("grid-table").child(head).child(html("tbody").children(found.iter().map(row)))
+    view! {
+        <table class="grid-table">
+            <thead>
+                <tr>
+                    <td />
+                    {names.map(|name| view! { <th scope="col">{t(name)}</th> }).collect_view()}
+                </tr>
+            </thead>
+            <tbody>{found.into_iter().map(row).collect_view()}</tbody>
+        </table>
+    }
+    .into_any()
 }

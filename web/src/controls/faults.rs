@@ -6,16 +6,17 @@ use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_scenario::{Action, Change, Network, Who, text};
 
 use super::text as say;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{checkbox, number, option, row, text_button};
+use crate::dom::events::on_enter;
+use crate::dom::fields::{Choice, NumberField};
+use crate::dom::flow::When;
 use crate::scene::partition::minority;
-use crate::state::app_state::Page;
-use crate::state::popover::Popover;
+use crate::state::app_state::use_page;
+use crate::state::popover::{Popover, PopoverCard};
 use crate::state::settings::range_fields;
 use crate::state::tasks::Task;
 use crate::state::{popover, toggle};
 use crate::text::common;
+use crate::text::language::t;
 
 /// Parses `x=1`, `x` and `cas x 1 2`.
 fn operation(text: &str) -> Option<Operation> {
@@ -28,8 +29,10 @@ fn operation(text: &str) -> Option<Operation> {
     (fits(key) && fits(value)).then(|| Operation::Set { key: key.into(), value: value.into() })
 }
 
-/// Returns the card with which a client writes or reads.
-pub fn write_card(page: Page) -> El {
+/// The card with which a client writes or reads.
+#[component]
+pub fn WriteCard() -> impl IntoView {
+    let page = use_page();
     let text = RwSignal::new(format!("x={}", page.next_value()));
     let to = RwSignal::new(String::new());
     let wrong = RwSignal::new(false);
@@ -43,54 +46,73 @@ pub fn write_card(page: Page) -> El {
         }
         None => wrong.set(true),
     };
-    let read = move || {
+    let read = move |_| {
         let key = text.get_untracked().split('=').next().unwrap_or_default().trim().to_owned();
         match operation(&format!("{key}=1")) {
             Some(_) => _ = page.request(Operation::Get { key: key.as_str().into() }, server()),
             None => wrong.set(true),
         }
     };
-    let again = move || _ = page.act(Action::Retry(ClientId(1)));
-    // The card does not submit a form, because a sandboxed frame refuses that.
-    let form = html("div")
-        .class("row")
-        .child(write_field(text, wrong).on_enter(write))
-        .child(text_button("Write", write).class("primary"))
-        .child(text_button("Read", read));
-    let again = text_button("Retry", again).attr("type", "button");
     let sessions = page.setting(|settings| settings.all().sessions);
-    let sessions = checkbox(sessions, move |on| _ = page.set(Change::Sessions(on)));
-    let servers = page.roster.get_untracked().0.into_iter().map(|id| option(id, id.to_string(), false));
-    let select = html("select").on("change", move |event| to.set(event_target_value(&event)));
-    let select = select.child(option("", "leader", false)).children(servers);
-    let wrong_words = || {
-        let words = "Write a key and a value, such as x=1. Letters, digits, - _ and . are allowed.";
-        html("p").class("warm").attr("role", "alert").text(words)
-    };
-    popover::card(page, "Write", Popover::Write)
-        .child(html("p").text(
-            "C1 sends the request. The entry is committed once it is stored on a majority in the leader's own term.",
-        ))
-        .child(form)
-        .child(html("label").text("To ").child(select))
-        .child(row().child(again).child(html("label").child(sessions).text("apply once (client session)")))
-        .when(move || wrong.get(), wrong_words)
+    let choice = |id: ServerId| view! { <Choice value=id.to_string() name=id.to_string() is_chosen=false /> };
+    view! {
+        <PopoverCard popover=Popover::Write title="Write">
+            <p>
+                {t(
+                    "C1 sends the request. The entry is committed once it is stored on a majority in the leader's own term.",
+                )}
+            </p>
+            // The card does not submit a form, because a sandboxed frame refuses that.
+            <div class="row">
+                <input
+                    class="wide first mono"
+                    type="text"
+                    aria-label=t("Key and value")
+                    autocomplete="off"
+                    spellcheck="false"
+                    maxlength="64"
+                    aria-invalid=move || wrong.get().to_string()
+                    prop:value=move || text.get()
+                    on:input=move |event| text.set(event_target_value(&event))
+                    on:keydown=on_enter(write)
+                />
+                <button class="primary" on:click=move |_| write()>
+                    {t("Write")}
+                </button>
+                <button on:click=read>{t("Read")}</button>
+            </div>
+            <label>
+                {t("To ")} <select on:change=move |event| to.set(event_target_value(&event))>
+                    <Choice value="" name="leader" is_chosen=false />
+                    {page.roster.get_untracked().0.into_iter().map(choice).collect_view()}
+                </select>
+            </label>
+            <div class="row">
+                <button type="button" on:click=move |_| _ = page.act(Action::Retry(ClientId(1)))>
+                    {t("Retry")}
+                </button>
+                <label>
+                    <input
+                        type="checkbox"
+                        prop:checked=move || sessions.get()
+                        on:change=move |event| _ = page.set(Change::Sessions(event_target_checked(&event)))
+                    />
+                    {t("apply once (client session)")}
+                </label>
+            </div>
+            <When holds=move || wrong.get()>
+                <p class="warm" role="alert">
+                    {t("Write a key and a value, such as x=1. Letters, digits, - _ and . are allowed.")}
+                </p>
+            </When>
+        </PopoverCard>
+    }
 }
 
-fn write_field(text: RwSignal<String>, wrong: RwSignal<bool>) -> El {
-    html("input")
-        .class("wide first mono")
-        .attr("type", "text")
-        .attr("aria-label", "Key and value")
-        .attr("autocomplete", "off")
-        .attr("spellcheck", "false")
-        .attr("maxlength", "64")
-        .truth("aria-invalid", move || wrong.get())
-        .edits(text)
-}
-
-/// Returns the card that partitions the network.
-pub fn partition_card(page: Page) -> El {
+/// The card that partitions the network.
+#[component]
+pub fn PartitionCard() -> impl IntoView {
+    let page = use_page();
     let servers = page.roster.get_untracked().0;
     // The servers of group B.
     let group_b = RwSignal::new(minority(page.cluster.with_untracked(|cluster| cluster.leader), &servers));
@@ -99,7 +121,7 @@ pub fn partition_card(page: Page) -> El {
         group_b.with(|group_b| all.get_value().into_iter().filter(|id| group_b.contains(id) == is_b).collect())
     };
     let ready = move || !side(false).is_empty() && !side(true).is_empty();
-    let apply = move || {
+    let apply = move |_| {
         let groups = [false, true].map(|is_b| side(is_b).into_iter().map(Who::Server).collect());
         if ready() && page.act(Action::Partition(groups.into())) {
             popover::close(page, Popover::Partition);
@@ -110,43 +132,62 @@ pub fn partition_card(page: Page) -> El {
         text!("Side A: {first}. Side B: {second}.", first, second)
     };
     let cut = move || page.cluster.with(|cluster| !cluster.cuts.is_empty());
-    let mend = move || {
+    let mend = move |_| {
         page.heal();
         page.popover.set(None);
     };
-    let line = move || {
+    let line = move |_| {
         page.popover.set(None);
         page.sheet.set(false);
         page.dispatch(Task::DrawCut);
     };
-    let sides = servers.into_iter().enumerate().map(|(n, id)| side_button(group_b, n, id));
-    let apply = text_button("Partition", apply).class("primary").flag("disabled", move || !ready());
-    popover::card(page, "Partition the network", Popover::Partition)
-        .child(
-            html("p").text(
-                "Choose the servers on the other side of the partition. No message passes between the two sides.",
-            ),
-        )
-        .child(html("div").class("groups").attr("role", "group").attr("aria-label", "Sides").children(sides))
-        .child(html("p").say(words))
-        .child(row().child(text_button(say::DRAW, line)))
-        .child(html("p").text(say::HOW_TO_DRAW))
-        .child(row().child(apply).when(cut, move || text_button("Heal all links", mend)))
+    let button = move |(n, id)| view! { <SideButton id group_b is_first=n == 0 /> };
+    view! {
+        <PopoverCard popover=Popover::Partition title="Partition the network">
+            <p>
+                {t("Choose the servers on the other side of the partition. No message passes between the two sides.")}
+            </p>
+            <div class="groups" role="group" aria-label=t("Sides")>
+                {servers.into_iter().enumerate().map(button).collect_view()}
+            </div>
+            <p>{move || t(words())}</p>
+            <div class="row">
+                <button on:click=line>{t(say::DRAW)}</button>
+            </div>
+            <p>{t(say::HOW_TO_DRAW)}</p>
+            <div class="row">
+                <button class="primary" disabled=move || !ready() on:click=apply>
+                    {t("Partition")}
+                </button>
+                <When holds=cut>
+                    <button on:click=mend>{t("Heal all links")}</button>
+                </When>
+            </div>
+        </PopoverCard>
+    }
 }
 
-fn side_button(group_b: RwSignal<Vec<ServerId>>, n: usize, id: ServerId) -> El {
+/// The button that moves a server to the other side of the partition.
+#[component]
+fn SideButton(id: ServerId, group_b: RwSignal<Vec<ServerId>>, is_first: bool) -> impl IntoView {
     let in_b = move || group_b.with(|group_b| group_b.contains(&id));
-    let button = if n == 0 { html("button").class("first") } else { html("button") };
-    button
-        .follow("data-side", move || if in_b() { "b" } else { "a" })
-        .truth("aria-pressed", in_b)
-        .click(move || group_b.update(|group_b| toggle(group_b, id)))
-        .text(id.to_string())
-        .child(html("small").say(move || if in_b() { "B" } else { "A" }))
+    view! {
+        <button
+            class=is_first.then_some("first")
+            data-side=move || if in_b() { "b" } else { "a" }
+            aria-pressed=move || in_b().to_string()
+            on:click=move |_| group_b.update(|group_b| toggle(group_b, id))
+        >
+            {t(id.to_string())}
+            <small>{move || t(if in_b() { "B" } else { "A" })}</small>
+        </button>
+    }
 }
 
 /// The card with the settings of the network.
-pub fn network_card(page: Page) -> El {
+#[component]
+pub fn NetworkCard() -> impl IntoView {
+    let page = use_page();
     let latency = page.setting(|settings| settings.all().latency.clone());
     let loss = page.setting(|settings| settings.all().loss_percent);
     let twice = page.setting(|settings| settings.all().duplicate_percent);
@@ -154,26 +195,54 @@ pub fn network_card(page: Page) -> El {
     let manual = page.setting(|settings| settings.all().network == Network::Manual);
     let change = move |change: Change| _ = page.set(change);
     let names = ["Minimum latency in milliseconds".into(), "Maximum latency in milliseconds".into()];
-    let [least, greatest] = range_fields(latency, names, move |range| change(Change::Latency(range)));
-    let least = least.class("first");
-    let lost = number("100", "Lost messages, in percent", move |n| change(Change::Loss(n.min(100) as u32)));
-    let doubled =
-        number("100", "Duplicated messages, in percent", move |n| change(Change::Duplicate(n.min(100) as u32)));
-    let carried =
-        number("1000000", say::BANDWIDTH, move |n| change(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000)));
-    let carried = carried.prop("value", move || rate.get().into());
-    let by_hand = checkbox(manual, move |on| change(Change::Network(if on { Network::Manual } else { Network::Auto })));
-    let label = |before: &str, field: El, after: &str| html("label").text(before).child(field).text(after);
-    popover::card(page, "Network settings (apply from now on)", Popover::Network)
-        .child(row().child(html("label").text("Latency ").child(least)).child(label("to ", greatest, " ms")))
-        .child(row().child(label("Lost ", lost.prop("value", move || loss.get().into()), " %")).child(label(
-            "Doubled ",
-            doubled.prop("value", move || twice.get().into()),
-            " %",
-        )))
-        .child(row().child(label("A link carries ", carried, common::RATE)))
-        .child(html("p").text(say::ONE_LINK))
-        .child(
-            row().child(html("label").child(by_hand).text("Manual delivery: each message waits until you deliver it")),
-        )
+    let [least, greatest] = range_fields(latency, names, Some("first"), move |range| change(Change::Latency(range)));
+    let by_hand = move |event| {
+        change(Change::Network(if event_target_checked(&event) { Network::Manual } else { Network::Auto }));
+    };
+    view! {
+        <PopoverCard popover=Popover::Network title="Network settings (apply from now on)">
+            <div class="row">
+                <label>{t("Latency ")} {least}</label>
+                <label>{t("to ")} {greatest} {t(" ms")}</label>
+            </div>
+            <div class="row">
+                <label>
+                    {t("Lost ")}
+                    <NumberField
+                        name="Lost messages, in percent"
+                        most=100
+                        value=move || loss.get().into()
+                        set=move |n| change(Change::Loss(n.min(100) as u32))
+                    /> " %"
+                </label>
+                <label>
+                    {t("Doubled ")}
+                    <NumberField
+                        name="Duplicated messages, in percent"
+                        most=100
+                        value=move || twice.get().into()
+                        set=move |n| change(Change::Duplicate(n.min(100) as u32))
+                    /> " %"
+                </label>
+            </div>
+            <div class="row">
+                <label>
+                    {t("A link carries ")}
+                    <NumberField
+                        name=say::BANDWIDTH
+                        most=1_000_000
+                        value=move || rate.get().into()
+                        set=move |n| change(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000))
+                    /> {t(common::RATE)}
+                </label>
+            </div>
+            <p>{t(say::ONE_LINK)}</p>
+            <div class="row">
+                <label>
+                    <input type="checkbox" prop:checked=move || manual.get() on:change=by_hand />
+                    {t("Manual delivery: each message waits until you deliver it")}
+                </label>
+            </div>
+        </PopoverCard>
+    }
 }

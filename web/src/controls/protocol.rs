@@ -1,23 +1,22 @@
 //! The card with the protocol settings: a control for each row of the table of settings that has a title.
 
 use leptos::prelude::*;
-use leptos::web_sys::Event;
 use raft_sim_scenario::Change;
 use raft_sim_scenario::settings::{Setting, TABLE, Takes};
 use raft_sim_scenario::text::Text;
 
 use super::text as say;
-use crate::dom::element::{El, html};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{checkbox, option, row, text_button};
-use crate::state::app_state::Page;
-use crate::state::popover;
-use crate::state::popover::Popover;
+use crate::dom::signal::WithSome as _;
+use crate::state::app_state::{Page, use_page};
+use crate::state::popover::{Popover, PopoverCard};
 use crate::state::tasks::Task;
 use crate::text::common;
+use crate::text::language::t;
 
-/// The card with the controls.
-pub fn protocol_card(page: Page) -> El {
+/// The card with the protocol settings.
+#[component]
+pub fn ProtocolCard() -> impl IntoView {
+    let page = use_page();
     let is_shown = |setting: &&Setting| !setting.title.is_empty() && is_possible(page, setting, 1);
     let mut settings: Vec<&'static Setting> = TABLE.iter().filter(is_shown).collect();
     // First the choices, then the switches, then the fields.
@@ -26,24 +25,32 @@ pub fn protocol_card(page: Page) -> El {
         Takes::Switch(_) => 1,
         _ => 2,
     });
-    let controls = settings.into_iter().enumerate().filter_map(|(place, setting)| {
+    let controls = settings.into_iter().enumerate().filter_map(move |(place, setting)| {
         let now = page.setting(|settings| settings.all().current(setting.name));
         now.get_untracked()?;
         let class = if place == 0 { "first" } else { "" };
         Some(match setting.takes {
-            Takes::OneOf(_) => choice(page, setting, now, class),
-            Takes::Switch(_) => switch(page, setting, now, class),
-            _ => value(page, setting, now, class),
+            Takes::OneOf(_) => view! { <SettingChoice setting now class /> }.into_any(),
+            Takes::Switch(_) => view! { <SettingSwitch setting now class /> }.into_any(),
+            _ => view! { <SettingField setting now class /> }.into_any(),
         })
     });
-    let timing =
-        text_button(say::OPEN, move || page.popover.set(Some(Popover::Timing))).attr("aria-haspopup", "dialog");
-    let compare = text_button(say::OPEN_PROTOCOLS, move || _ = page.dispatch(Task::CompareProtocols));
-    let paxos = text_button("Raft beside Paxos …", move || _ = page.dispatch(Task::CompareWithPaxos));
-    popover::card(page, "Protocol settings (apply from now on)", Popover::Protocol)
-        .child(row().child(timing))
-        .children(controls)
-        .child(row().child(compare).child(paxos))
+    view! {
+        <PopoverCard popover=Popover::Protocol title="Protocol settings (apply from now on)">
+            <div class="row">
+                <button aria-haspopup="dialog" on:click=move |_| page.popover.set(Some(Popover::Timing))>
+                    {t(say::OPEN)}
+                </button>
+            </div>
+            {controls.collect_view()}
+            <div class="row">
+                <button on:click=move |_| _ = page.dispatch(Task::CompareProtocols)>{t(say::OPEN_PROTOCOLS)}</button>
+                <button on:click=move |_| {
+                    _ = page.dispatch(Task::CompareWithPaxos);
+                }>{t("Raft beside Paxos …")}</button>
+            </div>
+        </PopoverCard>
+    }
 }
 
 /// Returns false if the protocol of the run does not have the word of a setting at this place.
@@ -52,9 +59,11 @@ fn is_possible(page: Page, setting: &Setting, place: usize) -> bool {
     setting.choice(place).is_none_or(|change| protocol.refuses_setting(&change).is_none())
 }
 
-/// Returns the control for a choice of words.
-fn choice(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, class: &str) -> El {
-    let pick = move |event: Event| {
+/// The control for a choice of words.
+#[component]
+fn SettingChoice(setting: &'static Setting, now: Memo<Option<Change>>, class: &'static str) -> impl IntoView {
+    let page = use_page();
+    let pick = move |event| {
         let word = event_target_value(&event);
         let place = setting.words.iter().position(|other| *other == word);
         if let Some(change) = place.and_then(|place| setting.choice(place)) {
@@ -63,38 +72,67 @@ fn choice(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, clas
     };
     let possible = setting.words.iter().enumerate().filter(|(place, _)| is_possible(page, setting, *place));
     let options = possible.map(|(place, word)| {
-        option(word, setting.label(place), false).prop("selected", move || (setting.choice(place) == now.get()).into())
+        view! {
+            <option value=*word prop:selected=move || setting.choice(place) == now.get()>
+                {t(setting.label(place))}
+            </option>
+        }
     });
-    let field = html("select").class(class).on("change", pick).children(options);
-    row().child(html("label").text(setting.title).text(" ").child(field))
+    view! {
+        <div class="row">
+            <label>
+                {t(setting.title)} " " <select class=class on:change=pick>
+                    {options.collect_view()}
+                </select>
+            </label>
+        </div>
+    }
 }
 
-/// Returns the control for a switch.
-fn switch(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, class: &str) -> El {
-    let on = Memo::new(move || setting.choice(1) == now.get());
-    let field = checkbox(on, move |on| _ = setting.choice(usize::from(on)).map(|change| page.set(change))).class(class);
-    let section = html("span").class("ref").text(common::section(setting.section));
-    row().class("row line").child(html("label").child(field).text(say::switch(setting))).child(section)
+/// The control for a switch.
+#[component]
+fn SettingSwitch(setting: &'static Setting, now: Memo<Option<Change>>, class: &'static str) -> impl IntoView {
+    let page = use_page();
+    let set = move |event| _ = setting.choice(usize::from(event_target_checked(&event))).map(|change| page.set(change));
+    view! {
+        <div class="row line">
+            <label>
+                <input type="checkbox" class=class prop:checked=move || setting.choice(1) == now.get() on:change=set />
+                {t(say::switch(setting))}
+            </label>
+            <span class="ref">{t(common::section(setting.section))}</span>
+        </div>
+    }
 }
 
-/// Returns the field for a value in the scenario language: `5ms`, `100`, `64KiB`.
-fn value(page: Page, setting: &'static Setting, now: Memo<Option<Change>>, class: &str) -> El {
+/// The field for a value in the scenario language: `5ms`, `100`, `64KiB`.
+#[component]
+fn SettingField(setting: &'static Setting, now: Memo<Option<Change>>, class: &'static str) -> impl IntoView {
+    let page = use_page();
     let wrong = RwSignal::new(Text::default());
-    let set = move |event: Event| match setting.read(&event_target_value(&event)) {
+    let set = move |event| match setting.read(&event_target_value(&event)) {
         Ok(change) => {
             wrong.set(Text::default());
             page.set(change);
         }
         Err(error) => wrong.set(common::mistake(&error)),
     };
-    let field = html("input")
-        .class(class)
-        .attr("type", "text")
-        .attr("size", "6")
-        .prop("value", move || now.with_some(Change::to_string).into())
-        .truth("aria-invalid", move || wrong.with(|wrong| !wrong.is_empty()))
-        .on("change", set);
-    row()
-        .child(html("label").text(setting.title).text(" ").child(field))
-        .child(html("p").class("warm").attr("role", "alert").say(move || wrong.get()))
+    view! {
+        <div class="row">
+            <label>
+                {t(setting.title)} " "
+                <input
+                    class=class
+                    type="text"
+                    size="6"
+                    prop:value=move || now.with_some(Change::to_string)
+                    aria-invalid=move || wrong.with(|wrong| !wrong.is_empty()).to_string()
+                    on:change=set
+                />
+            </label>
+            <p class="warm" role="alert">
+                {move || t(wrong.get())}
+            </p>
+        </div>
+    }
 }

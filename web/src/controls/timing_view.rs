@@ -2,7 +2,6 @@
 //! elections with these settings. The runs are simulated in slices after each frame, so that the controls react at
 //! once.
 
-use leptos::prelude::{StoredValue, WithValue as _};
 use std::ops::Range;
 
 use leptos::prelude::*;
@@ -14,16 +13,16 @@ use raft_sim_scenario::{Change, Scenario};
 use super::text as say;
 use super::timing;
 use super::timing::{BARS, Bar, Scale, Timing, Warning};
-use crate::dom::element::{El, html};
-use crate::dom::scheduler::Job;
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::row;
-use crate::dom::{scheduler, widgets};
+use crate::dom::charts::Histogram;
+use crate::dom::events::on_number;
+use crate::dom::flow::Anew;
+use crate::dom::scheduler::{self, Job};
+use crate::dom::signal::WithSome as _;
 use crate::state::actions::whole_milliseconds;
-use crate::state::app_state::Page;
-use crate::state::popover;
-use crate::state::popover::Popover;
+use crate::state::app_state::use_page;
+use crate::state::popover::{Popover, PopoverCard};
 use crate::text::common::length;
+use crate::text::language::t;
 
 /// The runs with the tried settings. New settings end the runs of the old ones.
 static RUNS: Job = Job::idle();
@@ -71,8 +70,10 @@ struct Known {
     over: bool,
 }
 
-/// Returns the card.
-pub fn timing_card(page: Page) -> El {
+/// The card for election timing.
+#[component]
+pub fn TimingCard() -> impl IntoView {
+    let page = use_page();
     let setup = page.read(|playback| election_sampling::setup(playback.scenario(), playback.run().steps_done()));
     let in_use = move || page.world(|world| Timing::of(world.settings().all()));
     let timing = in_use();
@@ -81,7 +82,7 @@ pub fn timing_card(page: Page) -> El {
     let setup = StoredValue::new_local(setup);
     let wanted = Memo::new({
         let timing = timing.clone();
-        move || Timing { timeout: timeout.range(), latency: latency.range(), ..timing.clone() }
+        move |_| Timing { timeout: timeout.range(), latency: latency.range(), ..timing.clone() }
     });
     let known: RwSignal<Option<Known>> = RwSignal::new(None);
     Effect::new(move |_| {
@@ -91,18 +92,13 @@ pub fn timing_card(page: Page) -> El {
     on_cleanup(|| RUNS.end());
     let used = RwSignal::new(timing);
     let same = move || used.get() == wanted.get();
-    let take = move || {
+    let take = move |_| {
         let (now, wanted) = (used.get_untracked(), wanted.get_untracked());
         let timeout = (now.timeout != wanted.timeout).then_some(Change::ElectionTimeout(wanted.timeout));
         let latency = (now.latency != wanted.latency).then_some(Change::Latency(wanted.latency));
         timeout.into_iter().chain(latency).for_each(|change| _ = page.set(change));
         used.set(in_use());
     };
-    let apply = html("button")
-        .class("primary")
-        .flag("disabled", same)
-        .click(take)
-        .say(move || if same() { say::IN_USE } else { say::USE });
     let open = move |election: Election| {
         let scenario = setup.with_value(|setup| changed(setup, &wanted.get_untracked()));
         page.popover.set(None);
@@ -112,20 +108,27 @@ pub fn timing_card(page: Page) -> El {
             false,
         );
     };
-    popover::card(page, say::TITLE, Popover::Timing)
-        .child(two_thumbs(say::TIMEOUT, timeout))
-        .child(two_thumbs(say::LATENCY, latency))
-        .slot(move || {
-            let mut all = wanted.with(Timing::warnings);
-            let votes_split =
-                page.cluster.with_untracked(|cluster| cluster.protocol == raft_sim_scenario::Protocol::Raft);
-            all.retain(|warning| votes_split || !matches!(warning, Warning::Splits(..)));
-            warnings(&all)
-        })
-        .child(histogram(known, open))
-        .child(summary(known))
-        .child(row().child(apply))
-        .child(html("p").class("why").text(say::ABOUT))
+    let warnings = move || {
+        let mut all = wanted.with(Timing::warnings);
+        let votes_split = page.cluster.with_untracked(|cluster| cluster.protocol == raft_sim_scenario::Protocol::Raft);
+        all.retain(|warning| votes_split || !matches!(warning, Warning::Splits(..)));
+        (!all.is_empty()).then(|| view! { <TimingWarnings all /> })
+    };
+    view! {
+        <PopoverCard popover=Popover::Timing title=say::TITLE>
+            <RangeSlider name=say::TIMEOUT dial=timeout />
+            <RangeSlider name=say::LATENCY dial=latency />
+            <Anew view=warnings />
+            <ElectionHistogram known open />
+            <ElectionSummary known />
+            <div class="row">
+                <button class="primary" disabled=same on:click=take>
+                    {move || t(if same() { say::IN_USE } else { say::USE })}
+                </button>
+            </div>
+            <p class="why">{t(say::ABOUT)}</p>
+        </PopoverCard>
+    }
 }
 
 fn changed(setup: &Scenario, timing: &Timing) -> Scenario {
@@ -150,44 +153,62 @@ fn begin(setup: Scenario, scale: Scale, known: RwSignal<Option<Known>>) {
 
 // ---- What is shown -----------------------------------------------------------------------------------
 
-/// Returns a range with a thumb at each end. Each thumb is its own slider, so that the keyboard can move it.
-fn two_thumbs(name: &'static str, dial: Dial) -> El {
+/// A range with a thumb at each end. Each thumb is its own slider, so that the keyboard can move it.
+#[component]
+fn RangeSlider(name: &'static str, dial: Dial) -> impl IntoView {
     let share = move |of: RwSignal<u64>| (of.get() * 1_000 / dial.reach.max(1)).to_string();
     let thumb = move |upper: bool| {
         let own = if upper { dial.high } else { dial.low };
         let label = if upper { say::most(name) } else { say::least(name) };
-        html("input")
-            .attr("type", "range")
-            .attr("min", dial.least.to_string())
-            .attr("max", dial.reach.to_string())
-            .attr("aria-label", &label)
-            .follow("aria-valuetext", move || say::value(own.get()))
-            .prop("value", move || own.get().to_string().into())
-            .on_number("input", move |to| dial.set(upper, to))
+        view! {
+            <input
+                type="range"
+                min=dial.least.to_string()
+                max=dial.reach.to_string()
+                aria-label=t(label)
+                aria-valuetext=move || t(say::value(own.get()))
+                prop:value=move || own.get().to_string()
+                on:input=on_number(move |to| dial.set(upper, to))
+            />
+        }
     };
-    let between = html("span")
-        .class("between")
-        .attr("aria-hidden", "true")
-        .style("--from", move || share(dial.low))
-        .style("--to", move || share(dial.high));
-    let head = html("div")
-        .class("ends-of")
-        .child(html("b").text(name))
-        .child(html("span").say(move || say::range(dial.low.get(), dial.high.get())));
-    let track = html("div").class("thumbs").child(between).child(thumb(false)).child(thumb(true));
-    html("div").class("dial").attr("role", "group").attr("aria-label", name).child(head).child(track)
+    view! {
+        <div class="dial" role="group" aria-label=t(name)>
+            <div class="ends-of">
+                <b>{t(name)}</b>
+                <span>{move || t(say::range(dial.low.get(), dial.high.get()))}</span>
+            </div>
+            <div class="thumbs">
+                <span
+                    class="between"
+                    aria-hidden="true"
+                    style=("--from", move || share(dial.low))
+                    style=("--to", move || share(dial.high))
+                />
+                {thumb(false)}
+                {thumb(true)}
+            </div>
+        </div>
+    }
 }
 
-fn warnings(all: &[Warning]) -> Option<El> {
-    let line = |warning: &Warning| {
-        let sign = html("span").attr("aria-hidden", "true").text("⚠ ");
-        html("li").child(sign).child(html("span").text(say::warning(*warning)))
+/// The problems that the tried times can cause.
+#[component]
+fn TimingWarnings(all: Vec<Warning>) -> impl IntoView {
+    let line = |warning| {
+        view! {
+            <li>
+                <span aria-hidden="true">"⚠ "</span>
+                <span>{t(say::warning(warning))}</span>
+            </li>
+        }
     };
-    (!all.is_empty()).then(|| html("ul").class("fears").children(all.iter().map(line)))
+    view! { <ul class="fears">{all.into_iter().map(line).collect_view()}</ul> }
 }
 
-/// Returns the histogram. Each bar is a button that opens its first run.
-fn histogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + Copy + 'static) -> El {
+/// The histogram of the elections. Each bar is a button that opens its first run.
+#[component]
+fn ElectionHistogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + Copy + 'static) -> impl IntoView {
     let bar = move |place: usize| known.with(|known| known.as_ref().map(|known| (known.scale, known.bars[place])));
     let runs = move |place| bar(place).map_or(0, |(_, bar)| bar.runs);
     let name = move |place| bar(place).map(|(scale, bar)| say::bar(scale, place, &bar)).unwrap_or_default();
@@ -196,17 +217,23 @@ fn histogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + Copy + 's
         if place == BARS - 1 { format!("{from} …") } else { from }
     };
     let press = move |place| bar(place).and_then(|(_, bar)| bar.first).into_iter().for_each(open);
-    let [bars, axis] = widgets::histogram(BARS, runs, name, from, press);
-    html("div").child(bars.attr("aria-label", say::BARS)).child(axis)
+    view! {
+        <div>
+            <Histogram bars=BARS label=|| say::BARS.into() runs name from open=press />
+        </div>
+    }
 }
 
-/// Returns the progress. At the end, a screen reader announces the result.
-fn summary(known: RwSignal<Option<Known>>) -> El {
+/// The progress of the elections. At the end, a screen reader announces the result.
+#[component]
+fn ElectionSummary(known: RwSignal<Option<Known>>) -> impl IntoView {
     let said = move |over: bool| {
         known.with_some(|known| (known.over == over).then(|| say::summary(&known.summary))).unwrap_or_default()
     };
-    html("div")
-        .class("counted")
-        .child(html("p").say(move || said(false)))
-        .child(html("p").attr("role", "status").say(move || said(true)))
+    view! {
+        <div class="counted">
+            <p>{move || t(said(false))}</p>
+            <p role="status">{move || t(said(true))}</p>
+        </div>
+    }
 }

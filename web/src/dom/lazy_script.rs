@@ -1,13 +1,11 @@
 //! Scripts that are loaded on demand. Each one defines one function of the window.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use js_sys::Function;
-use leptos::wasm_bindgen::JsCast;
-use leptos::wasm_bindgen::closure::Closure;
-use leptos::web_sys::Event;
+use leptos::prelude::*;
 
-use super::element::html;
 use super::{browser, js};
 
 thread_local! {
@@ -21,20 +19,30 @@ pub fn with(address: &'static str, name: &'static str, then: impl FnOnce(Option<
     if let Some(there) = js::function(&browser::window(), name) {
         return then(Some(there));
     }
-    let element = html("script").attr("type", "module").attr("crossorigin", "anonymous");
-    let arrived = Closure::once_into_js(move |_: Event| {
+    let then = Rc::new(Cell::new(Some(then)));
+    let arrived = move || {
         let function = js::function(&browser::window(), name);
         FAILURES.set(FAILURES.get() + u32::from(function.is_none()));
-        then(function);
-    });
-    for event in ["load", "error"] {
-        let _ = element.node().add_event_listener_with_callback(event, arrived.unchecked_ref());
-    }
-    let element = match FAILURES.get() {
-        0 => element.attr("src", address),
-        failures => element.attr("src", format!("{address}?again={failures}")),
+        then.take().into_iter().for_each(|then| then(function.clone()));
+    };
+    let source = match FAILURES.get() {
+        0 => address.to_owned(),
+        failures => format!("{address}?again={failures}"),
+    };
+    let failed = arrived.clone();
+    let script = move || {
+        view! {
+            <script
+                type="module"
+                crossorigin="anonymous"
+                src=source
+                on:load=move |_| arrived()
+                on:error=move |_| failed()
+            />
+        }
     };
     if let Some(head) = browser::document().head() {
-        let _ = head.append_child(element.node());
+        // The script outlives the view that asked for it.
+        Owner::default().with(|| leptos::mount::mount_to(head.into(), script).forget());
     }
 }

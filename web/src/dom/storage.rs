@@ -9,7 +9,7 @@ use std::cell::RefCell;
 use leptos::web_sys::Storage;
 
 use super::browser;
-use super::element::on_window;
+use super::events::on_window;
 
 /// The reason why the browser does not store a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -6,14 +6,14 @@
 use std::collections::BTreeSet;
 
 use js_sys::{Array, JSON};
-use leptos::prelude::untrack;
+use leptos::prelude::*;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 
-use super::element::{El, html};
-use super::signal::{Memo, RwSignal};
+use super::flow::Anew;
+use super::signal::{SetIfNew as _, WithSome as _};
 use super::storage::{self, Refusal};
-use super::widgets::text_button;
 use super::{browser, storage_text as says};
+use crate::text::language::t;
 
 /// The versions of a text, as this tab knows them.
 #[derive(Clone, Copy)]
@@ -28,10 +28,10 @@ pub struct Versions {
 }
 
 impl Versions {
-    /// Creates the versions of a text for a `thread_local`. The tab edits none of them yet.
+    /// Creates the versions of a text. The tab edits none of them yet.
     pub fn new(name: &'static str) -> Versions {
-        let (own, refused) = (RwSignal::lasting(String::new()), RwSignal::lasting(None));
-        Versions { name, all: RwSignal::lasting(Vec::new()), own, refused }
+        let (own, refused) = (RwSignal::new(String::new()), RwSignal::new(None));
+        Versions { name, all: RwSignal::new(Vec::new()), own, refused }
     }
 
     /// Returns the latest version.
@@ -70,52 +70,6 @@ impl Versions {
             // While another tab has written only the first of the two keys, the latest version is also among the others.
             (is_stored && !all.contains(&own) && !others.contains(latest)).then(|| latest.clone())
         })
-    }
-
-    /// Returns the cards with the other versions, and the warning about a text that is not stored. `shown` returns the
-    /// text of this tab, `show` replaces it, and `field` is the id of the element that edits it.
-    pub fn cards(
-        self,
-        about: &'static str,
-        field: &'static str,
-        shown: impl Fn() -> String + 'static,
-        show: impl Fn(&str) + Copy + 'static,
-    ) -> El {
-        let look = move || self.all.set_if_new(self.stored());
-        look();
-        storage::watch(look);
-        let others = Memo::new(move || {
-            let is_other = |text: &&String| !text.trim().is_empty() && self.own.with(|own| own != *text);
-            self.all.with(|all| all.iter().filter(is_other).cloned().collect::<Vec<_>>())
-        });
-        let offer = move || {
-            let (others, shown) = (others.get(), untrack(&shown));
-            let mut rows = others.iter().map(|text| self.row(text, telling_line(text, &shown, &others), field, show));
-            let card = html("div").class("editor-card").attr("role", "status").child(html("p").text(about));
-            let card = card.child(rows.next()?);
-            let older = (rows.len() > 0).then(|| html("summary").text(says::older(rows.len())));
-            Some(card.maybe(older.map(|older| html("details").child(older).children(rows))))
-        };
-        html("div").class("versions").slot(offer).child(warning(move || self.refused.with_some(|(_, why)| Some(*why))))
-    }
-
-    /// Returns a line of a version, with the buttons for this version.
-    fn row(self, text: &str, line: &str, field: &'static str, show: impl Fn(&str) + 'static) -> El {
-        let (restored, discarded) = (text.to_owned(), text.to_owned());
-        let restore = move || {
-            self.add(&restored);
-            show(&restored);
-            browser::focus_soon(field);
-        };
-        let discard = move || {
-            self.discard(&discarded);
-            browser::focus_soon(field);
-        };
-        html("div")
-            .class("with")
-            .child(html("code").attr("dir", "ltr").verbatim(line))
-            .child(text_button(says::RESTORE, restore))
-            .child(text_button(says::DISCARD, discard))
     }
 
     fn replace(self, old: &str, new: &str) {
@@ -164,6 +118,85 @@ impl Versions {
     }
 }
 
+/// The cards with the other versions of a text, and the warning about a text that is not stored.
+#[component]
+pub fn VersionCards(
+    versions: Versions,
+    /// The sentence above the other versions.
+    about: &'static str,
+    /// The id of the element that edits the text.
+    field: &'static str,
+    /// Returns the text of this tab.
+    shown: impl Fn() -> String + 'static,
+    /// Replaces the text of this tab.
+    show: impl Fn(&str) + Copy + 'static,
+) -> impl IntoView {
+    let look = move || versions.all.set_if_new(versions.stored());
+    look();
+    storage::watch(look);
+    let others = Memo::new(move |_| {
+        let is_other = |text: &&String| !text.trim().is_empty() && versions.own.with(|own| own != *text);
+        versions.all.with(|all| all.iter().filter(is_other).cloned().collect::<Vec<_>>())
+    });
+    let offer = move || {
+        let (others, shown) = (others.get(), untrack(&shown));
+        let mut rows = others.iter().map(|text| {
+            let line = telling_line(text, &shown, &others).to_owned();
+            view! { <VersionRow versions text=text.clone() line field show /> }
+        });
+        let (first, count) = (rows.next()?, rows.len());
+        let older = (count > 0).then(|| {
+            view! {
+                <details>
+                    <summary>{t(says::older(count))}</summary>
+                    {rows.collect_view()}
+                </details>
+            }
+        });
+        Some(view! {
+            <div class="editor-card" role="status">
+                <p>{t(about)}</p>
+                {first}
+                {older}
+            </div>
+        })
+    };
+    view! {
+        <div class="versions">
+            <Anew view=offer />
+            <StorageWarning refusal=move || versions.refused.with_some(|(_, why)| Some(*why)) />
+        </div>
+    }
+}
+
+/// A line of a version, with the buttons for this version.
+#[component]
+fn VersionRow(
+    versions: Versions,
+    text: String,
+    line: String,
+    field: &'static str,
+    show: impl Fn(&str) + 'static,
+) -> impl IntoView {
+    let restored = text.clone();
+    let restore = move |_| {
+        versions.add(&restored);
+        show(&restored);
+        browser::focus_soon(field);
+    };
+    let discard = move |_| {
+        versions.discard(&text);
+        browser::focus_soon(field);
+    };
+    view! {
+        <div class="with">
+            <code dir="ltr">{line}</code>
+            <button on:click=restore>{t(says::RESTORE)}</button>
+            <button on:click=discard>{t(says::DISCARD)}</button>
+        </div>
+    }
+}
+
 /// Returns the first line that only this version has, or else the first one that this tab does not show.
 fn telling_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
     let shown: BTreeSet<&str> = shown.lines().collect();
@@ -172,10 +205,21 @@ fn telling_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
     lines.min_by_key(|line| (shown.contains(line), elsewhere.contains(line))).unwrap_or_default()
 }
 
-/// Returns the warning about work that the browser does not store. A figure has none: it rarely has a storage.
-pub fn warning(refusal: impl Fn() -> Option<Refusal> + 'static) -> El {
+/// The warning about work that the browser does not store. A figure has none: it rarely has a storage.
+#[component]
+pub fn StorageWarning(refusal: impl Fn() -> Option<Refusal> + Send + Sync + 'static) -> impl IntoView {
     let is_figure = browser::root().has_attribute("data-embed");
-    let why = Memo::new(move || refusal().filter(|_| !is_figure));
-    let card = |why| html("p").class("editor-card warm").attr("role", "alert").text(says::refused(why));
-    html("div").class("versions").slot(move || why.get().map(card))
+    let why = Memo::new(move |_| refusal().filter(|_| !is_figure));
+    let card = |why| {
+        view! {
+            <p class="editor-card warm" role="alert">
+                {t(says::refused(why))}
+            </p>
+        }
+    };
+    view! {
+        <div class="versions">
+            <Anew view=move || why.get().map(card) />
+        </div>
+    }
 }

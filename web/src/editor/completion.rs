@@ -1,16 +1,15 @@
 //! The list of completions at the cursor.
 
-use leptos::prelude::untrack;
-use leptos::web_sys::KeyboardEvent;
+use leptos::prelude::*;
+use leptos::web_sys::{KeyboardEvent, MouseEvent};
 use raft_sim_scenario::{Help, complete};
 
 use super::field::scroll_to;
 use super::text as says;
-use super::view::{Editor, undo};
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
+use super::view::Editor;
 use crate::dom::{browser, js, scheduler};
 use crate::editor::line_and_column;
+use crate::text::language::t;
 
 /// The id of the list.
 pub const ID: &str = "editor-offers";
@@ -45,7 +44,8 @@ impl Offers {
 
 /// Closes the list.
 pub fn close(list: RwSignal<Offers>) {
-    if list.with_untracked(Offers::is_shown) {
+    // The field also loses the focus when its panel is removed.
+    if list.try_with_untracked(Offers::is_shown) == Some(true) {
         list.set(Offers::default());
     }
 }
@@ -53,7 +53,7 @@ pub fn close(list: RwSignal<Offers>) {
 /// Searches for the possible words at the cursor. `asked` is true if the user has requested them, also before the first
 /// letter.
 pub fn look(editor: Editor, list: RwSignal<Offers>, text: &str, asked: bool) {
-    let at = editor.field().cursor();
+    let at = editor.field.cursor();
     let help = complete(text, at);
     let typed = text.get(help.word.start..at).unwrap_or_default().to_owned();
     let (line, column) = line_and_column(text, help.word.start);
@@ -79,12 +79,12 @@ pub fn key(editor: Editor, list: RwSignal<Offers>, event: &KeyboardEvent) {
     let key = event.key();
     if key == " " && event.ctrl_key() {
         event.prevent_default();
-        return look(editor, list, &editor.field().text(), true);
+        return look(editor, list, &editor.field.text(), true);
     }
     if key == "z" && (event.ctrl_key() || event.meta_key()) && !event.alt_key() {
         event.prevent_default();
         close(list);
-        return undo(editor);
+        return editor.undo();
     }
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
@@ -129,23 +129,32 @@ fn take(editor: Editor, list: RwSignal<Offers>, place: usize) {
     }
 }
 
-/// Returns the list, below or above the line.
-pub fn view(editor: Editor, list: RwSignal<Offers>) -> El {
-    let now = untrack(|| list.get());
-    let (distance, above) = editor.field().below(now.line);
-    let options = now.help.offers.iter().enumerate().map(|(place, offer)| {
-        let chosen = now.active == Some(place);
-        let start = offer.word.get(..now.typed.len()).unwrap_or_default();
-        let rest = &offer.word[start.len()..];
-        let word = html("code").child(html("b").verbatim(start)).child(html("span").verbatim(rest));
-        html("li")
-            .attr("role", "option")
-            .attr("id", format!("{ID}-{place}"))
-            .truth("aria-selected", move || chosen)
-            .child(word)
-            .maybe((!offer.means.is_empty()).then(|| html("small").text(offer.means)))
+/// The list as it is now, below or above the line.
+#[component]
+pub fn CompletionList(editor: Editor, list: RwSignal<Offers>) -> impl IntoView {
+    let Offers { help, active, typed, line, column } = list.get_untracked();
+    let (distance, above) = editor.field.below(line);
+    let options = help.offers.iter().enumerate().map(|(place, offer)| {
+        let start = offer.word.get(..typed.len()).unwrap_or_default().to_owned();
+        let rest = offer.word[start.len()..].to_owned();
+        view! {
+            <li role="option" id=format!("{ID}-{place}") aria-selected=(active == Some(place)).to_string()>
+                <code>
+                    <b>{start}</b>
+                    <span>{rest}</span>
+                </code>
+                {(!offer.means.is_empty()).then(|| view! { <small>{t(offer.means)}</small> })}
+            </li>
+        }
     });
-    let pick = move |event: leptos::web_sys::Event| {
+    let words = (!help.offers.is_empty()).then(|| {
+        view! {
+            <ul role="listbox" id=ID tabindex="0" aria-label=t(says::OFFERS)>
+                {options.collect_view()}
+            </ul>
+        }
+    });
+    let pick = move |event: MouseEvent| {
         // The field keeps the focus.
         event.prevent_default();
         let option = browser::target(&event).and_then(|target| browser::closest(&target, "[role=option]"));
@@ -154,17 +163,15 @@ pub fn view(editor: Editor, list: RwSignal<Offers>) -> El {
             take(editor, list, place);
         }
     };
-    let words = html("ul")
-        .attr("role", "listbox")
-        .attr("id", ID)
-        .attr("tabindex", "0")
-        .attr("aria-label", says::OFFERS)
-        .children(options);
-    html("div")
-        .class(if above { "editor-offers above" } else { "editor-offers" })
-        .style("--at", move || format!("{distance}px"))
-        .style("--column", move || now.column.min(60).to_string())
-        .on("mousedown", pick)
-        .maybe(now.help.hint.as_deref().map(|hint| html("p").text(hint)))
-        .maybe((!now.help.offers.is_empty()).then_some(words))
+    view! {
+        <div
+            class=if above { "editor-offers above" } else { "editor-offers" }
+            style=("--at", format!("{distance}px"))
+            style=("--column", column.min(60).to_string())
+            on:mousedown=pick
+        >
+            {help.hint.as_deref().map(|hint| view! { <p>{t(hint)}</p> })}
+            {words}
+        </div>
+    }
 }

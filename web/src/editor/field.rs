@@ -1,20 +1,19 @@
 //! The text field, and the layer with the coloured lines below it.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
-use leptos::wasm_bindgen::{JsCast, JsValue};
-use leptos::web_sys::{Element, Event, HtmlTextAreaElement, KeyboardEvent};
+use leptos::html;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsValue;
+use leptos::web_sys::{Element, Event, HtmlDivElement, HtmlTextAreaElement, MouseEvent};
 use raft_sim_scenario::{Class, MAX_BYTES, ParseError};
 
 use super::completion;
-use super::completion::Offers;
+use super::completion::{CompletionList, Offers};
 use super::text as says;
-use super::view::{Editor, seek_line};
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
+use super::view::Editor;
+use crate::dom::flow::Anew;
 use crate::dom::{browser, js};
-use crate::editor::{bytes_before, difference, line_and_column, pieces, place_of, units_before};
+use crate::editor::{Piece, bytes_before, difference, line_and_column, pieces, place_of, units_before};
+use crate::text::language::t;
 
 /// The maximum number of replaced texts that undo can restore.
 const MAX_BEFORE: usize = 20;
@@ -22,14 +21,14 @@ const MAX_BEFORE: usize = 20;
 /// The id of the field.
 pub const ID: &str = "editor-text";
 
-/// The field with its lines.
-#[derive(Clone)]
+/// The field with its lines. Its methods need the elements of [`EditorFrame`].
+#[derive(Clone, Copy, Default)]
 pub struct Field {
-    area: El,
-    lines: El,
+    area: NodeRef<html::Textarea>,
+    lines: NodeRef<html::Div>,
     /// The element that scrolls.
-    frame: El,
-    drawn: Rc<RefCell<Drawn>>,
+    frame: NodeRef<html::Div>,
+    drawn: StoredValue<Drawn>,
 }
 
 /// The state of the visible lines.
@@ -45,24 +44,26 @@ struct Drawn {
 }
 
 impl Field {
-    /// Creates an empty field.
-    pub fn new() -> Field {
-        let area = html("textarea").attr("id", ID).attr("spellcheck", "false").attr("dir", "ltr");
-        Field {
-            area,
-            lines: html("div").class("editor-lines").attr("aria-hidden", "true").attr("dir", "ltr"),
-            frame: html("div").class("editor-box"),
-            drawn: Rc::default(),
-        }
+    /// Returns true if the elements exist, and subscribes to this.
+    pub fn is_built(&self) -> bool {
+        self.area.with(Option::is_some)
     }
 
     fn area(&self) -> HtmlTextAreaElement {
-        self.area.as_node()
+        self.area.get_untracked().expect("the field is built")
+    }
+
+    fn lines(&self) -> HtmlDivElement {
+        self.lines.get_untracked().expect("the field is built")
+    }
+
+    fn frame(&self) -> HtmlDivElement {
+        self.frame.get_untracked().expect("the field is built")
     }
 
     /// Returns the element of a line, from 1.
     fn line(&self, line: u32) -> Option<Element> {
-        self.lines.node().children().item(line.checked_sub(1)?)
+        self.lines().children().item(line.checked_sub(1)?)
     }
 
     /// Returns the text of the field.
@@ -74,7 +75,7 @@ impl Field {
     pub fn show(&self, text: &str) {
         let was = self.text();
         if !was.is_empty() && was != text {
-            let before = &mut self.drawn.borrow_mut().before;
+            let before = &mut self.drawn.write_value().before;
             if before.len() == MAX_BEFORE {
                 before.remove(0);
             }
@@ -134,7 +135,7 @@ impl Field {
         if self.text() != was {
             return None;
         }
-        let before = self.drawn.borrow_mut().before.pop()?;
+        let before = self.drawn.write_value().before.pop()?;
         self.write(&before);
         Some(before)
     }
@@ -153,25 +154,25 @@ impl Field {
 
     /// Scrolls to the current line of the run.
     pub fn reveal_present(&self) {
-        let line = self.drawn.borrow().stands;
+        let line = self.drawn.read_value().stands;
         self.reveal(line);
     }
 
     fn is_typed_in(&self) -> bool {
-        browser::document().active_element().is_some_and(|active| active == *self.area.node())
+        browser::document().active_element().is_some_and(|active| active == **self.area())
     }
 
     // ---- The coloured lines ------------------------------------------------------------------------
 
     /// Draws the lines that have changed.
     pub fn draw(&self, text: &str, wrong: &[ParseError]) {
-        let mut drawn = self.drawn.borrow_mut();
+        let mut drawn = self.drawn.write_value();
         for old in std::mem::take(&mut drawn.wrong) {
             self.draw_again(&drawn.lines, old.line, None);
         }
         let new: Vec<&str> = text.split('\n').collect();
         let (start, end) = difference(&drawn.lines, &new);
-        let node = self.lines.node();
+        let node = self.lines();
         for n in (start..drawn.lines.len() - end).rev() {
             if let Some(old) = node.children().item(n as u32) {
                 old.remove();
@@ -179,7 +180,7 @@ impl Field {
         }
         let after = node.children().item(start as u32);
         for line in &new[start..new.len() - end] {
-            let _ = node.insert_before(draw_line(line, None).node(), after.as_deref());
+            self.draw_line(line, None, after.as_ref());
         }
         let changed = start..drawn.lines.len() - end;
         drawn.lines.splice(changed, new[start..new.len() - end].iter().map(|line| String::from(*line)));
@@ -195,16 +196,22 @@ impl Field {
     /// Draws a line again, with its error if it has one.
     fn draw_again(&self, lines: &[String], line: u32, wrong: Option<&ParseError>) {
         let place = line.saturating_sub(1);
-        if let (Some(old), Some(line)) = (self.lines.node().children().item(place), lines.get(place as usize)) {
-            let _ = self.lines.node().insert_before(draw_line(line, wrong).node(), Some(&old));
+        if let (Some(old), Some(line)) = (self.lines().children().item(place), lines.get(place as usize)) {
+            self.draw_line(line, wrong, Some(&old));
             old.remove();
         }
     }
 
+    /// Adds a line before another one, or at the end.
+    fn draw_line(&self, line: &str, wrong: Option<&ParseError>, next: Option<&Element>) {
+        let line = view! { <ColouredLine line=line.to_owned() wrong=wrong.cloned() /> };
+        line.build().mount(&self.lines(), next.map(|next| &**next));
+    }
+
     /// Marks the current line of the run, from 1; 0 marks none.
     pub fn stand(&self, line: u32) {
-        self.drawn.borrow_mut().stands = line;
-        let marked = self.lines.node().query_selector(".here").ok().flatten();
+        self.drawn.write_value().stands = line;
+        let marked = self.lines().query_selector(".here").ok().flatten();
         let here = self.line(line);
         if marked == here {
             return;
@@ -223,7 +230,7 @@ impl Field {
     /// Scrolls only the editor until a line is visible.
     fn reveal(&self, line: u32) {
         let Some(line) = self.line(line) else { return };
-        let frame = self.frame.node();
+        let frame = self.frame();
         let (top, height) = (js::number(&line, "offsetTop") as i32, js::number(&line, "offsetHeight") as i32);
         if top < frame.scroll_top() {
             frame.set_scroll_top(top);
@@ -238,7 +245,7 @@ impl Field {
         let Some(line) = self.line(line) else {
             return (0, false);
         };
-        let frame = self.frame.node();
+        let frame = self.frame();
         let top = js::number(&line, "offsetTop") as i32 - frame.scroll_top();
         let above = top > frame.client_height() / 2;
         if above {
@@ -249,13 +256,20 @@ impl Field {
     }
 }
 
-fn draw_line(line: &str, wrong: Option<&ParseError>) -> El {
-    let row = html("div").class(if wrong.is_some() { "ed-line bad" } else { "ed-line" });
-    row.children(pieces(line, wrong).into_iter().map(|(at, class, wrong)| {
-        let name = class.map_or("", class_name);
-        let names = if wrong { [name, " wrong"].concat() } else { name.into() };
-        html("span").class(&names).verbatim(&line[at])
-    }))
+/// A line with its colours and its error.
+#[component]
+fn ColouredLine(line: String, wrong: Option<ParseError>) -> impl IntoView {
+    let piece = |(at, class, wrong): Piece| {
+        let (name, words) = (class.map_or("", class_name), line[at].to_owned());
+        view! { <span class=if wrong { [name, " wrong"].concat() } else { name.into() }>{words}</span> }
+    };
+    view! {
+        <div class=if wrong.is_some() {
+            "ed-line bad"
+        } else {
+            "ed-line"
+        }>{pieces(&line, wrong.as_ref()).into_iter().map(piece).collect_view()}</div>
+    }
 }
 
 /// Scrolls as little as necessary.
@@ -285,42 +299,49 @@ fn tell(what: &str, text: Option<&str>) -> bool {
 
 // ---- The view ----------------------------------------------------------------------------------------
 
-/// Returns the box: line numbers, coloured lines, the field above them, and the list of completions.
-pub(crate) fn view(editor: Editor, field: &Field) -> El {
-    let list = RwSignal::new(Offers::default());
-    let area = field
-        .area
-        .clone()
-        .attr("aria-label", says::FIELD)
-        .attr("autocapitalize", "off")
-        .attr("autocomplete", "off")
-        .attr("maxlength", MAX_BYTES.to_string())
-        .attr("aria-autocomplete", "list")
-        .truth("aria-invalid", move || editor.is_wrong())
-        .attr("aria-describedby", "editor-state")
-        .bind("aria-controls", move || list.with(Offers::is_open).then_some(completion::ID))
-        .bind("aria-activedescendant", move || list.with(Offers::active_id))
-        .on("input", move |event| typed(editor, list, &event))
-        .on("keydown", move |event| completion::key(editor, list, event.unchecked_ref::<KeyboardEvent>()))
-        .on("click", move |_| completion::close(list))
-        .on("blur", move |_| completion::close(list));
-    let gutter = move |event: Event| {
+/// The box: line numbers, coloured lines, the field above them, and the list of completions.
+#[component]
+pub fn EditorFrame(editor: Editor) -> impl IntoView {
+    let (field, list) = (editor.field, RwSignal::new(Offers::default()));
+    let gutter = move |event: MouseEvent| {
         let Some(line) = browser::target(&event).and_then(|at| browser::closest(&at, ".ed-line")) else { return };
-        let all = editor.field().lines.node().children();
+        let all = field.lines().children();
         let place = (0..all.length()).find(|n| all.item(*n).is_some_and(|other| other == line));
-        seek_line(editor, place.map_or(0, |place| place + 1));
+        editor.seek_line(place.map_or(0, |place| place + 1));
     };
-    let lines = field.lines.clone().on("click", gutter);
-    let frame = field.frame.clone().on("scroll", move |_| completion::close(list));
-    html("div")
-        .class("editor-frame")
-        .child(frame.child(html("div").class("editor-paper").child(lines).child(area)))
-        .slot(move || list.with(Offers::is_shown).then(|| completion::view(editor, list)))
+    view! {
+        <div class="editor-frame">
+            <div class="editor-box" node_ref=field.frame on:scroll=move |_| completion::close(list)>
+                <div class="editor-paper">
+                    <div class="editor-lines" aria-hidden="true" dir="ltr" node_ref=field.lines on:click=gutter />
+                    <textarea
+                        id=ID
+                        spellcheck="false"
+                        dir="ltr"
+                        aria-label=t(says::FIELD)
+                        autocapitalize="off"
+                        autocomplete="off"
+                        maxlength=MAX_BYTES.to_string()
+                        aria-autocomplete="list"
+                        aria-invalid=move || editor.is_wrong().to_string()
+                        aria-describedby="editor-state"
+                        aria-controls=move || list.with(Offers::is_open).then_some(completion::ID)
+                        aria-activedescendant=move || list.with(Offers::active_id)
+                        node_ref=field.area
+                        on:input=move |event| typed(editor, list, &event)
+                        on:keydown=move |event| completion::key(editor, list, &event)
+                        on:click=move |_| completion::close(list)
+                        on:blur=move |_| completion::close(list)
+                    />
+                </div>
+            </div>
+            <Anew view=move || list.with(Offers::is_shown).then(|| view! { <CompletionList editor list /> }) />
+        </div>
+    }
 }
 
 fn typed(editor: Editor, list: RwSignal<Offers>, event: &Event) {
-    let field = editor.field();
-    let text = field.text();
+    let text = editor.field.text();
     let kind = js::get(event, "inputType").as_string();
     let fixed_times = matches!(kind.as_deref(), Some("insertText" | "deleteContentBackward" | "insertCompositionText"));
     editor.typed(text.clone());

@@ -6,6 +6,8 @@ pub(crate) mod field;
 pub(crate) mod completion;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
+#[cfg(target_arch = "wasm32")]
+mod controls;
 pub mod text;
 
 use std::ops::Range;

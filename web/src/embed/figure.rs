@@ -5,10 +5,9 @@ use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 
 use super::post_message;
-use crate::dom::element::on_window;
+use crate::dom::events::on_window;
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::Page;
-use crate::state::time::rest;
 
 /// Sends the preferred height to the embedding page, and watches whether the figure is visible.
 pub fn begin(page: Page) {
@@ -24,21 +23,21 @@ pub fn begin(page: Page) {
     scheduler::later(0, move || tell_height(page));
     on_window("resize", move |_| tell_height(page));
     // A browser without this observer may pause invisible frames itself.
-    let _ = watch_view();
+    let _ = watch_view(page);
 }
 
 fn tell_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {
-        post_message::resize(page.figure.height(width as i32));
+        post_message::resize(page, page.figure.height(width as i32));
     }
 }
 
 /// Pauses an embed that is scrolled out of view. `IntersectionObserver` is called by name, without its binding.
-fn watch_view() -> Result<(), JsValue> {
-    let look: Closure<dyn FnMut(Array)> = Closure::new(|seen: Array| {
+fn watch_view(page: Page) -> Result<(), JsValue> {
+    let look: Closure<dyn FnMut(Array)> = Closure::new(move |seen: Array| {
         let last = seen.get(seen.length().saturating_sub(1));
-        rest(!js::get(&last, "isIntersecting").is_truthy());
+        page.rest(!js::get(&last, "isIntersecting").is_truthy());
     });
     let make: Function = Reflect::get(&browser::window(), &"IntersectionObserver".into())?.dyn_into()?;
     let observer = Reflect::construct(&make, &Array::of1(look.as_ref()))?;

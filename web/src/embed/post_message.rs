@@ -5,9 +5,10 @@
 //! repeats. The page accepts commands only from the embedding page, from its opener, and, if it is not embedded, from
 //! itself.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
 use js_sys::Object;
+use leptos::prelude::*;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{MessageEvent, Window};
 use raft_sim_engine::share_link::View;
@@ -17,34 +18,31 @@ use serde::Serialize;
 
 use super::commands;
 use super::commands::{Field, Request};
-use crate::dom::{browser, element, js, scheduler};
+use crate::dom::events::on_window;
+use crate::dom::{browser, js, scheduler};
 use crate::scene::history::told;
 use crate::state::app_state::{Notice, Page};
 use crate::state::tasks::Task;
-
-thread_local! {
-    static LINE: RefCell<Conversation> = RefCell::new(Conversation::default());
-}
 
 /// The state of the conversation with the embedding page.
 #[derive(Default)]
 struct Conversation {
     /// The name that the embedding page gave to the channel.
-    channel: String,
+    channel: RefCell<String>,
     /// The last sent state: playing, time, version.
-    sent: Option<(bool, u64, u64)>,
-    due: u64,
+    sent: Cell<Option<(bool, u64, u64)>>,
+    due: Cell<u64>,
     /// The number of sent lines of the story.
-    events: usize,
-    height: i32,
+    events: Cell<usize>,
+    height: Cell<i32>,
 }
 
 /// Starts to listen, and reports that the page is ready.
 pub fn listen(page: Page) {
-    LINE.with_borrow_mut(|line| line.channel = browser::query("channel").unwrap_or_default());
-    element::on_window("message", move |event| receive(page, event.unchecked_ref()));
+    page.state::<Conversation>().channel.replace(browser::query("channel").unwrap_or_default());
+    on_window("message", move |event| receive(page, event.unchecked_ref()));
     // This does not wait for a frame, because an invisible page has none.
-    scheduler::later(0, || post("ready", &[("version", JsValue::from(env!("CARGO_PKG_VERSION")))]));
+    scheduler::later(0, move || post(page, "ready", &[("version", JsValue::from(env!("CARGO_PKG_VERSION")))]));
 }
 
 /// Returns the window that receives messages: the embedding page, otherwise the opener.
@@ -68,14 +66,14 @@ fn receive(page: Page, event: &MessageEvent) {
         return;
     }
     if let Field::Text(channel) = field("channel") {
-        LINE.with_borrow_mut(|line| line.channel = channel);
+        page.state::<Conversation>().channel.replace(channel);
     }
     let mut answer = vec![("id", value("id"))];
     match commands::read(&kind, &field).and_then(|request| obey(page, request)) {
         Ok(value) => answer.extend([("ok", JsValue::TRUE), ("value", value)]),
         Err(why) => answer.extend([("ok", JsValue::FALSE), ("error", JsValue::from(why))]),
     }
-    send(source.unchecked_ref(), "reply", &answer);
+    send(page, source.unchecked_ref(), "reply", &answer);
 }
 
 fn plain(value: &JsValue) -> Field {
@@ -125,20 +123,14 @@ pub fn tell(page: &Page, now: bool) {
     let real = scheduler::clock();
     let (key, place) =
         page.read(|playback| ((playback.playing, playback.now().0, playback.version()), playback.place()));
-    let due = LINE.with_borrow_mut(|line| {
-        let changed = line.sent != Some(key);
-        let due = changed && (now || real >= line.due);
-        if due {
-            line.sent = Some(key);
-            line.due = real + 250_000;
-        }
-        due
-    });
-    if !due {
+    let Conversation { sent, due, events, .. } = page.state();
+    if sent.get() == Some(key) || (!now && real < due.get()) {
         return;
     }
-    post("state", &[("state", state(*page))]);
-    let from = LINE.with_borrow_mut(|line| std::mem::replace(&mut line.events, place));
+    sent.set(Some(key));
+    due.set(real + 250_000);
+    post(*page, "state", &[("state", state(*page))]);
+    let from = events.replace(place);
     if from < place {
         tell_events(page, from, place);
     }
@@ -155,15 +147,14 @@ fn tell_events(page: &Page, from: usize, to: usize) {
         told.filter_map(|(n, item)| Some((item.record.at.0, line_at(new, n)?.text.into()))).collect()
     });
     for (t, text) in lines.into_iter().rev() {
-        post("event", &[("t", JsValue::from(t as f64)), ("text", JsValue::from(text))]);
+        post(*page, "event", &[("t", JsValue::from(t as f64)), ("text", JsValue::from(text))]);
     }
 }
 
 /// Sends the preferred height to the embedding page.
-pub fn resize(height: i32) {
-    let new = LINE.with_borrow_mut(|line| std::mem::replace(&mut line.height, height) != height);
-    if new {
-        post("resize", &[("height", JsValue::from(height))]);
+pub fn resize(page: Page, height: i32) {
+    if page.state::<Conversation>().height.replace(height) != height {
+        post(page, "resize", &[("height", JsValue::from(height))]);
         if let Some(partner) = partner() {
             tell_height(&partner, height);
         }
@@ -184,18 +175,18 @@ fn tell_height(to: &Window, height: i32) {
 }
 
 /// Sends an error to the embedding page.
-pub fn error(notice: &Notice) {
-    post("error", &[("message", JsValue::from(format!("{} {}", notice.head, notice.text)))]);
+pub fn error(page: Page, notice: &Notice) {
+    post(page, "error", &[("message", JsValue::from(format!("{} {}", notice.head, notice.text)))]);
 }
 
-fn post(kind: &str, fields: &[(&str, JsValue)]) {
+fn post(page: Page, kind: &str, fields: &[(&str, JsValue)]) {
     if let Some(partner) = partner() {
-        send(&partner, kind, fields);
+        send(page, &partner, kind, fields);
     }
 }
 
-fn send(to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
-    let channel = LINE.with_borrow(|line| JsValue::from(line.channel.as_str()));
+fn send(page: Page, to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
+    let channel = JsValue::from(page.state::<Conversation>().channel.borrow().as_str());
     let envelope = [("raftPlayground", 1.into()), ("channel", channel), ("type", kind.into())];
     let message = js::object(&[&envelope, fields].concat());
     // The messages contain no secret, and a sandboxed page has no origin that could be named.

@@ -1,5 +1,6 @@
 //! The first run and the keys of a figure that replaces a frame of RaftScope.
 
+use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;

@@ -2,6 +2,8 @@
 
 pub mod text;
 #[cfg(target_arch = "wasm32")]
+mod paper_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod sheet_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;

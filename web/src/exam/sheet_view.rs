@@ -2,30 +2,112 @@
 
 use std::cell::RefCell;
 
-use raft_sim_classroom::possible_logs::exam::{Choice, Question, RULES, Sheet, letter};
+use leptos::prelude::*;
+use raft_sim_classroom::possible_logs::exam::{Question, Sheet};
 
+use super::paper_view::{ExamPaper, ExamQuestion, lettered};
 use super::text as says;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::storage::{self, Refusal, Value};
-use crate::dom::widgets::{DialogContent, changing_field, text_button};
-use crate::dom::{browser, versions};
-use crate::scene::tint;
+use crate::dom::take_away::CopyField;
+use crate::dom::{browser, storage_text};
+use crate::state::app_state::{Page, use_page};
+use crate::state::modal::Modal;
+use crate::text::language::t;
 
-thread_local! {
-    /// The sheet of the last link.
-    static SHEET: RefCell<Option<Sheet>> = const { RefCell::new(None) };
-}
+/// The sheet of the last link.
+#[derive(Default)]
+struct LinkedSheet(RefCell<Option<Sheet>>);
 
 /// Takes the sheet of a link.
-pub(super) fn take(sheet: Sheet) {
-    SHEET.set(Some(sheet));
+pub(super) fn take(page: Page, sheet: Sheet) {
+    page.state::<LinkedSheet>().0.replace(Some(sheet));
 }
 
-/// Returns the dialog.
-pub fn dialog() -> DialogContent {
-    let body = SHEET.with_borrow(Clone::clone).map(form).into_iter().collect();
-    DialogContent { title: says::SHEET, fields: false, body }
+/// The dialog with the sheet of the last link.
+#[component]
+pub fn SheetDialog() -> impl IntoView {
+    let given = use_page().state::<LinkedSheet>().0.borrow().clone();
+    view! { <Modal title=says::SHEET>{given.map(|given| view! { <SheetForm given /> })}</Modal> }
+}
+
+/// The questions, the progress, and the link to hand in.
+#[component]
+fn SheetForm(given: Sheet) -> impl IntoView {
+    let questions = given.questions().into_iter().enumerate();
+    let answers = Answers::of(given);
+    let sheet = answers.sheet;
+    view! {
+        <div class="exam">
+            <b>{t(says::TASK)}</b>
+            <ExamPaper>
+                {questions.map(|(number, question)| view! { <OpenQuestion answers number question /> }).collect_view()}
+            </ExamPaper>
+            <SheetNotes answers />
+            <p role="status">{move || t(sheet.with(|sheet| says::answered(sheet.answered(), sheet.answers.len())))}</p>
+            <CopyField
+                id="sheet-link"
+                name=says::HAND_IN
+                text=move || browser::published() + &sheet.with(Sheet::link)
+            />
+        </div>
+    }
+}
+
+/// A question whose answers the student can choose.
+#[component]
+fn OpenQuestion(answers: Answers, number: usize, question: Question) -> impl IntoView {
+    let choices = question.choices.iter().enumerate().map(|(place, choice)| {
+        view! {
+            <label>
+                <input
+                    type="radio"
+                    name=format!("question-{number}")
+                    prop:checked=move || answers.sheet.with(|sheet| sheet.answers[number] == Some(place))
+                    on:change=move |_| answers.choose(number, place)
+                />
+                {lettered(place, choice)}
+            </label>
+        }
+    });
+    let choices = choices.collect_view().into_any();
+    view! { <ExamQuestion place=number question choices /> }
+}
+
+/// The notes about the stored answers.
+#[component]
+fn SheetNotes(answers: Answers) -> impl IntoView {
+    // A figure has no warning: it rarely has a storage.
+    let is_figure = browser::root().has_attribute("data-embed");
+    let warning = move || {
+        let why = answers.refusal.get().filter(|_| !is_figure)?;
+        Some(view! {
+            <p class="editor-card warm" role="alert">
+                {t(storage_text::refused(why))}
+            </p>
+        })
+    };
+    let take = move |_| {
+        answers.take_stored();
+        browser::focus("sheet-link");
+    };
+    view! {
+        <div class="versions sheet-notes">
+            <Anew view=warning />
+            <When holds=move || answers.followed.get()>
+                <div class="editor-card" role="status">
+                    <p>{t(says::FOLLOWS)}</p>
+                </div>
+            </When>
+            <When holds=move || answers.with_stored() != answers.sheet.get()>
+                <div class="editor-card" role="status">
+                    <p>{t(says::DIFFERS)}</p>
+                    <button on:click=take>{t(says::TAKE_STORED)}</button>
+                </div>
+            </When>
+        </div>
+    }
 }
 
 /// The answers on the sheet and in the storage. They differ only if the link has brought answers.
@@ -47,7 +129,7 @@ impl Answers {
         if is_blank {
             answers.take_stored();
         }
-        storage::watch(move || answers.follow(&storage::read(&sheet.with(stored_as))));
+        storage::watch(move || answers.follow(&storage::read(&sheet.with_untracked(stored_as))));
         answers
     }
 
@@ -82,20 +164,7 @@ impl Answers {
     }
 
     fn take_stored(self) {
-        self.sheet.set(self.with_stored());
-    }
-
-    /// Returns the notes about the stored answers.
-    fn cards(self) -> El {
-        let card = |words: &str| html("div").class("editor-card").attr("role", "status").child(html("p").text(words));
-        let take = move || {
-            self.take_stored();
-            browser::focus("sheet-link");
-        };
-        let differs = move || self.with_stored() != self.sheet.get();
-        versions::warning(move || self.refusal.get())
-            .when(move || self.followed.get(), move || card(says::FOLLOWS))
-            .when(differs, move || card(says::DIFFERS).child(text_button(says::TAKE_STORED, take)))
+        self.sheet.set(untrack(|| self.with_stored()));
     }
 }
 
@@ -114,53 +183,4 @@ fn with_answers(sheet: &Sheet, answers: Vec<Option<usize>>) -> Sheet {
         *own = other.or(*own);
     }
     sheet
-}
-
-fn form(given: Sheet) -> El {
-    let questions = given.questions();
-    let answers = Answers::of(given);
-    let sheet = answers.sheet;
-    let question = |(number, question): (usize, &Question)| {
-        let choices = question.choices.iter().enumerate().map(|(place, choice)| {
-            let input = html("input").attr("type", "radio").attr("name", format!("question-{number}"));
-            let input = input.prop("checked", move || sheet.with(|sheet| sheet.answers[number] == Some(place)).into());
-            let input = input.on("change", move |_| answers.choose(number, place));
-            html("label").child(input).verbatim(&lettered(place, choice))
-        });
-        asked(number, question, choices.collect())
-    };
-    let progress = move || sheet.with(|sheet| says::answered(sheet.answered(), sheet.answers.len()));
-    let link = move || browser::published() + &sheet.with(Sheet::link);
-    html("div")
-        .class("exam")
-        .child(html("b").text(says::TASK))
-        .child(paper().children(questions.iter().enumerate().map(question)))
-        .child(answers.cards().class("versions sheet-notes"))
-        .child(html("p").attr("role", "status").say(progress))
-        .child(changing_field("sheet-link", says::HAND_IN, 0, None, link))
-}
-
-/// Returns the element for all questions, with their assumptions.
-pub(super) fn paper() -> El {
-    html("div").class("exam").attr("lang", "en").attr("dir", "ltr").child(html("small").verbatim(RULES))
-}
-
-/// Returns an answer with its letter.
-pub(super) fn lettered(place: usize, choice: &Choice) -> String {
-    format!("{}. {}", letter(place), choice.text)
-}
-
-/// Returns a question with its logs and answers.
-pub(super) fn asked(place: usize, question: &Question, choices: Vec<El>) -> El {
-    let head = |scope, text: String| html("th").attr("scope", scope).verbatim(&text);
-    let indexes = (1..=question.columns()).map(|index| head("col", index.to_string()));
-    let rows = question.logs.servers.iter().map(|row| {
-        let cells =
-            row.log.iter().map(|term| html("td").class(&format!("bg{}", tint(*term))).verbatim(&term.to_string()));
-        html("tr").child(head("row", row.server.to_string())).children(cells)
-    });
-    let logs = html("table").child(html("tr").child(head("col", "index".into())).children(indexes)).children(rows);
-    html("fieldset")
-        .child(html("legend").child(html("b").verbatim(&format!("{}. ", place + 1))).verbatim(&question.text))
-        .child(html("div").class("with").child(logs).child(html("div").class("exam-choices").children(choices)))
 }

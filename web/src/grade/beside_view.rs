@@ -1,47 +1,28 @@
 //! The choice of two texts in the results of a class, and these texts beside each other.
 
-use super::Class;
+use leptos::prelude::*;
+
 use super::beside::{Pair, beside};
 use super::text as says;
-use super::view::class;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::text_button;
+use super::view::with_class;
+use crate::dom::flow::When;
 use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Page, use_page};
 use crate::state::toggle;
+use crate::text::language::t;
 
 /// The chosen rows, and whether the page shows their texts.
-#[derive(Clone, Copy)]
-pub struct Choice {
+#[derive(Clone, Copy, Default)]
+pub struct ChosenRows {
     /// At most two rows, in the order of selection.
     rows: RwSignal<Vec<usize>>,
     open: RwSignal<bool>,
 }
 
-impl Choice {
-    /// Creates an empty choice.
-    pub fn new() -> Choice {
-        Choice { rows: RwSignal::default(), open: RwSignal::new(false) }
-    }
-
+impl ChosenRows {
     /// Returns true if the texts replace the table.
     pub fn is_open(self) -> bool {
         self.open.get()
-    }
-
-    /// Returns the button that selects a row. A third row replaces the first one.
-    pub fn button(self, row: usize, name: &str) -> El {
-        let change = move || {
-            self.rows.update(|rows| {
-                toggle(rows, row);
-                rows.drain(..rows.len().saturating_sub(2));
-            })
-        };
-        text_button("⇆", change)
-            .class("small")
-            .attr("id", id(row))
-            .attr("aria-label", says::choose(name))
-            .truth("aria-pressed", move || self.rows.with(|rows| rows.contains(&row)))
     }
 
     fn close(self) {
@@ -57,61 +38,109 @@ fn id(row: usize) -> String {
     format!("compare-{row}")
 }
 
-/// Returns the bar with the chosen names, and the texts when they are open.
-pub fn texts(choice: Choice) -> El {
-    let names = move || choice.rows.with(|rows| names(rows).join(" · "));
-    let label = move || if choice.rows.with(|rows| rows.len() == 2) { says::BOTH } else { says::WITH_EXERCISE };
-    let bar = move || {
-        html("div")
-            .class("chosen-texts")
-            .child(html("b").attr("role", "status").say(move || raft_sim_scenario::text::Text::verbatim(names())))
-            .child(html("button").class("primary").click(move || choice.open.set(true)).say(label))
+/// The button that selects a row. A third row replaces the first one.
+#[component]
+pub fn CompareButton(chosen: ChosenRows, row: usize, student: String) -> impl IntoView {
+    let change = move |_| {
+        chosen.rows.update(|rows| {
+            toggle(rows, row);
+            rows.drain(..rows.len().saturating_sub(2));
+        })
     };
-    let has_choice = move || !choice.is_open() && choice.rows.with(|rows| !rows.is_empty());
-    html("div").class("beside").when(has_choice, bar).when(move || choice.is_open(), move || side_by_side(choice))
+    view! {
+        <button
+            class="small"
+            id=id(row)
+            aria-label=t(says::choose(&student))
+            aria-pressed=move || chosen.rows.with(|rows| rows.contains(&row)).to_string()
+            on:click=change
+        >
+            "⇆"
+        </button>
+    }
 }
 
-/// Returns the names of rows.
-fn names(rows: &[usize]) -> Vec<String> {
-    class().with_untracked(|class| {
-        let name = |row: &usize| class.as_ref().map(|class| class.name(*row)).unwrap_or_default();
-        rows.iter().map(name).collect()
-    })
+/// The bar with the chosen names, and the texts when they are open.
+#[component]
+pub fn ChosenTexts(chosen: ChosenRows) -> impl IntoView {
+    let page = use_page();
+    let names =
+        move || chosen.rows.with(|rows| rows.iter().map(|row| name(page, *row)).collect::<Vec<_>>().join(" · "));
+    let label = move || t(if chosen.rows.with(|rows| rows.len() == 2) { says::BOTH } else { says::WITH_EXERCISE });
+    let has_choice = move || !chosen.is_open() && chosen.rows.with(|rows| !rows.is_empty());
+    view! {
+        <div class="beside">
+            <When holds=has_choice>
+                <div class="chosen-texts">
+                    <b role="status">{names}</b>
+                    <button class="primary" on:click=move |_| chosen.open.set(true)>
+                        {label}
+                    </button>
+                </div>
+            </When>
+            <When holds=move || chosen.is_open()>
+                <TextsSideBySide chosen />
+            </When>
+        </div>
+    }
 }
 
-fn side_by_side(choice: Choice) -> El {
-    let rows = choice.rows.get_untracked();
-    let mut columns: Vec<Option<usize>> = rows.iter().copied().map(Some).collect();
+/// Returns the name of a row.
+fn name(page: Page, row: usize) -> String {
+    with_class(page, |class| Some(class.name(row))).unwrap_or_default()
+}
+
+/// The table of both texts. With only one chosen row, the other text is the exercise.
+#[component]
+fn TextsSideBySide(chosen: ChosenRows) -> impl IntoView {
+    let page = use_page();
+    let mut columns: Vec<Option<usize>> = chosen.rows.get_untracked().into_iter().map(Some).collect();
     if columns.len() < 2 {
         columns.insert(0, None);
     }
-    let text = |row: Option<usize>| {
-        class().with_untracked(|class| class.as_ref().map(|class: &Class| class.text(row)).unwrap_or_default())
-    };
-    let [first, second] = [0, 1].map(|side| text(columns[side]));
+    let [first, second] =
+        [0, 1].map(|side| with_class(page, |class| Some(class.text(columns[side]))).unwrap_or_default());
     let pairs = beside(&first, &second);
     let different = pairs.iter().filter(|[left, right]| left != right).count();
-    let head = |row: &Option<usize>| match row {
-        Some(row) => html("th").attr("scope", "col").verbatim(&names(&[*row]).concat()),
-        None => html("th").attr("scope", "col").text(says::THE_EXERCISE),
+    let head = |row: Option<usize>| {
+        view! { <th scope="col">{row.map_or_else(|| t(says::THE_EXERCISE), |row| name(page, row))}</th> }
     };
-    let sign = html("th").attr("scope", "col").child(html("span").class("unseen").text(says::DIFFERS));
-    let table = html("table")
-        .child(html("thead").child(html("tr").child(sign).children(columns.iter().map(head))))
-        .child(html("tbody").children(pairs.iter().map(line)));
-    html("div")
-        .child(text_button(says::BACK, move || choice.close()).attr("id", "back-to-results"))
-        .child(html("p").attr("role", "status").text(says::different(different)))
-        .child(html("div").class("texts").child(table))
+    let line = |pair: Pair| view! { <LinePair lines=pair.map(|line| line.map(String::from)) /> };
+    view! {
+        <div>
+            <button id="back-to-results" on:click=move |_| chosen.close()>
+                {t(says::BACK)}
+            </button>
+            <p role="status">{t(says::different(different))}</p>
+            <div class="texts">
+                <table>
+                    <thead>
+                        <tr>
+                            <th scope="col">
+                                <span class="unseen">{t(says::DIFFERS)}</span>
+                            </th>
+                            {columns.into_iter().map(head).collect_view()}
+                        </tr>
+                    </thead>
+                    <tbody>{pairs.into_iter().map(line).collect_view()}</tbody>
+                </table>
+            </div>
+        </div>
+    }
 }
 
-/// Returns the row of a pair of lines. A different row has a sign.
-fn line(pair: &Pair) -> El {
-    let is_different = pair[0] != pair[1];
-    let cell = |line: &Option<&str>| match line {
-        Some(line) => html("td").verbatim(line),
-        None => html("td").class("lacks"),
+/// The row of a pair of lines. A different row has a sign.
+#[component]
+fn LinePair(lines: [Option<String>; 2]) -> impl IntoView {
+    let is_different = lines[0] != lines[1];
+    let cell = |line: Option<String>| {
+        let class = line.is_none().then_some("lacks");
+        view! { <td class=class>{line}</td> }
     };
-    let row = if is_different { html("tr").class("changed") } else { html("tr") };
-    row.child(html("td").text(if is_different { "≠" } else { "" })).children(pair.iter().map(cell))
+    view! {
+        <tr class=is_different.then_some("changed")>
+            <td>{is_different.then_some("≠")}</td>
+            {lines.map(cell).collect_view()}
+        </tr>
+    }
 }

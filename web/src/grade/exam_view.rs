@@ -1,50 +1,85 @@
 //! The results of an exam: the points of each student, and the misconceptions of the class.
 
+use leptos::prelude::*;
 use raft_sim_classroom::class_list::Count;
 use raft_sim_classroom::exam_files;
 
-use super::{Assignment, Class, text as says};
+use super::results_view::{ResultsTable, SaveResults};
+use super::view::with_class;
+use super::{Assignment, text as says};
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::widgets::{save_file, table, text_button};
+use crate::dom::take_away::save_file;
+use crate::state::app_state::use_page;
+use crate::text::language::t;
 
-/// Returns both tables; `None` if the class has an exercise.
-pub fn results(class: &Class) -> Option<El> {
-    let Assignment::Exam(exam) = class.assignment else { return None };
-    let results = &class.results;
-    let line = |name: &str| html("tr").child(html("th").attr("scope", "row").verbatim(name));
-    let students = results.rows().iter().enumerate().map(|(n, row)| {
-        let name = class.name(n);
-        let report = row.marks.as_ref().map(|marks| {
-            let sheet = marks.sheet.clone();
-            let save = move || {
-                save_file(&format!("report-{}.html", n + 1), &exam_files::key(&exam, &sheet, &browser::published()))
-            };
-            text_button(says::REPORT, save).class("small").attr("aria-label", says::report(&name))
+/// Both tables; nothing if the class has an exercise.
+#[component]
+pub fn ExamResults() -> impl IntoView {
+    with_class(use_page(), |class| {
+        let Assignment::Exam(exam) = class.assignment else { return None };
+        let results = &class.results;
+        let students = results.rows().iter().enumerate().map(|(n, row)| {
+            let name = class.name(n);
+            let report = row.marks.as_ref().map(|marks| {
+                let sheet = marks.sheet.clone();
+                let save = move |_| {
+                    save_file(&format!("report-{}.html", n + 1), &exam_files::key(&exam, &sheet, &browser::published()))
+                };
+                view! {
+                    <button class="small" aria-label=t(says::report(&name)) on:click=save>
+                        {t(says::REPORT)}
+                    </button>
+                }
+            });
+            let points = row.marks.as_ref().map_or(says::result(row.word()).into(), |marks| marks.points.to_string());
+            view! {
+                <tr>
+                    <th scope="row">{name}</th>
+                    <td class="result">{t(points)}</td>
+                    <td class="reason">{row.reason().to_string()}</td>
+                    <td class="same">{results.same_run(n).join(", ")}</td>
+                    <td>{report}</td>
+                </tr>
+            }
         });
-        let points = row.marks.as_ref().map_or(says::result(row.word()).into(), |marks| marks.points.to_string());
-        line(&name)
-            .child(html("td").class("result").text(points))
-            .child(html("td").class("reason").verbatim(&row.reason()))
-            .child(html("td").class("same").verbatim(&results.same_run(n).join(", ")))
-            .child(html("td").maybe(report))
-    });
-    let counts = results.misconceptions().into_iter().map(|Count { misconception, students, chosen, offered }| {
-        line(misconception.name())
-            .children([students, chosen, offered].map(|count| html("td").verbatim(&count.to_string())))
-            .child(html("td").class("reason").verbatim(misconception.belief()))
-    });
-    let is_other = results.rows().iter().all(|row| row.marks.is_none());
-    let tables = html("div")
-        .class("compare")
-        .maybe(is_other.then(|| html("p").class("warm").text(says::OTHER_EXAM)))
-        .maybe(filled(says::MISCONCEPTIONS, &says::COUNTS, counts.collect()))
-        .maybe(filled(says::RESULTS, &says::EXAM_COLUMNS, students.collect()));
-    Some(tables)
+        let counts = results.misconceptions().into_iter().map(|Count { misconception, students, chosen, offered }| {
+            view! {
+                <tr>
+                    <th scope="row">{misconception.name()}</th>
+                    {[students, chosen, offered].map(|count| view! { <td>{count.to_string()}</td> }).collect_view()}
+                    <td class="reason">{misconception.belief()}</td>
+                </tr>
+            }
+        });
+        let is_other = results.rows().iter().all(|row| row.marks.is_none());
+        Some(view! {
+            <div class="compare">
+                {is_other.then(|| view! { <p class="warm">{t(says::OTHER_EXAM)}</p> })}
+                <FilledTable
+                    name=says::MISCONCEPTIONS
+                    heads=says::COUNTS
+                    rows=counts.map(IntoAny::into_any).collect()
+                />
+                <FilledTable
+                    name=says::RESULTS
+                    heads=says::EXAM_COLUMNS
+                    rows=students.map(IntoAny::into_any).collect()
+                /> <SaveResults />
+            </div>
+        })
+    })
 }
 
-/// Returns a table, if it has rows. It takes the focus, so that keys can scroll it on a narrow screen.
-fn filled(name: &str, heads: &[&str], rows: Vec<El>) -> Option<El> {
-    let count = rows.len() as u64;
-    (count > 0).then(|| table(name, heads, move || count, move |n| rows[n].clone()).class("wide").attr("tabindex", "0"))
+/// A table, if it has rows. It takes the focus, so that keys can scroll it on a narrow screen.
+#[component]
+fn FilledTable(name: &'static str, heads: [&'static str; 5], rows: Vec<AnyView>) -> impl IntoView {
+    (!rows.is_empty()).then(|| {
+        view! {
+            <div class="wide" tabindex="0">
+                <ResultsTable name heads=heads.map(String::from).into()>
+                    {rows}
+                </ResultsTable>
+            </div>
+        }
+    })
 }

@@ -6,6 +6,8 @@ mod beside_view;
 #[cfg(target_arch = "wasm32")]
 mod exam_view;
 #[cfg(target_arch = "wasm32")]
+mod results_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;
 

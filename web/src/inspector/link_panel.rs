@@ -1,100 +1,125 @@
 //! The card of a selected link: the settings of each direction, and the messages on the link.
 
-use raft_sim_scenario::text::Text;
-
+use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 
 use super::link_text as say;
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::dom::widgets::{number, row, text_button};
+use crate::dom::fields::NumberField;
+use crate::dom::flow::{Each, When};
 use crate::inspector::text;
 use crate::scene::links::Link;
 use crate::state::actions::message_action;
-use crate::state::app_state::{Chosen, Page};
+use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
 use crate::state::settings::range_fields;
 use crate::text::common;
+use crate::text::language::t;
 
-/// The card for a selected link.
-pub fn card(page: Page, card: El) -> El {
-    let chosen = Memo::new(move || match page.chosen.get() {
-        Some(Chosen::Link(a, b)) => Some((a, b)),
-        _ => None,
-    });
-    card.slot(move || chosen.get().map(|link| link_card(page, link)))
-}
-
-fn link_card(page: Page, (a, b): Link) -> El {
-    let cut = move || page.act(Action::Cut { from: Who::Server(a), to: Who::Server(b), both: true });
-    let mend = move || page.act(Action::Heal(Heal::Link { from: Who::Server(a), to: Who::Server(b), both: true }));
-    let both = html("div")
-        .class("actions")
-        .child(text_button(say::CUT_BOTH, move || _ = cut()))
-        .child(text_button(say::MEND_BOTH, move || _ = mend()));
-    html("div")
-        .class("of-link")
-        .child(html("h3").text(common::link(a, b)))
-        .child(both)
-        .child(way(page, a, b))
-        .child(way(page, b, a))
-        .child(html("h4").text(say::ON_IT))
-        .child(messages(page, (a, b)))
+/// The card for the link between two servers.
+#[component]
+pub fn LinkCard(a: ServerId, b: ServerId) -> impl IntoView {
+    let page = use_page();
+    let (from, to) = (Who::Server(a), Who::Server(b));
+    let cut = move |_| _ = page.act(Action::Cut { from, to, both: true });
+    let mend = move |_| _ = page.act(Action::Heal(Heal::Link { from, to, both: true }));
+    view! {
+        <div class="of-link">
+            <h3>{t(common::link(a, b))}</h3>
+            <div class="actions">
+                <button on:click=cut>{t(say::CUT_BOTH)}</button>
+                <button on:click=mend>{t(say::MEND_BOTH)}</button>
+            </div>
+            <DirectionSettings from=a to=b />
+            <DirectionSettings from=b to=a />
+            <h4>{t(say::ON_IT)}</h4>
+            <LinkMessages link=(a, b) />
+        </div>
+    }
 }
 
 // ---- One direction -----------------------------------------------------------------------------------
 
-fn way(page: Page, from: ServerId, to: ServerId) -> El {
+/// The settings of one direction of a link.
+#[component]
+fn DirectionSettings(from: ServerId, to: ServerId) -> impl IntoView {
+    let page = use_page();
     let loss = page.setting(move |settings| settings.loss_percent(from, to));
     let bandwidth = page.setting(move |settings| settings.bandwidth(from, to).div_ceil(1_000));
     let set = move |change: Change| _ = page.act(Action::Set(Set { change, on: Scope::Link { from, to } }));
-    let lost = number("100", say::loss(from, to), move |n| set(Change::Loss(n.min(100) as u32)));
-    let rate = number("1000000", say::bandwidth(from, to), move |n| {
-        set(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000));
-    });
-    let lost = lost.prop("value", move || loss.get().into());
-    let rate = rate.prop("value", move || bandwidth.get().into());
-    let after = |before: &str, field: El, unit: &str| html("label").text(before).child(field).text(unit);
-    html("fieldset")
-        .class("way")
-        .child(html("legend").text(say::way(from, to)))
-        .child(switches(page, from, to))
-        .child(latency_row(page, from, to, set))
-        .child(row().child(after("Lost ", lost, " %")).child(after("At most ", rate, common::RATE)))
+    let set_loss = move |n: u64| set(Change::Loss(n.min(100) as u32));
+    let set_rate = move |n: u64| set(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000));
+    view! {
+        <fieldset class="way">
+            <legend>{t(say::way(from, to))}</legend>
+            <DirectionSwitches from to />
+            <LatencyRow from to set />
+            <div class="row">
+                <label>
+                    {t("Lost ")}
+                    <NumberField name=say::loss(from, to) most=100 value=move || loss.get().into() set=set_loss /> " %"
+                </label>
+                <label>
+                    {t("At most ")}
+                    <NumberField
+                        name=say::bandwidth(from, to)
+                        most=1_000_000
+                        value=move || bandwidth.get().into()
+                        set=set_rate
+                    /> {t(common::RATE)}
+                </label>
+            </div>
+        </fieldset>
+    }
 }
 
-/// Returns the switches of one direction: cut the link, and hold its messages.
-fn switches(page: Page, from: ServerId, to: ServerId) -> El {
+/// The switches of one direction: cut the link, and hold its messages.
+#[component]
+fn DirectionSwitches(from: ServerId, to: ServerId) -> impl IntoView {
+    let page = use_page();
     let (a, b) = (Who::Server(from), Who::Server(to));
     let select = move || Select { link: Some((End::Server(a), End::Server(b))), kind: None, which: Which::All };
-    let state = Memo::new(move || {
+    let state = Memo::new(move |_| {
         page.watch(|playback| {
             let world = playback.world();
             (world.is_cut(from, to), world.is_held(Place::Server(from), Place::Server(to)))
         })
     });
-    let cut = move || {
+    let cut = move |_| {
         page.act(match state.get_untracked().0 {
             true => Action::Heal(Heal::Link { from: a, to: b, both: false }),
             false => Action::Cut { from: a, to: b, both: false },
         });
     };
-    let hold = move || {
+    let hold = move |_| {
         page.act(if state.get_untracked().1 { Action::Release(select()) } else { Action::Hold(select()) });
     };
-    html("div")
-        .class("actions")
-        .child(text_button(say::cut(from, to), cut).truth("aria-pressed", move || state.get().0))
-        .child(text_button(say::hold(from, to), hold).truth("aria-pressed", move || state.get().1))
+    view! {
+        <div class="actions">
+            <button aria-pressed=move || state.get().0.to_string() on:click=cut>
+                {t(say::cut(from, to))}
+            </button>
+            <button aria-pressed=move || state.get().1.to_string() on:click=hold>
+                {t(say::hold(from, to))}
+            </button>
+        </div>
+    }
 }
 
-fn latency_row(page: Page, from: ServerId, to: ServerId, set: impl Fn(Change) + Copy + 'static) -> El {
-    let latency = page.setting(move |settings| settings.latency(from, to));
+/// The fields for the two ends of the latency, in milliseconds.
+#[component]
+fn LatencyRow(from: ServerId, to: ServerId, set: impl Fn(Change) + Copy + 'static) -> impl IntoView {
+    let latency = use_page().setting(move |settings| settings.latency(from, to));
     let names = [say::least(from, to), say::most(from, to)];
-    let [least, most] = range_fields(latency, names, move |range| set(Change::Latency(range)));
-    row().child(html("label").text("Latency ").child(least)).child(html("label").text("to ").child(most).text(" ms"))
+    let [least, most] = range_fields(latency, names, None, move |range| set(Change::Latency(range)));
+    view! {
+        <div class="row">
+            <label>{t("Latency ")} {least}</label>
+            <label>{t("to ")} {most} {t(" ms")}</label>
+        </div>
+    }
 }
 
 // ---- The messages on it ------------------------------------------------------------------------------
@@ -102,9 +127,12 @@ fn latency_row(page: Page, from: ServerId, to: ServerId, set: impl Fn(Change) + 
 /// The maximum number of messages that are listed.
 const MOST: usize = 40;
 
-fn messages(page: Page, link: Link) -> El {
+/// The list of the messages on a link.
+#[component]
+fn LinkMessages(link: Link) -> impl IntoView {
+    let page = use_page();
     // The listed messages, and the number of all.
-    let known = Memo::new(move || {
+    let known = Memo::new(move |_| {
         page.watch(|playback| {
             let flights = playback.world().flights();
             let on_it = flights.iter().filter(|flight| is_on(flight, link) && flight.lost.is_none());
@@ -113,13 +141,22 @@ fn messages(page: Page, link: Link) -> El {
             (shown.collect::<Vec<_>>(), on_it.count())
         })
     });
-    let all = Memo::new(move || known.with(|(shown, _)| shown.clone()));
-    let more = Memo::new(move || known.with(|(shown, count)| count - shown.len()));
+    let all = Memo::new(move |_| known.with(|(shown, _)| shown.clone()));
+    let more = Memo::new(move |_| known.with(|(shown, count)| count - shown.len()));
     let names = move || all.with(|all| all.iter().map(|(id, name, _)| (*id, name.clone())).collect());
-    html("div")
-        .when(move || all.with(Vec::is_empty), || html("p").class("empty").text(say::NOTHING))
-        .child(html("ul").class("on-link").each(names, move |(id, name)| message(page, all, *id, name)))
-        .when(move || more.get() > 0, move || html("p").class("why").say(move || text::more(more.get())))
+    view! {
+        <div>
+            <When holds=move || all.with(Vec::is_empty)>
+                <p class="empty">{t(say::NOTHING)}</p>
+            </When>
+            <ul class="on-link">
+                <Each items=names children=move |(id, name)| view! { <LinkMessage all id name /> } />
+            </ul>
+            <When holds=move || more.get() != 0>
+                <p class="why">{move || t(text::more(more.get()))}</p>
+            </When>
+        </div>
+    }
 }
 
 fn is_on(flight: &Flight, (a, b): Link) -> bool {
@@ -127,28 +164,35 @@ fn is_on(flight: &Flight, (a, b): Link) -> bool {
     (flight.from, flight.to) == (a, b) || (flight.from, flight.to) == (b, a)
 }
 
-fn message(page: Page, all: Memo<Vec<(u64, Text, bool)>>, id: u64, name: &Text) -> El {
+/// A message on a link, with its actions.
+#[component]
+fn LinkMessage(all: Memo<Vec<(u64, Text, bool)>>, id: u64, name: Text) -> impl IntoView {
+    let page = use_page();
     let held = move || all.with(|all| all.iter().any(|(other, _, held)| *other == id && *held));
-    let action_button = |words: &'static str, command: Command| {
-        text_button(words, move || page.act_on_message(id, message_action(command, page.is_held(id))))
-            .attr("aria-label", say::action(words, name.clone()))
+    let act = move |command: Command| page.act_on_message(id, message_action(command, page.is_held(id)));
+    let button = |words: &'static str, command: Command| {
+        view! {
+            <button aria-label=t(say::action(words, name.clone())) on:click=move |_| act(command)>
+                {t(words)}
+            </button>
+        }
     };
-    let hold = {
+    let hold = move || if held() { "Release" } else { "Hold" };
+    let hold_label = {
         let name = name.clone();
-        let words = move || if held() { "Release" } else { "Hold" };
-        html("button")
-            .follow("aria-label", move || say::action(words(), name.clone()))
-            .click(move || page.act_on_message(id, message_action(Command::Hold, page.is_held(id))))
-            .say(words)
+        move || t(say::action(hold(), name.clone()))
     };
-    html("li")
-        .child(html("span").text(name))
-        .child(html("small").say(move || if held() { say::HELD } else { say::MOVES }))
-        .child(
-            html("div")
-                .class("actions")
-                .child(hold)
-                .child(action_button("Drop", Command::Drop))
-                .child(action_button("Deliver now", Command::Deliver)),
-        )
+    view! {
+        <li>
+            <span>{t(&name)}</span>
+            <small>{move || t(if held() { say::HELD } else { say::MOVES })}</small>
+            <div class="actions">
+                <button aria-label=hold_label on:click=move |_| act(Command::Hold)>
+                    {move || t(hold())}
+                </button>
+                {button("Drop", Command::Drop)}
+                {button("Deliver now", Command::Deliver)}
+            </div>
+        </li>
+    }
 }

@@ -9,5 +9,7 @@ pub mod fields;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod clients_view;
 #[cfg(target_arch = "wasm32")]
+mod proof_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;

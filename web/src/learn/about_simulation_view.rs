@@ -1,11 +1,15 @@
 //! The dialog about the simulation. It loads the text of `docs/model.md` when it opens.
 
+use leptos::prelude::*;
+
 use super::about_simulation::{Block, Span, read};
 use super::about_simulation_text as words;
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::not_loaded;
+use crate::dom::flow::Anew;
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::widgets::NotLoaded;
+use crate::state::modal::Modal;
+use crate::text::language::{t, verbatim};
 
 /// The file with the text.
 const FILE: &str = "model.md";
@@ -18,44 +22,57 @@ enum Text {
     Missing,
 }
 
-/// Returns the content of the dialog.
-pub fn parts() -> Vec<El> {
+/// The dialog about the simulation. Its children stand below the text.
+#[component]
+pub fn AboutSimulationDialog(children: Children) -> impl IntoView {
     let text = RwSignal::new(Text::Coming);
     load(text);
-    let body = move || {
-        let again = move || load(text);
-        text.with(|text| match text {
-            Text::Coming => html("p").attr("role", "status").text(words::COMING),
-            Text::Missing => not_loaded(FILE, again),
-            // The text is available only in English.
-            Text::Here(text) => html("div").class("model").attr("lang", "en").children(read(text).iter().map(block)),
-        })
+    let body = move || match text.get() {
+        Text::Coming => view! { <p role="status">{t(words::COMING)}</p> }.into_any(),
+        Text::Missing => view! { <NotLoaded file=FILE again=move || load(text) /> }.into_any(),
+        // The text is available only in English.
+        Text::Here(text) => view! {
+            <div class="model" lang="en">
+                {read(&text).into_iter().map(block).collect_view()}
+            </div>
+        }
+        .into_any(),
     };
-    vec![
-        html("p").child(html("b").verbatim(concat!("raft-core ", env!("CARGO_PKG_VERSION")))).text(words::VERSION),
-        html("div").slot(move || Some(body())),
-    ]
+    view! {
+        <Modal title=words::TITLE>
+            <p>
+                <b>{verbatim(concat!("raft-core ", env!("CARGO_PKG_VERSION")))}</b>
+                {t(words::VERSION)}
+            </p>
+            <div>
+                <Anew view=body />
+            </div>
+            {children()}
+        </Modal>
+    }
 }
 
 fn load(text: RwSignal<Text>) {
     text.set_if_new(Text::Coming);
     leptos::task::spawn_local(async move {
-        text.set(browser::fetch(FILE).await.map_or(Text::Missing, Text::Here));
+        text.try_set(browser::fetch(FILE).await.map_or(Text::Missing, Text::Here));
     });
 }
 
-fn block(block: &Block) -> El {
+fn block(block: Block) -> AnyView {
+    let line = |spans: Vec<Span>| spans.into_iter().map(span).collect_view();
+    let item = |spans| view! { <li>{line(spans)}</li> };
     match block {
-        Block::Heading(text) => html("h3").verbatim(text),
-        Block::Text(spans) => html("p").children(spans.iter().map(span)),
-        Block::List(items) => html("ul").children(items.iter().map(|item| html("li").children(item.iter().map(span)))),
+        Block::Heading(text) => view! { <h3>{text}</h3> }.into_any(),
+        Block::Text(spans) => view! { <p>{line(spans)}</p> }.into_any(),
+        Block::List(items) => view! { <ul>{items.into_iter().map(item).collect_view()}</ul> }.into_any(),
     }
 }
 
-fn span(span: &Span) -> El {
+fn span(span: Span) -> AnyView {
     match span {
-        Span::Plain(text) => html("span").verbatim(text),
-        Span::Strong(text) => html("b").verbatim(text),
-        Span::Code(text) => html("code").verbatim(text),
+        Span::Plain(text) => view! { <span>{text}</span> }.into_any(),
+        Span::Strong(text) => view! { <b>{text}</b> }.into_any(),
+        Span::Code(text) => view! { <code>{text}</code> }.into_any(),
     }
 }

@@ -1,20 +1,23 @@
 //! The answer to a question of the reader: beside the run that shows it, or as a notice if the reader works with all
 //! tools.
 
+use leptos::prelude::*;
 use raft_library::answers::{Answer, answers};
 use raft_library::scenarios::{EXERCISES, Shipped};
 use raft_sim_engine::world::World;
 
 use super::course::Course;
-use super::{course_view, lesson_text, library_text, question_text, quiz_view};
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::dom::widgets::{close_button, text_button};
-use crate::state::app_state::{Page, Told};
+use super::quiz_view::QuizCard;
+use super::{course_view, lesson_text, library_text, question_text};
+use crate::dom::flow::Anew;
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::widgets::CloseButton;
+use crate::state::app_state::{Page, Told, use_page};
 use crate::state::layout::Layout;
-use crate::state::sentence::pointing_while;
+use crate::state::sentence::PointingSentence;
 use crate::state::tasks::Task;
 use crate::text::common;
+use crate::text::language::t;
 
 /// Opens the run of an answer at the moment that shows it. The answer stays until the reader closes it.
 pub fn open(page: Page, answer: &Answer) {
@@ -62,55 +65,123 @@ fn left(page: Page) -> Option<(usize, u64)> {
     lesson.map(|lesson| (lesson, event())).or_else(earlier)
 }
 
-/// Returns the strip under the picture, with the answer or with a question of the run. `steps` creates the buttons for
-/// time.
-pub fn strip(page: Page, steps: fn(Page, El) -> El) -> El {
-    let waits = Memo::new(move || page.waits.with(Option::is_some));
+/// The strip under the picture, with the answer or with a question of the run. Its children are the buttons for time.
+#[component]
+pub fn AnswerStrip(children: Children) -> impl IntoView {
+    let page = use_page();
+    let waits = Memo::new(move |_| page.waits.with(Option::is_some));
     let said = move || {
         let told = page.answer.get()?;
         Some(match waits.get() {
-            true => quiz_view::card(page),
-            false => html("div")
-                .class("talk-text")
-                .attr("tabindex", "0")
-                .child(html("h2").attr("id", "stop-says").text(told.question))
-                .child(html("p").child(pointing_while(page, move || !page.playing.get(), move || told.text)))
-                .maybe(doubt(page, &told)),
+            true => view! { <QuizCard /> }.into_any(),
+            false => view! {
+                <div class="talk-text" tabindex="0">
+                    <h2 id="stop-says">{t(told.question)}</h2>
+                    <AnswerText words=told.text />
+                    <CommonBelief answer=told.text />
+                </div>
+            }
+            .into_any(),
         })
     };
-    let tools = text_button(common::ALL_TOOLS, move || page.show_tools()).class("quiet");
-    let close = close_button(library_text::CLOSE_ANSWER, move || {
+    let to_lesson = move || page.answer.get().map(|told| view! { <ToLessonButton told /> });
+    let close = move || {
         page.layout.set_if_new(Layout::after_lesson());
         page.load_first();
-    });
-    let buttons = html("div").class("talk-buttons").slot(move || back(page, &page.answer.get()?));
-    let controls = html("div").class("talk-progress").child(steps(page, tools)).child(close);
-    let body = html("div").class("talk-body").slot(said).child(buttons).child(controls);
-    html("section").class("talk").attr("id", "answer").attr("aria-label", library_text::ANSWER).child(body)
+    };
+    view! {
+        <section class="talk" id="answer" aria-label=t(library_text::ANSWER)>
+            <div class="talk-body">
+                <Anew view=said />
+                <div class="talk-buttons">
+                    <Anew view=to_lesson />
+                </div>
+                <div class="talk-progress">{children()} <CloseButton name=library_text::CLOSE_ANSWER close /></div>
+            </div>
+        </section>
+    }
 }
 
-/// Returns what many people think instead, and the button that shows why this is wrong.
-fn doubt(page: Page, told: &Told) -> Option<El> {
-    let answer = answers().into_iter().find(|answer| answer.text == told.text && !answer.belief.is_empty())?;
-    let thought = html("span").text(library_text::many_think(answer.belief));
-    let why = text_button(library_text::WHY_NOT, move || refute(page, &answer)).class("small");
-    Some(html("p").class("doubt").child(thought).child(why))
+/// The button that leads from the strip of an answer to the layout with all tools.
+#[component]
+pub fn AllToolsButton() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button class="quiet" on:click=move |_| page.show_tools()>
+            {t(common::ALL_TOOLS)}
+        </button>
+    }
 }
 
-/// Returns the button that leads back to the lesson, or to the lesson that explains the answer.
-fn back(page: Page, told: &Told) -> Option<El> {
+/// The text of an answer. It leads the picture while the run is paused.
+#[component]
+fn AnswerText(words: &'static str) -> impl IntoView {
+    let page = use_page();
+    let is_paused = Memo::new(move |_| !page.playing.get());
+    view! {
+        <p>
+            <PointingSentence text=move || words leads=is_paused />
+        </p>
+    }
+}
+
+/// The belief that many people have instead of an answer, and the button that shows why it is wrong.
+#[component]
+fn CommonBelief(answer: &'static str) -> impl IntoView {
+    let page = use_page();
+    let answer = answers().into_iter().find(|known| known.text == answer && !known.belief.is_empty())?;
+    let thought = library_text::many_think(answer.belief);
+    Some(view! {
+        <p class="doubt">
+            <span>{t(thought)}</span>
+            <button class="small" on:click=move |_| refute(page, &answer)>
+                {t(library_text::WHY_NOT)}
+            </button>
+        </p>
+    })
+}
+
+/// The button that leads back to the lesson, or to the lesson that explains the answer.
+#[component]
+fn ToLessonButton(told: Told) -> impl IntoView {
+    let page = use_page();
     if let Some(left) = told.lesson {
-        return Some(text_button(lesson_text::BACK, move || course_view::go_back(page, left)).class("primary"));
+        let back = move |_| course_view::go_back(page, left);
+        return Some(
+            view! {
+                <button class="primary" on:click=back>
+                    {t(lesson_text::BACK)}
+                </button>
+            }
+            .into_any(),
+        );
     }
     let lesson = told.taught?;
-    Some(text_button(lesson_text::open(lesson), move || course_view::go(page, lesson)).class("primary"))
+    let go = move |_| course_view::go(page, lesson);
+    Some(
+        view! {
+            <button class="primary" on:click=go>
+                {t(lesson_text::open(lesson))}
+            </button>
+        }
+        .into_any(),
+    )
 }
 
-/// Returns the answer as a notice.
-pub fn notice(page: Page) -> Option<El> {
-    let told = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
-    let close = close_button("Dismiss", move || page.answer.set(None));
-    let text = pointing_while(page, move || !page.playing.get(), move || told.text);
-    let card = html("div").class("notice calm").attr("role", "status").child(html("b").text(told.question));
-    Some(card.child(close).child(html("p").child(text)).maybe(back(page, &told)))
+/// The answer as a notice, in the layout with all tools.
+#[component]
+pub fn AnswerNotice() -> impl IntoView {
+    let page = use_page();
+    let notice = move || {
+        let told = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
+        Some(view! {
+            <div class="notice calm" role="status">
+                <b>{t(told.question)}</b>
+                <CloseButton name="Dismiss" close=move || page.answer.set(None) />
+                <AnswerText words=told.text />
+                <ToLessonButton told />
+            </div>
+        })
+    };
+    view! { <Anew view=notice /> }
 }

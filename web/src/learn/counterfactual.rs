@@ -1,6 +1,7 @@
 //! Shows a run in which a wrong answer is correct. The search starts at the question, and the result is a branch with
 //! its own name.
 
+use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, text};
 
@@ -8,16 +9,15 @@ use raft_sim_engine::world::World;
 use raft_sim_explain::narration::why::found as found_words;
 use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 
-use crate::dom::element::{El, html};
+use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::Page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::quiz::{Asked, Counterfactual};
 use crate::state::quiz_text as words;
 use crate::text::common;
 use crate::text::common::steps;
+use crate::text::language::t;
 
 /// The real time between two steps, in milliseconds.
 const STEP: u64 = 600;
@@ -47,24 +47,36 @@ fn search(what: Counterfactual, world: &World) -> Box<dyn FnMut() -> Found> {
     }
 }
 
-/// Returns the button below a wrong answer, and its result.
-pub fn offer(page: Page, asked: Memo<Option<Asked>>) -> El {
-    let stage = RwSignal::new(RunSearch::Idle);
-    let what = Memo::new(move || asked.with(|asked| Some((asked.as_ref()?.counterfactual()?, asked.as_ref()?.event))));
-    html("span").class("otherwise").slot(move || {
+/// The button below a wrong answer, and its result.
+#[component]
+pub fn CounterfactualOffer(asked: Memo<Option<Asked>>) -> impl IntoView {
+    let (page, stage) = (use_page(), RwSignal::new(RunSearch::Idle));
+    let what = Memo::new(move |_| asked.with(|asked| Some((asked.as_ref()?.counterfactual()?, asked.as_ref()?.event))));
+    let offer = move || {
         let (what, event) = what.get()?;
+        let start = move |_| look(page, stage, what.clone(), event);
         Some(match stage.get() {
-            RunSearch::Idle => text_button(words::HOW, move || look(page, stage, what.clone(), event)),
-            RunSearch::Looks => status(common::LOOKS),
-            RunSearch::None(said) => status(&said),
+            RunSearch::Idle => view! { <button on:click=start>{t(words::HOW)}</button> }.into_any(),
+            RunSearch::Looks => view! { <SearchStatus words=common::LOOKS /> }.into_any(),
+            RunSearch::None(words) => view! { <SearchStatus words /> }.into_any(),
         })
-    })
+    };
+    view! {
+        <span class="otherwise">
+            <Anew view=offer />
+        </span>
+    }
 }
 
 /// A status text that replaces the button and takes its focus.
-fn status(text: &str) -> El {
+#[component]
+fn SearchStatus(#[prop(into)] words: Text) -> impl IntoView {
     browser::focus_soon("otherwise");
-    html("span").attr("role", "status").attr("id", "otherwise").attr("tabindex", "-1").text(text)
+    view! {
+        <span role="status" id="otherwise" tabindex="-1">
+            {t(words)}
+        </span>
+    }
 }
 
 /// Searches in slices after each frame. The card does not change during the search.
@@ -84,7 +96,7 @@ fn look(page: Page, stage: RwSignal<RunSearch>, what: Counterfactual, event: u64
             Found::Way(way) if !way.is_empty() || matches!(what, Counterfactual::Never(..)) => {
                 show(page, &what, event, way)
             }
-            found => stage.set(RunSearch::None(found_words(&found))),
+            found => _ = stage.try_set(RunSearch::None(found_words(&found))),
         }
         true
     });

@@ -1,12 +1,13 @@
 //! Opening a lesson, and the reader's progress. The browser stores the progress. If it refuses, the progress lasts as
 //! long as the page.
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario as scenario;
 
 use super::course::{Course, Watch};
 use super::library_text as words;
-use crate::dom::element::react;
+use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::Page;
 use crate::state::layout::Layout;
@@ -81,11 +82,11 @@ pub fn leave(page: Page) {
 
 /// Records when the open scenario is completed.
 pub fn watch(page: Page) {
-    react(Box::new(move || {
+    react(move || {
         if let Some(study) = page.study.get() {
             watch_one(page, study);
         }
-    }));
+    });
 }
 
 fn watch_one(page: Page, study: Study) {
@@ -93,7 +94,7 @@ fn watch_one(page: Page, study: Study) {
     let mut watch = Watch::of(parsed.scenario);
     let is_lesson = study.lesson.is_some() && !page.embed;
     let mut is_done = false;
-    react(Box::new(move || {
+    react(move || {
         page.moment.track();
         let has_ended = page.waits.with(|halt| *halt == Some(Halt::Ended));
         // A lesson ends when its reader has continued after the last text.
@@ -110,5 +111,5 @@ fn watch_one(page: Page, study: Study) {
         if is_lesson && !has_ended {
             scheduler::soon(move || page.change(Playback::solved));
         }
-    }));
+    });
 }

@@ -3,91 +3,131 @@
 
 use std::cell::RefCell;
 
+use leptos::prelude::*;
+
 use super::exercise::{Attempt, Standing};
-use super::{exercise_text as words, writing_view};
-use crate::dom::element::{El, html, react};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{COPIED, copy, text_button};
-use crate::state::app_state::{Dialog, Model, Page};
+use super::exercise_text as words;
+use super::writing_view::MomentMark;
+use crate::dom::flow::Anew;
+use crate::dom::signal::react;
+use crate::dom::take_away::{COPIED, copy};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::keymap::Command;
+use crate::text::language::t;
 
-thread_local! {
-    /// The current exercise.
-    static ATTEMPT: RefCell<Option<Attempt>> = const { RefCell::new(None) };
-}
+/// The current exercise.
+#[derive(Default)]
+struct CurrentAttempt(RefCell<Option<Attempt>>);
 
-/// Returns the task, or the result.
-pub fn standing(page: Page) -> impl Fn() -> Option<El> {
-    let asks = move || !page.scenario().goals.is_empty();
-    let standing = Memo::new(move || {
-        page.moment.track();
-        asks().then(|| page.with(look))
-    });
-    move || {
+/// The card with the task of an exercise, or with its result.
+#[component]
+pub fn ExerciseCard(
+    /// Returns true while a lesson shows the task instead. Screen readers still hear the result.
+    is_hidden: impl Fn() -> bool + 'static,
+) -> impl IntoView {
+    let page = use_page();
+    let standing = Memo::new(move |_| look(page));
+    let card = move || {
         let (standing, takes_marks) = standing.get().filter(|_| !page.figure.exam)?;
-        let card = match standing {
-            Some(standing) => card(page, &standing),
-            None => task(&page.about.get()).maybe((!page.embed).then(|| for_students(page)).flatten()),
-        };
-        Some(card.maybe((takes_marks && !page.figure.readonly).then(|| writing_view::moment(page))))
-    }
+        if let Some(standing) = &standing {
+            page.live.set(standing.says());
+        }
+        if is_hidden() {
+            return None;
+        }
+        let mark = (takes_marks && !page.figure.readonly).then(|| view! { <MomentMark /> });
+        Some(match standing {
+            Some(standing) => view! { <ResultCard standing>{mark}</ResultCard> }.into_any(),
+            None => {
+                page.study.track();
+                let about = page.about.get();
+                view! { <TaskCard about>{mark}</TaskCard> }.into_any()
+            }
+        })
+    };
+    view! { <Anew view=card /> }
 }
 
-/// Returns the result, and true if the reader can mark moments.
-fn look(model: &Model) -> (Option<Standing>, bool) {
-    let (run, now) = (model.playback.scenario(), model.playback.now());
-    ATTEMPT.with_borrow_mut(|attempt| {
+/// Returns the result of an exercise, and true if the reader can mark moments. Subscribes to the present moment.
+fn look(page: Page) -> Option<(Option<Standing>, bool)> {
+    let CurrentAttempt(attempt) = page.state();
+    page.watch(|playback| {
+        let (run, mut attempt) = (playback.scenario(), attempt.borrow_mut());
+        if run.goals.is_empty() {
+            return None;
+        }
         if !attempt.as_mut().is_some_and(|attempt| attempt.is_of(run) || attempt.look(run)) {
             *attempt = Attempt::of(run);
         }
-        let Some(attempt) = attempt else { return (None, false) };
-        (attempt.at(now), attempt.takes_marks(model.playback.run()))
+        let Some(attempt) = &*attempt else { return Some((None, false)) };
+        Some((attempt.at(playback.now()), attempt.takes_marks(playback.run())))
     })
 }
 
-/// Returns what the lesson says below the task of its exercise: how to begin, or the result so far.
-pub fn in_lesson(page: Page, how: &[String]) -> Option<El> {
-    page.moment.track();
-    if page.scenario().goals.is_empty() {
-        return None;
-    }
-    let text = page.with(look).0.map_or_else(|| how.join(" ").into(), |standing| standing.says());
-    Some(html("p").class("how").text(text))
+/// The line of a lesson below the task of its exercise: how to begin, or the result so far.
+#[component]
+pub fn ExerciseAdvice(how: Vec<String>) -> impl IntoView {
+    let page = use_page();
+    let advice = move || {
+        let text = look(page)?.0.map_or_else(|| how.join(" ").into(), |standing| standing.says());
+        Some(view! { <p class="how">{t(text)}</p> })
+    };
+    view! { <Anew view=advice /> }
 }
 
 /// The task. It stays visible during the whole exercise.
-fn task(about: &[String]) -> El {
-    html("div")
-        .class("goal task")
-        .child(html("b").text(words::TASK))
-        .text(" ")
-        .child(html("span").text(about.join(" ")))
-        .text(" ")
+#[component]
+fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
+    let page = use_page();
+    let link = page.exercise_link().filter(|_| !page.embed);
+    view! {
+        <div class="goal task">
+            <b>{t(words::TASK)}</b>
+            " "
+            <span>{t(about.join(" "))}</span>
+            " "
+            {link.map(|link| view! { <StudentsLinkButton link /> })}
+            {children()}
+        </div>
+    }
 }
 
-/// Returns the button that copies the link of the exercise, without the reader's own steps.
-fn for_students(page: Page) -> Option<El> {
-    page.study.track();
-    let (link, said) = (page.exercise_link()?, RwSignal::new(""));
+/// The button that copies the link of the exercise, without the reader's own steps.
+#[component]
+fn StudentsLinkButton(link: String) -> impl IntoView {
+    let (page, said) = (use_page(), RwSignal::new(""));
     // Without a clipboard, the reader copies the link from the share dialog.
-    react(Box::new(move || {
+    react(move || {
         if said.with(|said| !["", COPIED].contains(said)) {
             page.dialog.set(Some(Dialog::Share));
         }
-    }));
-    let button = html("button").class("small").click(move || copy("students-link", link.clone(), said));
-    Some(button.say(move || String::from(if said.get() == COPIED { COPIED } else { words::FOR_STUDENTS })))
+    });
+    view! {
+        <button class="small" on:click=move |_| copy("students-link", link.clone(), said)>
+            {move || t(if said.get() == COPIED { COPIED } else { words::FOR_STUDENTS })}
+        </button>
+    }
 }
 
-fn card(page: Page, standing: &Standing) -> El {
-    let says = standing.says();
-    page.live.set(says.clone());
-    let reached = matches!(standing, Standing::Reached(_));
-    let share = || text_button(words::SHARE, move || page.dialog.set(Some(Dialog::Share))).class("primary");
-    html("div")
-        .class("goal")
-        .truth("data-reached", move || reached)
-        .child(html("b").attr("aria-hidden", "true").text(if reached { "✓" } else { "✕" }))
-        .child(html("span").text(&says))
-        .maybe((reached && page.figure.allows(Command::Share)).then(share))
+/// The result: the goal is reached, or an action is not allowed.
+#[component]
+fn ResultCard(standing: Standing, children: Children) -> impl IntoView {
+    let (page, is_reached) = (use_page(), matches!(standing, Standing::Reached(_)));
+    let share = move |_| page.dialog.set(Some(Dialog::Share));
+    let can_share = is_reached && page.figure.allows(Command::Share);
+    view! {
+        <div class="goal" data-reached=is_reached.to_string()>
+            <b aria-hidden="true">{if is_reached { "✓" } else { "✕" }}</b>
+            <span>{t(standing.says())}</span>
+            {can_share
+                .then(|| {
+                    view! {
+                        <button class="primary" on:click=share>
+                            {t(words::SHARE)}
+                        </button>
+                    }
+                })}
+            {children()}
+        </div>
+    }
 }

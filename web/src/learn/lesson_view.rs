@@ -4,22 +4,23 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use super::course::{Course, Lesson};
+use super::exercise_view::ExerciseAdvice;
 use super::library::Door;
-use super::{course_view, lesson_text as words, library_text, quiz_view};
-use super::{exercise_view, library_view};
-use crate::dom::element::{El, html, react};
-use crate::dom::icons::down_icon;
-use crate::dom::signal::Memo;
-use crate::dom::widgets::{close_button, text_button};
+use super::quiz_view::{GiveAnswersButton, QuizAnswers};
+use super::{course_view, lesson_text as words, library_text, library_view};
+use crate::dom::flow::{Anew, When};
+use crate::dom::icons::DownIcon;
+use crate::dom::signal::{WithSome as _, react};
+use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::layout::Layout;
 use crate::state::playback::{Playback, Says};
 use crate::state::quiz::Asked;
 use crate::state::quiz_text;
-use crate::state::sentence::pointing_while;
+use crate::state::sentence::PointingSentence;
 use crate::text::common;
-use crate::text::language::Say;
+use crate::text::language::t;
 
 /// The id of the button that continues or pauses the run.
 const GO_ON: &str = "lesson-go-on";
@@ -30,52 +31,77 @@ const MAIN: &str = "lesson-main";
 /// The length of a text that has room for larger type.
 const SHORT: usize = 150;
 
-/// Returns the strip. It has a fixed height, so that the picture above it never moves.
-pub fn strip(page: Page) -> El {
+/// The strip of the open lesson. It has a fixed height, so that the picture above it never moves.
+#[component]
+pub fn LessonStrip() -> impl IntoView {
+    let page = use_page();
     // The layout of a lesson has the name in its header.
     let has_head = page.layout.get_untracked() != Layout::Lesson;
-    html("section")
-        .class("talk")
-        .attr("id", "lesson")
-        .attr("tabindex", "-1")
-        .attr("aria-labelledby", "lesson-name")
-        .maybe(has_head.then(|| head(page)))
-        .slot(move || {
-            let number = page.study.get()?.lesson?;
-            let lesson = Course::first().lessons.get(number - 1)?.clone();
-            Some(body(page, says(page), lesson, number))
-        })
+    let body = move || {
+        let number = page.study.get()?.lesson?;
+        let lesson = Course::first().lessons.get(number - 1)?.clone();
+        Some(view! { <LessonBody lesson number /> })
+    };
+    view! {
+        <section class="talk" id="lesson" tabindex="-1" aria-labelledby="lesson-name">
+            {has_head.then(|| view! { <LessonHead /> })}
+            <Anew view=body />
+        </section>
+    }
 }
 
-/// Returns the name of the open lesson, and the ways to other lessons.
-pub fn head(page: Page) -> El {
-    html("div").class("all").slot(move || {
+/// The name of the open lesson, and the ways to other lessons.
+#[component]
+pub fn LessonHead() -> impl IntoView {
+    let page = use_page();
+    let head = move || {
         let number = page.study.get()?.lesson?;
         let lessons = Course::first().lessons;
         let (count, says) = (lessons.len(), says(page));
-        let other = move |words: &str, to: usize| {
-            text_button(words, move || course_view::go(page, to)).class("small quiet other-lesson")
-        };
-        let name =
-            html("span").attr("id", "lesson-name").text(words::title(number, count, &lessons.get(number - 1)?.title));
-        let chooser = html("button").class("chooser").attr("aria-haspopup", "dialog").child(name).child(down_icon());
-        let head = html("div")
-            .class("talk-head")
-            .child(html("h2").child(chooser.click(move || page.dialog.set(Some(Dialog::Scenarios)))))
-            .maybe((number > 1).then(|| other(words::PREVIOUS, number - 1)))
-            // At the end of the lesson, this is the main button.
-            .when(
-                move || number < count && !says.with(|says| *says == Says::End),
-                move || other(library_text::NEXT, number + 1),
-            );
-        Some(head.child(close_button(library_text::LEAVE, move || course_view::leave(page))))
-    })
+        let name = words::title(number, count, &lessons.get(number - 1)?.title);
+        let previous = (number > 1).then(|| view! { <OtherLessonButton words=words::PREVIOUS to=number - 1 /> });
+        // At the end of the lesson, this is the main button.
+        let has_next = move || number < count && !says.with(|says| *says == Says::End);
+        let choose = move |_| page.dialog.set(Some(Dialog::Scenarios));
+        Some(view! {
+            <div class="talk-head">
+                <h2>
+                    <button class="chooser" aria-haspopup="dialog" on:click=choose>
+                        <span id="lesson-name">{t(name)}</span>
+                        <DownIcon />
+                    </button>
+                </h2>
+                {previous}
+                <When holds=has_next>
+                    <OtherLessonButton words=library_text::NEXT to=number + 1 />
+                </When>
+                <CloseButton name=library_text::LEAVE close=move || course_view::leave(page) />
+            </div>
+        })
+    };
+    view! {
+        <div class="all">
+            <Anew view=head />
+        </div>
+    }
+}
+
+/// The button that opens the lesson with a number.
+#[component]
+fn OtherLessonButton(words: &'static str, to: usize) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button class="small quiet other-lesson" on:click=move |_| course_view::go(page, to)>
+            {t(words)}
+        </button>
+    }
 }
 
 /// The way back to the previous text, and a dash for each step of the lesson.
 #[component]
-fn Progress(page: Page, says: Memo<Says>, number: usize) -> impl IntoView {
-    let shown = Memo::new(move || page.watch(Playback::texts_shown));
+fn LessonProgress(says: Memo<Says>, number: usize) -> impl IntoView {
+    let page = use_page();
+    let shown = Memo::new(move |_| page.watch(Playback::texts_shown));
     let dash = move |n: usize| view! { <i class:shown=move || n < shown.get().0></i> };
     let is_first = move || says.with(|says| *says == Says::Changed) || page.moment.get().0 == 0;
     let back = move |_| match page.read(Playback::previous_text) {
@@ -84,28 +110,35 @@ fn Progress(page: Page, says: Memo<Says>, number: usize) -> impl IntoView {
     };
     view! {
         <div class="talk-progress">
-            <button class="quiet" disabled=is_first on:click=back>{words::EARLIER.said()}</button>
-            <span class="dashes" aria-hidden="true">{(0..shown.get_untracked().1).map(dash).collect_view()}</span>
+            <button class="quiet" disabled=is_first on:click=back>
+                {t(words::EARLIER)}
+            </button>
+            <span class="dashes" aria-hidden="true">
+                {(0..shown.get_untracked().1).map(dash).collect_view()}
+            </span>
         </div>
     }
 }
 
 fn says(page: Page) -> Memo<Says> {
-    Memo::new(move || {
+    Memo::new(move |_| {
         page.waits.track();
         page.playing.track();
         page.watch(Playback::says)
     })
 }
 
-fn body(page: Page, says: Memo<Says>, lesson: Lesson, number: usize) -> El {
-    let asked = Memo::new(move || {
+/// The text or question of a lesson, its buttons, and its progress.
+#[component]
+fn LessonBody(lesson: Lesson, number: usize) -> impl IntoView {
+    let (page, Lesson { remember, tasks, .. }) = (use_page(), lesson);
+    let says = says(page);
+    let asked = Memo::new(move |_| {
         says.with(|says| match says {
             Says::Question(asked) => Some(asked.clone()),
             _ => None,
         })
     });
-    let remember = lesson.remember.clone();
     let text = move || {
         says.with(|says| match says {
             Says::Text(text) => text.clone(),
@@ -114,42 +147,51 @@ fn body(page: Page, says: Memo<Says>, lesson: Lesson, number: usize) -> El {
             Says::End => remember.clone(),
         })
     };
-    let is_open = Memo::new(move || asked.with_some(|asked| !asked.given));
+    let is_open = Memo::new(move |_| asked.with_some(|asked| !asked.given));
     // The buttons of an answered question cannot have the focus any more.
-    let step = Memo::new(move || {
+    let step = Memo::new(move |_| {
         let ends = says.with(|says| matches!(says, Says::End | Says::Changed));
         (is_open.get(), ends, asked.with_some(|asked| asked.given))
     });
-    react(Box::new(move || {
+    react(move || {
         let (is_open, ends, is_answered) = step.get();
         scheduler::soon(move || {
             show(is_answered);
             follow(is_open, ends);
         });
-    }));
+    });
     // While time runs, the text is about the past.
-    let is_paused = move || !page.playing.get();
-    let talk = html("div")
-        .class("talk-text")
-        .attr("tabindex", "0")
-        // A text that the reader has read stays for comparison with the pictures.
-        .flag("data-short", move || says.with(|says| matches!(says, Says::Text(text) if text.len() <= SHORT)))
-        .truth("data-read", move || page.playing.get())
-        .when(move || says.with(|says| *says == Says::End), || html("p").class("done").text(words::REMEMBER))
-        .child(html("p").attr("id", "stop-says").attr("role", "status").child(pointing_while(page, is_paused, text)))
-        .when(move || asked.with(Option::is_some), move || quiz_view::answers(page, asked))
-        .child(
-            html("p")
-                .class("answered")
-                .attr("role", "status")
-                .child(html("b").say(part(asked, Asked::verdict)))
-                .text(" ")
-                .child(pointing_while(page, is_paused, part(asked, Asked::reason))),
-        )
-        .slot(move || exercise_view::in_lesson(page, &lesson.tasks))
-        .when(move || says.with(|says| *says == Says::Changed), || html("p").class("how").text(words::CHANGED_ABOUT));
-    let progress = El::of(view! { <Progress page says number /> });
-    html("div").class("talk-body").children([talk, buttons(page, says, asked, is_open, number), progress])
+    let is_paused = Memo::new(move |_| !page.playing.get());
+    let is = move |what: Says| says.with(|says| *says == what);
+    let is_short = move || says.with(|says| matches!(says, Says::Text(text) if text.len() <= SHORT));
+    let verdict = part(asked, Asked::verdict);
+    view! {
+        <div class="talk-body">
+            // A text that the reader has read stays for comparison with the pictures.
+            <div class="talk-text" tabindex="0" data-short=is_short data-read=move || page.playing.get().to_string()>
+                <When holds=move || is(Says::End)>
+                    <p class="done">{t(words::REMEMBER)}</p>
+                </When>
+                <p id="stop-says" role="status">
+                    <PointingSentence text leads=is_paused />
+                </p>
+                <When holds=move || asked.with(Option::is_some)>
+                    <QuizAnswers asked />
+                </When>
+                <p class="answered" role="status">
+                    <b>{move || t(verdict())}</b>
+                    " "
+                    <PointingSentence text=part(asked, Asked::reason) leads=is_paused />
+                </p>
+                <ExerciseAdvice how=tasks />
+                <When holds=move || is(Says::Changed)>
+                    <p class="how">{t(words::CHANGED_ABOUT)}</p>
+                </When>
+            </div>
+            <LessonButtons says asked is_open number />
+            <LessonProgress says number />
+        </div>
+    }
 }
 
 /// Returns a text about the answer.
@@ -157,48 +199,68 @@ fn part(asked: Memo<Option<Asked>>, text: fn(&Asked) -> Option<Text>) -> impl Fn
     move || asked.with_some(text).unwrap_or_default()
 }
 
-fn buttons(page: Page, says: Memo<Says>, asked: Memo<Option<Asked>>, is_open: Memo<bool>, number: usize) -> El {
+/// The buttons that continue a lesson.
+#[component]
+fn LessonButtons(says: Memo<Says>, asked: Memo<Option<Asked>>, is_open: Memo<bool>, number: usize) -> impl IntoView {
+    let page = use_page();
     let is = move |what: Says| says.with(|says| *says == what);
     let is_quiet = move || page.playing.get() || is_open.get() || is(Says::Changed);
-    let go_on = move || {
-        html("button")
-            .attr("id", GO_ON)
-            .follow("class", move || if is_quiet() { "" } else { "primary" })
-            .say(move || match (page.playing.get(), is_open.get()) {
-                (true, _) => words::PAUSE,
-                (false, true) => quiz_text::SKIP,
-                (false, false) => common::GO_ON,
-            })
-            .click(move || page.toggle())
+    let go_on = move || match (page.playing.get(), is_open.get()) {
+        (true, _) => words::PAUSE,
+        (false, true) => quiz_text::SKIP,
+        (false, false) => common::GO_ON,
     };
     let gives = move || is_open.get() && asked.with_some(Asked::wants_all);
     // The solution of an exercise can have an action too many.
     let tries = move || says.with(|says| matches!(says, Says::Text(_))) && page.watch(Playback::has_action);
-    let back = move || text_button(words::BACK, move || page.back_to_lesson()).class("primary").attr("id", MAIN);
-    html("div")
-        .class("talk-buttons")
-        .when(tries, move || again(page, number, library_text::AGAIN))
-        .when(gives, move || quiz_view::give(page, asked))
-        .when(move || !is(Says::End), go_on)
-        .when(move || is(Says::Changed), back)
-        .when(move || is(Says::End), move || end(page, number))
+    view! {
+        <div class="talk-buttons">
+            <When holds=tries>
+                <RestartLessonButton words=library_text::AGAIN number />
+            </When>
+            <When holds=gives>
+                <GiveAnswersButton asked />
+            </When>
+            <When holds=move || !is(Says::End)>
+                <button id=GO_ON class=move || if is_quiet() { "" } else { "primary" } on:click=move |_| page.toggle()>
+                    {move || t(go_on())}
+                </button>
+            </When>
+            <When holds=move || is(Says::Changed)>
+                <button class="primary" id=MAIN on:click=move |_| page.back_to_lesson()>
+                    {t(words::BACK)}
+                </button>
+            </When>
+            <When holds=move || is(Says::End)>
+                <LessonEnd number />
+            </When>
+        </div>
+    }
 }
 
 /// The buttons after the end: the next lesson, and this one once more.
-fn end(page: Page, number: usize) -> El {
-    let is_last = number == Course::first().lessons.len();
-    let main = html("button").class("primary").attr("id", MAIN);
-    let main = if is_last {
-        main.click(move || library_view::enter(page, Door::Exercises)).text(words::EXERCISES)
-    } else {
-        main.click(move || course_view::go(page, number + 1)).text(library_text::NEXT)
+#[component]
+fn LessonEnd(number: usize) -> impl IntoView {
+    let (page, is_last) = (use_page(), number == Course::first().lessons.len());
+    let go_on = move |_| match is_last {
+        true => library_view::enter(page, Door::Exercises),
+        false => course_view::go(page, number + 1),
     };
-    html("div").class("talk-end").child(again(page, number, words::AGAIN)).child(main)
+    view! {
+        <div class="talk-end">
+            <RestartLessonButton words=words::AGAIN number />
+            <button class="primary" id=MAIN on:click=go_on>
+                {t(if is_last { words::EXERCISES } else { library_text::NEXT })}
+            </button>
+        </div>
+    }
 }
 
 /// The button that opens the lesson from its start.
-fn again(page: Page, number: usize, words: &str) -> El {
-    text_button(words, move || _ = course_view::open(page, number))
+#[component]
+fn RestartLessonButton(words: &'static str, number: usize) -> impl IntoView {
+    let page = use_page();
+    view! { <button on:click=move |_| _ = course_view::open(page, number)>{t(words)}</button> }
 }
 
 /// Scrolls a long text to its start, or to the reason of an answer.

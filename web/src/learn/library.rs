@@ -8,9 +8,10 @@ use super::library_text as words;
 const PROBLEMS: [&str; 2] = ["Running a cluster", "Network faults"];
 
 /// A part of the library.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Door {
     /// The courses, frequent questions, and scenarios by topic.
+    #[default]
     Learn,
     /// The exercises, and the check of a class.
     Exercises,

@@ -1,8 +1,8 @@
 //! The dialog with the library: a search field, and four doors instead of one long list.
 
 use std::cell::Cell;
-use std::rc::Rc;
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::answers::{Answer, answers};
 use raft_library::catalogue::Entry;
@@ -11,23 +11,31 @@ use raft_sim_scenario::text::Text;
 
 use super::course::Course;
 use super::library::Door;
-use super::{answer_view, course_view, question_view};
+use super::question_view::SearchField;
+use super::{answer_view, course_view};
 use super::{library_text as words, question_text, rule_course_text, rule_course_view};
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{outer_link, text_button};
+use crate::dom::flow::Anew;
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::modal::Modal;
 use crate::state::progress;
 use crate::state::tasks::Task;
 use crate::text::common::{ONE_RULE_OFF, REACH_THE_GOAL, UNTITLED};
+use crate::text::language::t;
 
-thread_local! {
-    /// The door that is open when the dialog opens.
-    static DOOR: Cell<Door> = const { Cell::new(Door::Learn) };
+/// The way in which the dialog opens the next time.
+#[derive(Default)]
+struct LibraryEntrance {
+    /// The door that is open.
+    door: Cell<Door>,
     /// True if the reader wants to solve exercises, and not to give them to a class.
-    static PLAYS: Cell<bool> = const { Cell::new(false) };
+    plays: Cell<bool>,
 }
+
+/// The id of the search field.
+const SEARCH: &str = "library-words";
 
 /// The runs for figures in a course.
 const FIGURES: [&str; 8] = [
@@ -43,155 +51,248 @@ const FIGURES: [&str; 8] = [
 
 /// Opens the dialog at a door.
 pub fn enter(page: Page, door: Door) {
-    DOOR.set(door);
+    page.state::<LibraryEntrance>().door.set(door);
     page.dialog.set(Some(Dialog::Scenarios));
 }
 
 /// Opens the dialog with the list of all exercises.
 pub fn enter_to_play(page: Page) {
-    PLAYS.set(true);
+    page.state::<LibraryEntrance>().plays.set(true);
     enter(page, Door::Exercises);
 }
 
-/// Returns the search field and the doors. `log` opens the check of a log, and `class` has the tools for a class.
-pub fn parts(page: Page, log: El, class: [El; 2]) -> Vec<El> {
-    let open = RwSignal::new(DOOR.replace(Door::Learn));
-    let plays = PLAYS.take();
-    let button = |door: Door| {
-        let (name, about) = door.words();
-        html("button")
-            .truth("aria-pressed", move || open.get() == door)
-            .click(move || open.set_if_new(door))
-            .child(html("b").text(name))
-            .text(" ")
-            .child(html("small").text(about))
-    };
-    let doors = html("div").class("doors").children(Door::ALL.map(button));
-    let behind = html("div").class("shelf").attr("id", "library").slot(move || {
-        let door = open.get();
-        let library = question_view::library();
-        let rows = html("div").class("shelf");
-        Some(match door {
-            Door::Learn => rows
-                .child(lessons(page, &Course::first(), &LESSONS))
-                .child(lessons(page, &Course::rules(), &RULES))
-                .child(questions(page, door, &library).maybe(pages()))
-                .children(topics(page, door, &library))
-                .child(free(page)),
-            Door::Exercises => {
-                let for_class = vec![
-                    html("p").text(words::TEACH),
-                    html("div").class("with").children(class.clone()),
-                    figures(page, &library),
-                ];
-                let topics = topics(page, door, &library).into_iter().map(|topic| topic.flag("open", move || plays));
-                let rows = rows.child(html("p").text(REACH_THE_GOAL));
-                if plays {
-                    rows.children(topics).children(for_class)
-                } else {
-                    rows.children(for_class).children(topics)
-                }
-            }
-            Door::Problems => {
+/// The dialog with the search field and the doors. Its children stand below them.
+#[component]
+pub fn LibraryDialog(
+    /// The button that opens the check of a log.
+    #[prop(into)]
+    log_button: ViewFn,
+    /// The buttons that open the tools for a class.
+    #[prop(into)]
+    class_buttons: ViewFn,
+    children: Children,
+) -> impl IntoView {
+    let entrance = use_page().state::<LibraryEntrance>();
+    let (open, plays) = (RwSignal::new(entrance.door.take()), entrance.plays.take());
+    let behind = move || match open.get() {
+        Door::Learn => view! { <LearningShelf /> }.into_any(),
+        Door::Exercises => view! { <ExerciseShelf plays class_buttons=class_buttons.clone() /> }.into_any(),
+        door @ Door::Problems => view! {
+            <div class="shelf">
                 // The log of a cluster says more than a symptom.
-                rows.child(html("div").class("with").child(log.clone()))
-                    .child(questions(page, door, &library).flag("open", || true))
-                    .children(topics(page, door, &library))
-            }
-            Door::Broken => rows.child(html("p").text(ONE_RULE_OFF)).children(topics(page, door, &library)),
-        })
-    });
-    vec![question_view::search_field(page, "library-words", question_text::FIELD), doors, behind]
+                <div class="with">{log_button.run()}</div>
+                <QuestionGroup door />
+                <TopicGroups door />
+            </div>
+        }
+        .into_any(),
+        door @ Door::Broken => view! {
+            <div class="shelf">
+                <p>{t(ONE_RULE_OFF)}</p>
+                <TopicGroups door />
+            </div>
+        }
+        .into_any(),
+    };
+    // On a phone, a focused field opens the keyboard. In a frame from another site, the browser refuses `autofocus`.
+    if !browser::coarse() {
+        browser::focus_soon(SEARCH);
+    }
+    view! {
+        <Modal title=words::TITLE>
+            <SearchField id=SEARCH resting=question_text::FIELD />
+            <div class="doors">
+                {Door::ALL.into_iter().map(|door| view! { <DoorButton door open /> }).collect_view()}
+            </div>
+            <div class="shelf" id="library">
+                <Anew view=behind />
+            </div>
+            {children()}
+        </Modal>
+    }
 }
 
-/// Returns the topics behind a door, each with its scenarios.
-fn topics(page: Page, door: Door, library: &Rc<Library>) -> Vec<El> {
+/// The button that opens a door.
+#[component]
+fn DoorButton(door: Door, open: RwSignal<Door>) -> impl IntoView {
+    let (name, about) = door.words();
+    view! {
+        <button aria-pressed=move || (open.get() == door).to_string() on:click=move |_| open.set_if_new(door)>
+            <b>{t(name)}</b>
+            " "
+            <small>{t(about)}</small>
+        </button>
+    }
+}
+
+/// The courses, the frequent questions, the scenarios by topic, and free play.
+#[component]
+fn LearningShelf() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <div class="shelf">
+            <CourseCard course=Course::first() of=&LESSONS />
+            <CourseCard course=Course::rules() of=&RULES />
+            <QuestionGroup door=Door::Learn />
+            <TopicGroups door=Door::Learn />
+            <button class="row" on:click=move |_| page.leave_dialog(move || page.load_first())>
+                <b>{t(UNTITLED)}</b>
+                " "
+                <small>{t(words::FREE)}</small>
+            </button>
+        </div>
+    }
+}
+
+/// The exercises and the tools for a class. For a reader who `plays`, the exercises come first, and are open.
+#[component]
+fn ExerciseShelf(plays: bool, class_buttons: ViewFn) -> impl IntoView {
+    let topics = view! { <TopicGroups door=Door::Exercises is_open=plays /> }.into_any();
+    let for_class = view! {
+        <p>{t(words::TEACH)}</p>
+        <div class="with">{class_buttons.run()}</div>
+        <FigureGroup />
+    }
+    .into_any();
+    let (first, second) = if plays { (topics, for_class) } else { (for_class, topics) };
+    view! {
+        <div class="shelf">
+            <p>{t(REACH_THE_GOAL)}</p>
+            {first}
+            {second}
+        </div>
+    }
+}
+
+/// The topics behind a door, each with its scenarios.
+#[component]
+fn TopicGroups(door: Door, #[prop(optional)] is_open: bool) -> impl IntoView {
+    let page = use_page();
     let (here, done) = (page.title.get_untracked(), progress::done());
-    let topics = door.topics(&library.entries).into_iter().map(|(topic, entries)| {
-        let row = |entry: &&Entry| row(page, entry, done.has(entry.shipped.name), entry.title == here);
-        group(topic, entries.iter().map(row).collect())
+    let row = |entry: &'static Entry| {
+        let (is_done, is_here) = (done.has(entry.shipped.name), entry.title == here);
+        view! { <ScenarioRow entry is_done is_here /> }.into_any()
+    };
+    let topics = door.topics(&page.state::<Library>().entries).into_iter().map(|(name, entries)| {
+        let rows = entries.into_iter().map(row).collect();
+        view! { <RowGroup name rows is_open /> }
     });
-    topics.collect()
+    topics.collect_view()
 }
 
-/// Returns the runs that teachers put into their pages. Each opens with the dialog that has the code for it.
-fn figures(page: Page, library: &Library) -> El {
+/// The runs that teachers put into their pages. Each opens with the dialog that has the code for it.
+#[component]
+fn FigureGroup() -> impl IntoView {
+    let page = use_page();
     let is_figure = |entry: &&Entry| FIGURES.contains(&entry.shipped.name);
     let row = |entry: &Entry| {
         let shipped = entry.shipped;
-        let row = html("button").class("row").child(html("b").text(&entry.title));
-        row.click(move || {
-            page.leave_dialog(move || {
-                page.dispatch(Task::OpenMoment(shipped.name, Time::ZERO));
-                scheduler::soon(move || page.dialog.set(Some(Dialog::Share)));
-            });
-        })
+        let open = move || {
+            page.dispatch(Task::OpenMoment(shipped.name, Time::ZERO));
+            scheduler::soon(move || page.dialog.set(Some(Dialog::Share)));
+        };
+        view! {
+            <button class="row" on:click=move |_| page.leave_dialog(open)>
+                <b>{t(&entry.title)}</b>
+            </button>
+        }
+        .into_any()
     };
-    group(words::FIGURES, library.entries.iter().filter(is_figure).map(row).collect())
+    let rows = page.state::<Library>().entries.iter().filter(is_figure).map(row).collect();
+    view! { <RowGroup name=words::FIGURES rows /> }
 }
 
-/// Returns the frequent questions behind a door. Each opens the run at the moment that shows its answer.
-fn questions(page: Page, door: Door, library: &Library) -> El {
+/// The frequent questions behind a door. Each opens the run at the moment that shows its answer.
+#[component]
+fn QuestionGroup(door: Door) -> impl IntoView {
+    let page = use_page();
     let is_here = |answer: &Answer| {
-        let entry = library.entries.iter().find(|entry| entry.shipped.name == answer.moment.scenario);
+        let entry = page.state::<Library>().entries.iter().find(|entry| entry.shipped.name == answer.moment.scenario);
         entry.map_or(Door::Learn, Door::of_questions) == door
     };
     let row = |answer: Answer| {
-        let row = html("button").class("row").child(html("b").text(answer.question)).text(" ");
-        let row = row.child(html("small").text(answer.text));
-        row.click(move || {
+        let Answer { question, text, .. } = answer;
+        let open = move |_| {
             let answer = answer.clone();
             page.leave_dialog(move || answer_view::open(page, &answer));
-        })
+        };
+        view! {
+            <button class="row" on:click=open>
+                <b>{t(question)}</b>
+                " "
+                <small>{t(text)}</small>
+            </button>
+        }
+        .into_any()
     };
-    group(words::QUESTIONS, answers().into_iter().filter(is_here).map(row).collect())
+    let rows = answers().into_iter().filter(is_here).map(row).collect();
+    view! {
+        <RowGroup name=words::QUESTIONS rows is_open=door == Door::Problems>
+            {(door == Door::Learn).then(|| view! { <AnswerPagesLink /> })}
+        </RowGroup>
+    }
 }
 
-/// Returns a link to the pages of the answers if they exist: a release has them, a development build does not.
-fn pages() -> Option<El> {
+/// The link to the pages of the answers, if they exist: a release has them, a development build does not.
+#[component]
+fn AnswerPagesLink() -> impl IntoView {
     let docs = browser::root().get_attribute("data-docs")?;
-    let pages = [docs.strip_suffix("docs/")?, "a/"].concat();
-    let link = outer_link(&pages);
-    Some(html("p").child(link.text(words::PAGES)))
+    let href = [docs.strip_suffix("docs/")?, "a/"].concat();
+    Some(view! {
+        <p>
+            <OuterLink href>{t(words::PAGES)}</OuterLink>
+        </p>
+    })
 }
 
-/// Returns rows below a heading that opens them.
-fn group(name: &str, rows: Vec<El>) -> El {
-    let count = html("small").text(rows.len().to_string());
-    let head = html("summary").child(html("b").text(name)).text(" ").child(count);
-    html("details").child(head).child(html("ul").children(rows.into_iter().map(|row| html("li").child(row))))
+/// Rows below a heading that opens them. Its children stand below the rows.
+#[component]
+fn RowGroup(
+    name: &'static str,
+    rows: Vec<AnyView>,
+    #[prop(optional)] is_open: bool,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    view! {
+        <details open=is_open>
+            <summary>
+                <b>{t(name)}</b>
+                " "
+                <small>{t(rows.len().to_string())}</small>
+            </summary>
+            <ul>{rows.into_iter().map(|row| view! { <li>{row}</li> }).collect_view()}</ul>
+            {children.map(|children| children())}
+        </details>
+    }
 }
 
-/// Returns the row of free play.
-fn free(page: Page) -> El {
-    html("button")
-        .class("row")
-        .child(html("b").text(UNTITLED))
-        .text(" ")
-        .child(html("small").text(words::FREE))
-        .click(move || page.leave_dialog(move || page.load_first()))
+/// The row that opens a scenario.
+#[component]
+fn ScenarioRow(entry: &'static Entry, is_done: bool, is_here: bool) -> impl IntoView {
+    let page = use_page();
+    let open = move |_| page.leave_dialog(move || _ = page.dispatch(Task::OpenShipped(entry.shipped)));
+    let asks = (entry.questions > 0).then(|| view! { <span>{t(words::questions(entry.questions))}</span> });
+    view! {
+        <button class="row" aria-current=is_here.to_string() on:click=open>
+            <b>{t(&entry.title)}</b>
+            " "
+            <small>{t(&entry.about)}</small>
+            " "
+            <span class="meta">
+                <span class="ref">{t(entry.sections.join(", "))}</span>
+                " "
+                {asks}
+                " "
+                {is_done.then(|| view! { <DoneSign /> })}
+            </span>
+        </button>
+    }
 }
 
-fn row(page: Page, entry: &Entry, done: bool, here: bool) -> El {
-    let shipped = entry.shipped;
-    let sections = html("span").class("ref").text(entry.sections.join(", "));
-    let asks = (entry.questions > 0).then(|| html("span").text(words::questions(entry.questions)));
-    let meta = html("span")
-        .class("meta")
-        .child(sections)
-        .text(" ")
-        .maybe(asks)
-        .text(" ")
-        .maybe(done.then(|| html("span").class("done").text(words::DONE)));
-    html("button")
-        .class("row")
-        .attr("aria-current", if here { "true" } else { "false" })
-        .child(html("b").text(&entry.title))
-        .text(" ")
-        .child(html("small").text(&entry.about))
-        .text(" ")
-        .child(meta)
-        .click(move || page.leave_dialog(move || _ = page.dispatch(Task::OpenShipped(shipped))))
+/// The sign of a completed scenario.
+#[component]
+pub fn DoneSign() -> impl IntoView {
+    view! { <span class="done">{t(words::DONE)}</span> }
 }
 
 /// The words of a course, and the function that opens a lesson of it.
@@ -221,9 +322,10 @@ const RULES: CourseWords = CourseWords {
     go: rule_course_view::go,
 };
 
-/// Returns a course with the reader's progress and all lessons.
-fn lessons(page: Page, course: &Course, of: &'static CourseWords) -> El {
-    let done = progress::done();
+/// A course with the reader's progress and all lessons.
+#[component]
+fn CourseCard(course: Course, of: &'static CourseWords) -> impl IntoView {
+    let (page, done) = (use_page(), progress::done());
     let (count, through) = (course.lessons.len(), course.lessons_done(&done));
     let next = course.next(&done).map_or(1, |place| place + 1);
     let say = match through {
@@ -232,34 +334,36 @@ fn lessons(page: Page, course: &Course, of: &'static CourseWords) -> El {
         _ => (of.go_on_with)(next),
     };
     let go = move |lesson: usize| page.leave_dialog(move || (of.go)(page, lesson));
-    let start = text_button(&say, move || go(next)).class("primary");
     let items = course.lessons.iter().zip(1..).map(|(lesson, number)| {
-        let button = html("button")
-            .class("quiet")
-            .click(move || go(number))
-            .child(html("span").text(number.to_string()))
-            .text(" ")
-            .child(html("span").text(&lesson.title))
-            .text(" ")
-            .maybe(done.has(&lesson.scenario).then(|| html("span").class("done").text(words::DONE)));
-        html("li").child(button)
+        view! {
+            <li>
+                <button class="quiet" on:click=move |_| go(number)>
+                    <span>{t(number.to_string())}</span>
+                    " "
+                    <span>{t(&lesson.title)}</span>
+                    " "
+                    {done.has(&lesson.scenario).then(|| view! { <DoneSign /> })}
+                </button>
+            </li>
+        }
     });
-    let all =
-        html("details").child(html("summary").text(of.all)).child(html("ol").attr("role", "list").children(items));
-    let far = html("span")
-        .class("until")
-        .child(
-            html("progress")
-                .attr("max", count.to_string())
-                .attr("value", through.to_string())
-                .attr("aria-hidden", "true"),
-        )
-        .child(html("span").text((of.progress)(through, count)));
-    html("section")
-        .class("course")
-        .attr("aria-label", &course.title)
-        .child(html("h3").text(&course.title))
-        .child(html("p").text(&course.about))
-        .child(html("div").class("why-row").child(start).child(far))
-        .child(all)
+    view! {
+        <section class="course" aria-label=t(&course.title)>
+            <h3>{t(&course.title)}</h3>
+            <p>{t(&course.about)}</p>
+            <div class="why-row">
+                <button class="primary" on:click=move |_| go(next)>
+                    {t(say)}
+                </button>
+                <span class="until">
+                    <progress max=count.to_string() value=through.to_string() aria-hidden="true" />
+                    <span>{t((of.progress)(through, count))}</span>
+                </span>
+            </div>
+            <details>
+                <summary>{t(of.all)}</summary>
+                <ol role="list">{items.collect_view()}</ol>
+            </details>
+        </section>
+    }
 }

@@ -6,39 +6,39 @@ use raft_sim_scenario::{Action, Who, text};
 
 use super::next_step::{Deed, Hint, hint, wall};
 use super::{course_view, library_text};
-use crate::dom::element::El;
-use crate::dom::signal::Memo;
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::layout::Layout;
-use crate::state::sentence::pointing_modestly;
+use crate::state::sentence::PointingSentence;
 use crate::text::common;
-use crate::text::language::Say;
+use crate::text::language::t;
 
 /// Returns the hint for the present moment.
 pub fn present(page: Page) -> Memo<Hint> {
-    Memo::new(move || {
+    Memo::new(move |_| {
         // A sentence changes in the same frame as the roles in the picture.
         page.cluster.track();
         page.watch(|playback| hint(playback.world(), page.tried.get()))
     })
 }
 
-/// Returns the sentence and its button in one line, for the layout with all tools.
-pub fn line(page: Page) -> El {
-    let hint = present(page);
-    El::of(view! {
+/// The sentence and its button in one line, for the layout with all tools.
+#[component]
+pub fn HintLine() -> impl IntoView {
+    let hint = present(use_page());
+    view! {
         <div class="hint">
-            <Sentence page hint />
-            <DeedButton page hint is_main=false />
+            <HintSentence hint />
+            <DeedButton hint is_main=false />
         </div>
-    })
+    }
 }
 
 /// The sentence about the present moment.
 #[component]
-pub fn Sentence(page: Page, hint: Memo<Hint>) -> impl IntoView {
+pub fn HintSentence(hint: Memo<Hint>) -> impl IntoView {
+    let page = use_page();
     // The cards of a lens, a violation and an exercise take the place of this sentence.
-    let is_shown = move || {
+    let is_shown = Memo::new(move |_| {
         let is_exercise = page.watch(|playback| !playback.scenario().goals.is_empty());
         // With all tools, a cluster in which nothing happens would be pale for good.
         let is_idle = page.layout.get() == Layout::Tools && hint.with(|hint| hint.is_quiet);
@@ -46,25 +46,29 @@ pub fn Sentence(page: Page, hint: Memo<Hint>) -> impl IntoView {
             && !is_idle
             && page.lens.with(Option::is_none)
             && page.cluster.with(|cluster| cluster.broken.is_empty())
-    };
-    let says = pointing_modestly(page, is_shown, move || hint.with(|hint| hint.says.clone()));
-    view! { <p class="says">{says.view()}</p> }
+    });
+    let text = move || hint.with(|hint| hint.says.clone());
+    view! {
+        <p class="says">
+            <PointingSentence text leads=is_shown is_modest=true />
+        </p>
+    }
 }
 
 /// The button for the next deed. It stays while the deed is not due, so that it keeps the focus.
 #[component]
 pub fn DeedButton(
-    page: Page,
     hint: Memo<Hint>,
     /// True for the filled button of a layout. In a paused run, it lets the reader continue until the deed is due.
     is_main: bool,
 ) -> impl IntoView {
+    let page = use_page();
     // A reader with all tools can end a fault at any time.
     let is_due =
         move || hint.with(|hint| hint.is_due || !is_main && matches!(hint.deed, Deed::Heal | Deed::Restart(_)));
     let continues = move || is_main && !is_due() && !page.playing.get();
     let deed = move || hint.with(|hint| hint.deed);
-    let words = move || if continues() { common::GO_ON.said() } else { words(page, deed()).said() };
+    let words = move || if continues() { t(common::GO_ON) } else { t(words(page, deed())) };
     let waits = move || (!is_due() && !continues()).to_string();
     let press = move |_| {
         if untrack(is_due) {
@@ -73,7 +77,11 @@ pub fn DeedButton(
             page.play();
         }
     };
-    view! { <button class=if is_main { "deed-button primary" } else { "deed-button" } aria-disabled=waits on:click=press>{words}</button> }
+    view! {
+        <button class=if is_main { "deed-button primary" } else { "deed-button" } aria-disabled=waits on:click=press>
+            {words}
+        </button>
+    }
 }
 
 fn words(page: Page, deed: Deed) -> Text {

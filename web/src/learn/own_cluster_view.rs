@@ -11,20 +11,20 @@ use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario::text::Text;
 
 use super::own_cluster_text as words;
-use crate::dom::element::{El, html};
+use crate::dom::fields::{Labelled, NumberField};
+use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{close_button, expander, labelled, number, outer_link, text_button};
-use crate::state::app_state::Page;
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::widgets::{CloseButton, OuterLink};
+use crate::state::app_state::{Page, use_page};
 use crate::state::layout::Layout;
-use crate::state::progress::Study;
 use crate::state::tasks::Task;
+use crate::text::language::t;
 
-thread_local! {
-    /// The numbers that the reader has typed, or that were in the reader's log. They stay when another scenario opens.
-    static NUMBERS: Cell<Option<Cluster>> = const { Cell::new(None) };
-}
+/// The numbers that the reader has typed, or that were in the reader's log. They stay when another scenario opens.
+#[derive(Default)]
+struct OwnNumbers(Cell<Option<Cluster>>);
 
 /// The runs with the numbers of the form. After a change, older runs end.
 static RUNS: Job = Job::idle();
@@ -37,36 +37,60 @@ struct ForecastResults {
 }
 
 /// Takes the numbers from a log, if it contains any.
-pub fn read_log(text: &str) {
+pub fn read_log(page: Page, text: &str) {
     if let Some(cluster) = Cluster::from_log(text) {
-        NUMBERS.set(Some(cluster));
+        page.state::<OwnNumbers>().0.set(Some(cluster));
     }
 }
 
-/// Returns the card, if the scenario has a run with a fix. The form is closed at first, unless it has room and knows
-/// numbers of the reader.
-pub fn card(page: Page, study: Study) -> Option<El> {
-    if page.embed || study.lesson.is_some() || scenarios::fix_of(study.name).is_none() {
-        return None;
-    }
-    let (is_open, is_closed) =
-        (RwSignal::new(page.layout.get_untracked() == Layout::Answer && NUMBERS.get().is_some()), RwSignal::new(false));
-    let compare = text_button(words::FIX, move || _ = page.dispatch(Task::CompareBranch(Some(0)))).class("small");
-    let toggle = expander(words::NUMBERS, is_open).class("small").attr("id", "own-numbers");
-    let close = close_button(words::CLOSE, move || is_closed.set(true));
-    let head =
-        html("div").class("lesson-head").child(html("h2").text(words::TITLE)).child(compare).child(toggle).child(close);
-    let card = html("section").class("lesson").flag("hidden", move || is_closed.get()).attr("aria-label", words::TITLE);
-    Some(card.child(head).when(move || is_open.get(), form))
+/// The card about the reader's own cluster, if the scenario has a run with a fix. The form is closed at first, unless it
+/// has room and knows numbers of the reader.
+#[component]
+pub fn OwnClusterCard() -> impl IntoView {
+    let page = use_page();
+    let card = move || {
+        let study = page.study.get().filter(|study| !page.embed && study.lesson.is_none())?;
+        scenarios::fix_of(study.name)?;
+        let has_numbers = page.state::<OwnNumbers>().0.get().is_some();
+        let is_open = RwSignal::new(page.layout.get_untracked() == Layout::Answer && has_numbers);
+        let is_closed = RwSignal::new(false);
+        let compare = move |_| _ = page.dispatch(Task::CompareBranch(Some(0)));
+        let toggle = move |_| is_open.update(|is_open| *is_open = !*is_open);
+        Some(view! {
+            <section class="lesson" hidden=move || is_closed.get() aria-label=t(words::TITLE)>
+                <div class="lesson-head">
+                    <h2>{t(words::TITLE)}</h2>
+                    <button class="small" on:click=compare>
+                        {t(words::FIX)}
+                    </button>
+                    <button
+                        class="small"
+                        id="own-numbers"
+                        aria-expanded=move || is_open.get().to_string()
+                        on:click=toggle
+                    >
+                        {t(words::NUMBERS)}
+                    </button>
+                    <CloseButton name=words::CLOSE close=move || is_closed.set(true) />
+                </div>
+                <When holds=move || is_open.get()>
+                    <OwnClusterForm />
+                </When>
+            </section>
+        })
+    };
+    view! { <Anew view=card /> }
 }
 
 /// The fields, and the results below them.
-fn form() -> El {
-    let numbers = RwSignal::new(NUMBERS.get().unwrap_or_default());
+#[component]
+fn OwnClusterForm() -> impl IntoView {
+    let OwnNumbers(kept) = use_page().state();
+    let numbers = RwSignal::new(kept.get().unwrap_or_default());
     let known = RwSignal::new(ForecastResults::default());
     Effect::new(move |_| {
         let numbers = numbers.get();
-        NUMBERS.set(Some(numbers));
+        kept.set(Some(numbers));
         // The results of other numbers would mislead.
         known.set(ForecastResults::default());
         begin(Forecast::of(numbers), known);
@@ -77,35 +101,49 @@ fn form() -> El {
             // A number outside the valid range becomes the nearest valid one, and the field shows it.
             numbers.update(|numbers| *numbers = changed(*numbers, place, value).valid());
         };
-        let input = number("60000", words::FIELDS[place], set);
-        let input = input.prop("value", move || value(numbers.get(), place).to_string().into());
-        labelled(words::FIELDS[place], input)
+        let name = words::FIELDS[place];
+        view! {
+            <Labelled name>
+                <NumberField name most=60_000 value=move || value(numbers.get(), place) set />
+            </Labelled>
+        }
     };
     let item = move |summary: &Summary| {
         let numbers = numbers.get_untracked();
-        let link = encode(&numbers.scenario(summary.fault, summary.seed), &View::default());
-        let open = outer_link(&link).text(words::OPEN);
-        html("li").text(words::result(numbers.numbers, summary)).text(" ").child(open)
+        let href = encode(&numbers.scenario(summary.fault, summary.seed), &View::default());
+        view! { <li>{t(words::result(numbers.numbers, summary))} " " <OuterLink href>{t(words::OPEN)}</OuterLink></li> }
     };
-    let results = move || Some(html("ul").children(known.get().summaries.iter().map(item)));
+    let results = move || view! { <ul>{known.get().summaries.iter().map(item).collect_view()}</ul> };
     let progress = move || match known.get().percent {
         100 => Text::default(),
         percent => words::progress(percent),
     };
-    html("div")
-        .class("own-cluster")
-        .child(html("div").class("hunt-form").children((0..words::FIELDS.len()).map(field)))
-        .slot(results)
-        .child(html("p").attr("role", "status").say(progress))
-        .slot(move || Some(settings(numbers)))
-        .child(html("p").class("why").text(words::ABOUT))
+    view! {
+        <div class="own-cluster">
+            <div class="hunt-form">{(0..words::FIELDS.len()).map(field).collect_view()}</div>
+            <Anew view=results />
+            <p role="status">{move || t(progress())}</p>
+            <EtcdSettings numbers />
+            <p class="why">{t(words::ABOUT)}</p>
+        </div>
+    }
 }
 
-/// Returns the settings of etcd for this cluster, and the button that tries them.
-fn settings(numbers: RwSignal<Cluster>) -> El {
-    let fitting = numbers.get().with_settings_for_etcd();
-    let apply = move || text_button(words::TRY, move || numbers.set(fitting)).class("small");
-    html("p").text(words::settings(fitting.numbers)).text(" ").maybe((numbers.get() != fitting).then(apply))
+/// The settings of etcd for this cluster, and the button that tries them.
+#[component]
+fn EtcdSettings(numbers: RwSignal<Cluster>) -> impl IntoView {
+    let settings = move || {
+        let fitting = numbers.get().with_settings_for_etcd();
+        let apply = || {
+            view! {
+                <button class="small" on:click=move |_| numbers.set(fitting)>
+                    {t(words::TRY)}
+                </button>
+            }
+        };
+        view! { <p>{t(words::settings(fitting.numbers))} " " {(numbers.get() != fitting).then(apply)}</p> }
+    };
+    view! { <Anew view=settings /> }
 }
 
 /// A slice of the runs after every frame.

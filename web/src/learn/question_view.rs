@@ -1,37 +1,27 @@
 //! The search field with its results. It costs a first visit only an empty field: the index is built for the first word.
 
-use std::rc::Rc;
-
-use leptos::prelude::event_target_value;
+use leptos::html;
+use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{DataTransfer, Event, HtmlElement, HtmlInputElement};
+use leptos::web_sys::{DataTransfer, Event, HtmlElement};
 use raft_library::answers::answers;
 use raft_library::search::Library;
 
 use super::library::Door;
 use super::question::{Offer, Opens, offers};
 use super::{answer_view, library_view, own_cluster_view, question_text as words};
-use crate::dom::element::{El, html, react};
-use crate::dom::signal::{Memo, RwSignal};
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::react;
 use crate::dom::{browser, js};
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::scenarios;
 use crate::state::side_panel::PROGRAM;
 use crate::state::tasks::Task;
-
-thread_local! {
-    /// All scenarios and answers, once somebody has asked a question.
-    static LIBRARY: Rc<Library> = Rc::new(Library::new());
-}
-
-/// Returns the library. The first call reads all texts.
-pub fn library() -> Rc<Library> {
-    LIBRARY.with(Rc::clone)
-}
+use crate::text::language::t;
 
 /// What the reader asked, and what the page offers.
 #[derive(Clone, PartialEq, Eq, Default)]
-struct SearchField {
+struct Inquiry {
     text: String,
     offers: Vec<Offer>,
     /// The place of the chosen row. The field keeps the focus.
@@ -39,45 +29,48 @@ struct SearchField {
     is_open: bool,
 }
 
-/// Returns the field for questions, lines of logs and links. Its results stand below it, over the page. `resting` is
-/// the text in the empty field without the focus.
-pub fn search_field(page: Page, id: &'static str, resting: &'static str) -> El {
-    let asked = RwSignal::new(SearchField::default());
-    let placeholder = move || if asked.with(|asked| asked.is_open) { words::FIELD } else { resting };
-    html("div")
-        .class("question")
-        .attr("role", "search")
-        .child(field(page, asked, id).follow("placeholder", placeholder))
-        .when(move || asked.with(|asked| asked.is_open && !asked.text.is_empty()), move || results(page, asked, id))
-}
-
-fn field(page: Page, asked: RwSignal<SearchField>, id: &'static str) -> El {
+/// The field for questions, lines of logs and links. Its results stand below it, over the page.
+#[component]
+pub fn SearchField(
+    id: &'static str,
+    /// The text in the empty field without the focus.
+    resting: &'static str,
+) -> impl IntoView {
+    let (page, asked, input) = (use_page(), RwSignal::new(Inquiry::default()), NodeRef::<html::Input>::new());
     let is_open = move || asked.with(|asked| asked.is_open && !asked.offers.is_empty());
-    let input = html("input");
-    let node: HtmlInputElement = input.as_node();
-    react(Box::new(move || {
+    react(move || {
         // Setting the same value again would disturb an input method.
         asked.with(|asked| {
-            if node.value() != asked.text {
-                node.set_value(&asked.text)
+            if let Some(input) = input.get_untracked().filter(|input| input.value() != asked.text) {
+                input.set_value(&asked.text)
             }
         });
-    }));
-    input
-        .attr("type", "search")
-        .attr("id", id)
-        .attr("role", "combobox")
-        .attr("autocomplete", "off")
-        .attr("aria-label", words::FIELD)
-        .attr("aria-autocomplete", "list")
-        .attr("aria-controls", list_id(id))
-        .truth("aria-expanded", is_open)
-        .bind("aria-activedescendant", move || is_open().then(|| asked.with(|asked| row_id(id, asked.chosen))))
-        .on("input", move |event| ask(asked, event_target_value(&event)))
-        .on("paste", move |event| paste(asked, &event))
-        .on("keydown", move |event| key(page, asked, &event))
-        .on("focus", move |_| asked.update(|asked| asked.is_open = true))
-        .on("blur", move |_| asked.update(|asked| asked.is_open = false))
+    });
+    view! {
+        <div class="question" role="search">
+            <input
+                node_ref=input
+                type="search"
+                id=id
+                role="combobox"
+                autocomplete="off"
+                aria-label=t(words::FIELD)
+                aria-autocomplete="list"
+                aria-controls=list_id(id)
+                aria-expanded=move || is_open().to_string()
+                aria-activedescendant=move || is_open().then(|| asked.with(|asked| row_id(id, asked.chosen)))
+                placeholder=move || t(if asked.with(|asked| asked.is_open) { words::FIELD } else { resting })
+                on:input=move |event| ask(page, asked, event_target_value(&event))
+                on:paste=move |event| paste(page, asked, &event)
+                on:keydown=move |event| key(page, asked, &event)
+                on:focus=move |_| asked.update(|asked| asked.is_open = true)
+                on:blur=move |_| asked.update(|asked| asked.is_open = false)
+            />
+            <When holds=move || asked.with(|asked| asked.is_open && !asked.text.is_empty())>
+                <SearchResults asked id />
+            </When>
+        </div>
+    }
 }
 
 fn list_id(field: &str) -> String {
@@ -88,22 +81,22 @@ fn row_id(field: &str, place: usize) -> String {
     format!("{field}-{place}")
 }
 
-fn ask(asked: RwSignal<SearchField>, text: String) {
-    let offers = if text.trim().is_empty() { Vec::new() } else { offers(&library(), &text) };
-    asked.set(SearchField { text, offers, chosen: 0, is_open: true });
+fn ask(page: Page, asked: RwSignal<Inquiry>, text: String) {
+    let offers = if text.trim().is_empty() { Vec::new() } else { offers(page.state::<Library>(), &text) };
+    asked.set(Inquiry { text, offers, chosen: 0, is_open: true });
 }
 
 /// Takes a text with several lines: the field itself would join them.
-fn paste(asked: RwSignal<SearchField>, event: &Event) {
+fn paste(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
     let data = js::get(event, "clipboardData");
     let text = data.dyn_ref::<DataTransfer>().and_then(|data| data.get_data("text").ok()).unwrap_or_default();
     if text.trim().contains('\n') {
         event.prevent_default();
-        ask(asked, text);
+        ask(page, asked, text);
     }
 }
 
-fn key(page: Page, asked: RwSignal<SearchField>, event: &Event) {
+fn key(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
     let count = asked.with_untracked(|asked| asked.offers.len());
     let to = |place: fn(usize, usize) -> usize| {
         event.prevent_default();
@@ -120,38 +113,51 @@ fn key(page: Page, asked: RwSignal<SearchField>, event: &Event) {
         // A second Escape closes the dialog around the field.
         "Escape" if asked.with_untracked(|asked| !asked.text.is_empty()) => {
             event.prevent_default();
-            asked.set(SearchField::default());
+            asked.set(Inquiry::default());
         }
         _ => {}
     }
 }
 
-fn results(page: Page, asked: RwSignal<SearchField>, id: &'static str) -> El {
-    let row = move |(place, offer): (usize, &Offer)| {
-        let opens = offer.opens.clone();
-        html("li")
-            .attr("role", "option")
-            .attr("id", row_id(id, place))
-            .truth("aria-selected", move || asked.with(|asked| asked.chosen == place))
-            .child(html("b").text(&offer.title))
-            .maybe((!offer.text.is_empty()).then(|| html("span").text(&offer.text)))
-            // The field keeps the focus.
-            .on("mousedown", |event| event.prevent_default())
-            .click(move || open(page, asked, opens.clone()))
+/// The rows below the search field with an id.
+#[component]
+fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl IntoView {
+    let page = use_page();
+    let row = move |(place, Offer { title, text, opens })| {
+        view! {
+            <li
+                role="option"
+                id=row_id(id, place)
+                aria-selected=move || asked.with(|asked| asked.chosen == place).to_string()
+                // The field keeps the focus.
+                on:mousedown=|event| event.prevent_default()
+                on:click=move |_| open(page, asked, opens.clone())
+            >
+                <b>{t(title)}</b>
+                {(!text.is_empty()).then(|| view! { <span>{t(text)}</span> })}
+            </li>
+        }
     };
-    let offers = Memo::new(move || asked.with(|asked| asked.offers.clone()));
+    let offers = Memo::new(move |_| asked.with(|asked| asked.offers.clone()));
     let list = move || {
-        let rows: Vec<El> = offers.with(|offers| offers.iter().enumerate().map(row).collect());
-        let list = html("ul").attr("role", "listbox").attr("id", list_id(id)).attr("aria-label", words::RESULTS);
-        (!rows.is_empty()).then(|| list.children(rows))
+        let rows = Some(offers.get()).filter(|offers| !offers.is_empty())?.into_iter().enumerate().map(row);
+        Some(view! {
+            <ul role="listbox" id=list_id(id) aria-label=t(words::RESULTS)>
+                {rows.collect_view()}
+            </ul>
+        })
     };
-    let nothing = move || if offers.with(Vec::is_empty) { words::NOTHING } else { "" };
-    html("div").class("question-results").slot(list).child(html("p").attr("role", "status").say(nothing))
+    view! {
+        <div class="question-results">
+            <Anew view=list />
+            <p role="status">{move || t(if offers.with(Vec::is_empty) { words::NOTHING } else { "" })}</p>
+        </div>
+    }
 }
 
-fn open(page: Page, asked: RwSignal<SearchField>, opens: Opens) {
-    own_cluster_view::read_log(&asked.with_untracked(|asked| asked.text.clone()));
-    asked.set(SearchField::default());
+fn open(page: Page, asked: RwSignal<Inquiry>, opens: Opens) {
+    own_cluster_view::read_log(page, &asked.with_untracked(|asked| asked.text.clone()));
+    asked.set(Inquiry::default());
     // From now on, the keys belong to the run.
     if let Some(field) = browser::document().active_element().and_then(|at| at.dyn_into::<HtmlElement>().ok()) {
         let _ = field.blur();

@@ -1,22 +1,25 @@
 //! The card under the picture while the run waits: a text or a question of the scenario.
 
-use raft_core::ServerId;
+use leptos::prelude::*;
 
-use super::{counterfactual, writing_view};
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::dom::widgets::text_button;
-use crate::state::app_state::Page;
+use super::counterfactual::CounterfactualOffer;
+use super::writing_view::WrittenAnswer;
+use crate::dom::flow::{Repeat, When};
+use crate::dom::signal::WithSome as _;
+use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::state::quiz::{Asked, Halt, Mark};
 use crate::state::quiz_text as words;
-use crate::state::sentence::pointing;
+use crate::state::sentence::PointingSentence;
 use crate::text::common;
+use crate::text::language::t;
 
 /// The card with a text or a question of the scenario.
-pub fn card(page: Page) -> El {
-    let asked = Memo::new(move || {
+#[component]
+pub fn QuizCard() -> impl IntoView {
+    let page = use_page();
+    let asked = Memo::new(move |_| {
         page.waits.with(|waits| match waits {
             Some(Halt::Asked(asked)) => Some(asked.clone()),
             _ => None,
@@ -30,73 +33,94 @@ pub fn card(page: Page) -> El {
         })
     };
     let open = move || asked.with_some(|asked| !asked.given);
-    let go_on = html("button")
-        // The buttons with the answers come before this one.
-        .follow("class", move || if open() { "quiet" } else { "primary" })
-        .say(move || String::from(if open() { words::SKIP } else { common::GO_ON }))
-        .click(move || page.change(Playback::skip));
-    let verdict = Memo::new(move || asked.with_some(Asked::verdict));
+    let verdict = Memo::new(move |_| asked.with_some(Asked::verdict));
     let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
-    let has_reason = move || !reason().is_empty();
-    html("div")
-        .class("stop-card")
-        .child(html("span").attr("role", "status").attr("id", "stop-says").child(pointing(page, said)))
-        .when(move || asked.with(Option::is_some), move || answers(page, asked))
-        .when(move || open() && asked.with_some(Asked::wants_all), move || give(page, asked))
-        .child(html("span").class("verdict").attr("role", "status").say(move || verdict.get().unwrap_or_default()))
-        .child(html("span").class("reason").attr("role", "status").when(has_reason, move || pointing(page, reason)))
-        .when(move || page.figure.allows(Command::Why) && missed(asked).is_some(), move || why_not(page, asked))
-        .maybe((!page.figure.readonly).then(|| counterfactual::offer(page, asked)))
-        .child(go_on)
+    // The server of a wrong answer to the question for the leader.
+    let missed = move || asked.with_some(Asked::not_leader);
+    let why_not = move |_| untrack(missed).into_iter().for_each(|id| page.ask_about_server(id));
+    view! {
+        <div class="stop-card">
+            <span role="status" id="stop-says">
+                <PointingSentence text=said />
+            </span>
+            <When holds=move || asked.with(Option::is_some)>
+                <QuizAnswers asked />
+            </When>
+            <When holds=move || open() && asked.with_some(Asked::wants_all)>
+                <GiveAnswersButton asked />
+            </When>
+            <span class="verdict" role="status">
+                {move || t(verdict.get().unwrap_or_default())}
+            </span>
+            <span class="reason" role="status">
+                <When holds=move || !reason().is_empty()>
+                    <PointingSentence text=reason />
+                </When>
+            </span>
+            <When holds=move || page.figure.allows(Command::Why) && missed().is_some()>
+                <button on:click=why_not>{move || t(missed().map(words::why_not).unwrap_or_default())}</button>
+            </When>
+            {(!page.figure.readonly).then(|| view! { <CounterfactualOffer asked /> })}
+            // The buttons with the answers come before this one.
+            <button
+                class=move || if open() { "quiet" } else { "primary" }
+                on:click=move |_| page.change(Playback::skip)
+            >
+                {move || t(if open() { words::SKIP } else { common::GO_ON })}
+            </button>
+        </div>
+    }
 }
 
 /// The answers to choose from, or the field for a written one.
-pub(super) fn answers(page: Page, asked: Memo<Option<Asked>>) -> El {
+#[component]
+pub fn QuizAnswers(asked: Memo<Option<Asked>>) -> impl IntoView {
     let count = move || asked.with_some(|asked| asked.answers().len());
-    let way = move || asked.with(|asked| asked.as_ref().map_or("", Asked::way).to_owned());
-    html("span")
-        .class("answers")
-        .attr("role", "group")
-        .attr("aria-labelledby", "stop-says")
-        .attr("aria-describedby", "stop-how")
-        .child(html("span").class("how").attr("id", "stop-how").say(way))
-        .repeat(count, move |place| answer(page, asked, place))
-        .slot(writing_view::answer(page, asked))
+    view! {
+        <span class="answers" role="group" aria-labelledby="stop-says" aria-describedby="stop-how">
+            <span class="how" id="stop-how">
+                {move || t(asked.with_some(Asked::way))}
+            </span>
+            <Repeat count let:place>
+                <AnswerButton asked place />
+            </Repeat>
+            <WrittenAnswer asked />
+        </span>
+    }
 }
 
-fn answer(page: Page, asked: Memo<Option<Asked>>, place: usize) -> El {
+/// The button of one answer.
+#[component]
+fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
+    let page = use_page();
     let mark = move || asked.with(|asked| asked.as_ref().map_or(Mark::Open, |asked| asked.mark(place)));
     let text = move || {
         let text = asked.with_some(|asked| asked.answers().into_iter().nth(place));
         [text.unwrap_or_default().as_str(), words::sign(mark())].concat()
     };
     let turn = move || asked.with_some(|asked| asked.turn(place));
-    html("button")
-        .truth("data-right", move || mark() == Mark::Right)
-        .truth("data-wrong", move || mark() == Mark::Wrong)
-        .truth("aria-pressed", move || asked.with_some(|asked| asked.picked.contains(&place)))
-        .flag("disabled", move || mark() != Mark::Open)
-        .say(move || turn().map(words::turn).unwrap_or_default())
-        .say(text)
-        .click(move || page.answer(place))
+    view! {
+        <button
+            data-right=move || (mark() == Mark::Right).to_string()
+            data-wrong=move || (mark() == Mark::Wrong).to_string()
+            aria-pressed=move || asked.with_some(|asked| asked.picked.contains(&place)).to_string()
+            disabled=move || mark() != Mark::Open
+            on:click=move |_| page.answer(place)
+        >
+            {move || t(turn().map(words::turn).unwrap_or_default())}
+            {move || t(text())}
+        </button>
+    }
 }
 
-/// Returns the button that submits the selected answers.
-pub(super) fn give(page: Page, asked: Memo<Option<Asked>>) -> El {
-    text_button(words::GIVE, move || page.change(Playback::give))
-        .class("primary")
-        .flag("disabled", move || asked.with(|asked| asked.as_ref().is_none_or(|asked| asked.picked.is_empty())))
-}
-
-/// Returns the server of a wrong answer to the question for the leader.
-fn missed(asked: Memo<Option<Asked>>) -> Option<ServerId> {
-    asked.with(|asked| asked.as_ref()?.not_leader())
-}
-
-/// Returns the button that explains why the selected server was not elected.
-fn why_not(page: Page, asked: Memo<Option<Asked>>) -> El {
-    html("button").say(move || missed(asked).map(words::why_not).unwrap_or_default()).click(move || {
-        let missed = asked.with_untracked(|asked| asked.as_ref()?.not_leader());
-        missed.into_iter().for_each(|id| page.ask_about_server(id));
-    })
+/// The button that submits the selected answers.
+#[component]
+pub fn GiveAnswersButton(asked: Memo<Option<Asked>>) -> impl IntoView {
+    let page = use_page();
+    let is_empty = move || asked.with(|asked| asked.as_ref().is_none_or(|asked| asked.picked.is_empty()));
+    view! {
+        <button class="primary" disabled=is_empty on:click=move |_| page.change(Playback::give)>
+            {t(words::GIVE)}
+        </button>
+    }
 }

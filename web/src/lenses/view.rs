@@ -3,6 +3,7 @@
 use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
+use leptos::prelude::*;
 use leptos::web_sys::Element;
 use raft_core::{Index, Log, RoleName, ServerId, Time};
 use raft_sim_engine::world::World;
@@ -13,17 +14,18 @@ use raft_sim_picture::marks::Columns;
 use super::text as words;
 use super::{Known, Quorum, safety};
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::dom::widgets::{close_button, text_button};
+use crate::dom::flow::Repeat;
+use crate::dom::signal::WithSome as _;
+use crate::dom::widgets::CloseButton;
 use crate::scene::geometry::draw;
 use crate::scene::highlight::Fact;
 use crate::scene::painter::fact_of;
 use crate::scene::spacetime::Frame;
-use crate::state::app_state::{Chosen, Model, Page};
+use crate::state::app_state::{Chosen, Model, Page, use_page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
 use crate::state::lens::{Lens, LensNotes};
+use crate::text::language::t;
 
 const ALL: [(Lens, Command); 3] = [
     (Lens::Quorum(Vec::new()), Command::Quorum),
@@ -34,27 +36,39 @@ const ALL: [(Lens, Command); 3] = [
 /// The maximum number of lines in the text of a lens.
 const LINES: usize = 8;
 
-/// Returns the panel of the current lens.
-pub fn panel(page: Page) -> El {
-    let is = move |lens: &Lens| page.lens.with_some(|now| words::name(now) == words::name(lens));
+/// The panel of the current lens.
+#[component]
+pub fn LensPanel() -> impl IntoView {
+    let page = use_page();
     let choice = move |(lens, command): (Lens, Command)| {
         let name = words::name(&lens);
-        text_button(name, move || _ = page.command(command))
-            .class("small")
-            .truth("aria-pressed", move || is(&lens))
-            .child(html("kbd").text(keymap::shown(command)))
+        let is_on = move || page.lens.with_some(|now| words::name(now) == name);
+        view! {
+            <button class="small" aria-pressed=move || is_on().to_string() on:click=move |_| _ = page.command(command)>
+                {t(name)}
+                <kbd>{t(keymap::shown(command))}</kbd>
+            </button>
+        }
     };
-    let close = close_button(words::CLOSE, move || look(page, None));
-    let head = html("div").class("lens-head").children(ALL.map(choice)).child(html("span").class("space"));
-    let lines = Memo::new(move || {
+    let lines = Memo::new(move |_| {
         page.moment.track();
         page.focus.track();
         page.cluster.track();
         page.lens.with_some(|lens| lines(page, lens))
     });
-    let line = move |n: usize| html("li").say(move || lines.with(|lines| lines.get(n).cloned().unwrap_or_default()));
-    let list = html("ul").repeat(move || lines.with(Vec::len), line);
-    html("section").class("lens").attr("aria-label", words::LENSES).child(head.child(close)).child(list)
+    view! {
+        <section class="lens" aria-label=t(words::LENSES)>
+            <div class="lens-head">
+                {ALL.map(choice).collect_view()} <span class="space" />
+                <CloseButton name=words::CLOSE close=move || look(page, None) />
+            </div>
+            <ul>
+                <Repeat count=move || lines.with(Vec::len) let:n>
+                    <li>{move || t(lines.with(|lines| lines.get(n).cloned().unwrap_or_default()))}</li>
+                </Repeat>
+            </ul>
+        </section>
+    }
 }
 
 /// Opens a lens, or closes it for `None`.
@@ -122,16 +136,21 @@ fn lines(page: Page, lens: &Lens) -> Vec<Text> {
 
 // ---- Marks -----------------------------------------------------------------------------------------
 
-thread_local! {
-    /// The current shading. New elements read it.
-    static SHADE: RefCell<Shade> = const { RefCell::new(Shade::None) };
-}
+/// The current shading. New elements read it.
+#[derive(Default)]
+struct LensShade(RefCell<Shade>);
 
 /// The shading of the elements with a fact.
+#[derive(Default)]
 enum Shade {
+    #[default]
     None,
     Quorum(Vec<ServerId>),
-    Unknown { whose: ServerId, cells: Vec<(ServerId, raft_core::Position)>, events: Vec<u64> },
+    Unknown {
+        whose: ServerId,
+        cells: Vec<(ServerId, raft_core::Position)>,
+        events: Vec<u64>,
+    },
 }
 
 /// Returns the words of the lens in the picture, and prepares its shading. `anew` is true if more than positions can have
@@ -140,14 +159,15 @@ pub fn look_through(model: &mut Model, page: Page, diagram: Option<&Frame>, anew
     let (lens, world) = (page.lens.get_untracked(), model.playback.world());
     browser::mark_app("data-lens", Some(lens.as_ref().map_or("", words::name)));
     let (mut notes, mut unseen, columns) = (LensNotes::default(), String::new(), page.columns.get_untracked());
+    let LensShade(shade) = page.state();
     if anew || lens.is_none() {
-        SHADE.set(Shade::None);
+        shade.replace(Shade::None);
     }
     match &lens {
         None => {}
         Some(Lens::Quorum(chosen)) => {
             notes.servers = signs(world, Quorum::of(world, chosen, page.focus.get_untracked().entry()));
-            SHADE.set(Shade::Quorum(chosen.to_vec()));
+            shade.replace(Shade::Quorum(chosen.to_vec()));
         }
         Some(Lens::Knowledge(id)) => {
             if let Some(known) = Known::of(world, *id, model.playback.records()) {
@@ -156,7 +176,7 @@ pub fn look_through(model: &mut Model, page: Page, diagram: Option<&Frame>, anew
                     fog(&mut unseen, frame, &known, world.now());
                 }
                 if anew {
-                    SHADE.set(unknown(model, *id, &known, columns));
+                    shade.replace(unknown(model, *id, &known, columns));
                 }
             }
         }
@@ -229,15 +249,14 @@ fn copies(world: &World, columns: Columns) -> Vec<(u64, String)> {
 }
 
 /// Marks each element with a fact according to the lens.
-pub fn shade() {
-    SHADE.with_borrow(|shade| {
-        for element in browser::all("[data-fact]") {
-            let mark = fact_of(&element).and_then(|fact| marked(shade, fact, &element)).unwrap_or("");
-            if element.get_attribute("data-mark").unwrap_or_default() != mark {
-                browser::set(&element, "data-mark", mark);
-            }
+pub fn shade(page: Page) {
+    let shade = page.state::<LensShade>().0.borrow();
+    for element in browser::all("[data-fact]") {
+        let mark = fact_of(&element).and_then(|fact| marked(&shade, fact, &element)).unwrap_or("");
+        if element.get_attribute("data-mark").unwrap_or_default() != mark {
+            browser::set(&element, "data-mark", mark);
         }
-    });
+    }
 }
 
 fn marked(shade: &Shade, fact: Fact, element: &Element) -> Option<&'static str> {

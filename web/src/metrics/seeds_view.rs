@@ -1,6 +1,7 @@
 //! The same scenario with many seeds: a table and a histogram whose values open the runs. The runs continue in slices
 //! after each frame, also while another panel is open.
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Samples, csv};
 use raft_sim_engine::share_link::{View, encode};
@@ -9,13 +10,17 @@ use raft_sim_scenario::text::Text;
 
 use super::seeds::{BARS, Bar, Comparison, bars};
 use super::text as says;
-use crate::dom::element::{El, html};
+use crate::dom::charts::{GridTable, Histogram};
+use crate::dom::events::on_number;
+use crate::dom::fields::{Choice, Labelled};
+use crate::dom::flow::When;
 use crate::dom::scheduler::Job;
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{labelled, option, row, save_file, table, text_button};
-use crate::dom::{browser, scheduler, widgets};
-use crate::state::app_state::Page;
+use crate::dom::signal::WithSome as _;
+use crate::dom::take_away::save_file;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Playback;
+use crate::text::language::t;
 
 /// The numbers of runs to choose from.
 const COUNTS: [u64; 3] = [100, 300, 1_000];
@@ -23,16 +28,15 @@ const COUNTS: [u64; 3] = [100, 300, 1_000];
 /// The events between two looks at the clock.
 const EVENTS: usize = 100;
 
-thread_local! {
-    /// The runs. They stay while the reader opens one of them.
-    static KNOWN: RwSignal<Option<Comparison>> = RwSignal::lasting(None);
-}
+/// The runs. They stay while the reader opens one of them.
+#[derive(Default)]
+struct KnownRuns(RwSignal<Option<Comparison>>);
 
 /// The running comparison: a new one ends the old one.
 static RUNS: Job = Job::idle();
 
-fn known() -> RwSignal<Option<Comparison>> {
-    KNOWN.with(|known| *known)
+fn known(page: Page) -> RwSignal<Option<Comparison>> {
+    page.state::<KnownRuns>().0
 }
 
 // ---- The runs ----------------------------------------------------------------------------------------
@@ -43,14 +47,14 @@ fn begin(page: Page, count: u64) {
     // The lines of problems are those of the text that the editor shows.
     let Ok(parsed) = scenario::parse(&text) else { return };
     let plan = Plan::new(parsed, Time::ZERO, Some(until));
-    known().set(Some(Comparison::new(plan.clone(), until, count)));
+    known(page).set(Some(Comparison::new(plan.clone(), until, count)));
     let mut runs = Samples::new(plan, 0..count);
-    RUNS.start(move || go_on(&mut runs));
+    RUNS.start(move || go_on(page, &mut runs));
 }
 
-fn end() {
+fn end(page: Page) {
     RUNS.end();
-    known().update(|known| {
+    known(page).update(|known| {
         if let Some(known) = known {
             known.is_running = false;
         }
@@ -58,9 +62,9 @@ fn end() {
 }
 
 /// Executes a slice of the runs after every frame. Returns true at their end.
-fn go_on(runs: &mut Samples) -> bool {
+fn go_on(page: Page, runs: &mut Samples) -> bool {
     let is_over = scheduler::work(|| runs.go(EVENTS), |is_over| !is_over);
-    known().update(|known| {
+    known(page).update(|known| {
         if let Some(known) = known {
             known.add(runs.found());
             known.is_running = !is_over;
@@ -71,7 +75,7 @@ fn go_on(runs: &mut Samples) -> bool {
 
 /// Opens a run at its end, where its metrics are those of the table.
 fn open(page: Page, seed: u64) {
-    let run = known().with_untracked(|known| {
+    let run = known(page).with_untracked(|known| {
         let known = known.as_ref()?;
         Some((known.plan.of_seed(seed), Time(known.run(seed)?.to)))
     });
@@ -82,56 +86,76 @@ fn open(page: Page, seed: u64) {
 
 // ---- What is shown -----------------------------------------------------------------------------------
 
-/// Returns the part of the panel for many seeds.
-pub fn seeds(page: Page) -> El {
-    let has_runs = Memo::new(|| known().with_some(|known| !known.samples.is_empty()));
-    let is_over = Memo::new(|| known().with_some(|known| !known.is_running));
-    html("section")
-        .class("seeds")
-        .attr("aria-label", says::SEEDS)
-        .child(html("h3").text(says::SEEDS))
-        .child(html("p").text(says::ABOUT))
-        .child(controls(page))
-        .child(progress(page))
-        .when(move || has_runs.get(), move || results(page))
-        .when(move || has_runs.get() && is_over.get(), move || remarks(page))
+/// The part of the panel for many seeds.
+#[component]
+pub fn SeedsSection() -> impl IntoView {
+    let known = known(use_page());
+    view! {
+        <section class="seeds" aria-label=t(says::SEEDS)>
+            <h3>{t(says::SEEDS)}</h3>
+            <p>{t(says::ABOUT)}</p>
+            <SeedControls />
+            <SeedProgress />
+            <When holds=move || known.with_some(|known| !known.samples.is_empty())>
+                <SeedResults />
+            </When>
+            <When holds=move || known.with_some(|known| !known.samples.is_empty() && !known.is_running)>
+                <SeedRemarks />
+            </When>
+        </section>
+    }
 }
 
-fn controls(page: Page) -> El {
+/// The choice of the number of runs, and the button that starts and stops them.
+#[component]
+fn SeedControls() -> impl IntoView {
+    let page = use_page();
     let count = RwSignal::new(COUNTS[0]);
-    let goes = Memo::new(|| known().with_some(|known| known.is_running));
-    let is_early = Memo::new(move || page.watch(Playback::now) == Time::ZERO);
-    let options = COUNTS.map(|n| option(n, n.to_string(), false));
-    let select =
-        html("select").attr("aria-label", says::COUNT).on_number("change", move |n| count.set(n)).children(options);
+    let goes = Memo::new(move |_| known(page).with_some(|known| known.is_running));
+    let is_early = Memo::new(move |_| page.watch(Playback::now) == Time::ZERO);
+    let choice = |n: u64| view! { <Choice value=n.to_string() name=n.to_string() is_chosen=false /> };
     // One button for both, so that the keyboard focus stays.
-    let press = move || if goes.get_untracked() { end() } else { begin(page, count.get_untracked()) };
-    let button = html("button")
-        .class("primary")
-        .flag("disabled", move || is_early.get() && !goes.get())
-        .click(press)
-        .say(move || if goes.get() { says::STOP.into() } else { says::run(count.get()) });
-    let early = html("p").say(move || if is_early.get() { says::TOO_EARLY } else { "" });
-    html("div").child(row().child(select).child(button)).child(early)
+    let press = move |_| if goes.get_untracked() { end(page) } else { begin(page, count.get_untracked()) };
+    view! {
+        <div>
+            <div class="row">
+                <select aria-label=t(says::COUNT) on:change=on_number(move |n| count.set(n))>
+                    {COUNTS.map(choice).collect_view()}
+                </select>
+                <button class="primary" disabled=move || is_early.get() && !goes.get() on:click=press>
+                    {move || t(if goes.get() { says::STOP.into() } else { says::run(count.get()) })}
+                </button>
+            </div>
+            <p>{move || t(if is_early.get() { says::TOO_EARLY } else { "" })}</p>
+        </div>
+    }
 }
 
-/// Returns the progress. At the end, a screen reader announces it.
-fn progress(page: Page) -> El {
-    let said = |running: bool| {
-        known().with_some(|known| if known.is_running == running { says::progress(known) } else { Text::default() })
+/// The progress of the runs. At the end, a screen reader announces it.
+#[component]
+fn SeedProgress() -> impl IntoView {
+    let page = use_page();
+    let known = known(page);
+    let said = move |running: bool| {
+        known.with_some(|known| if known.is_running == running { says::progress(known) } else { Text::default() })
     };
     let outdated =
-        Memo::new(move || known().with_some(|known| page.watch(|playback| known.is_outdated(playback.scenario()))));
-    html("div")
-        .class("counted")
-        .child(html("p").say(move || said(true)))
-        .child(html("p").attr("role", "status").say(move || said(false)))
-        .child(html("p").say(move || if outdated.get() { says::OUTDATED } else { "" }))
+        Memo::new(move |_| known.with_some(|known| page.watch(|playback| known.is_outdated(playback.scenario()))));
+    view! {
+        <div class="counted">
+            <p>{move || t(said(true))}</p>
+            <p role="status">{move || t(said(false))}</p>
+            <p>{move || t(if outdated.get() { says::OUTDATED } else { "" })}</p>
+        </div>
+    }
 }
 
-fn results(page: Page) -> El {
-    let save = || {
-        let text = known().with_untracked(|known| {
+/// The table and the histogram of the runs, and the button that saves them.
+#[component]
+fn SeedResults() -> impl IntoView {
+    let page = use_page();
+    let save = move |_| {
+        let text = known(page).with_untracked(|known| {
             let known = known.as_ref()?;
             let link = browser::published() + &encode(known.plan.scenario(), &View::default());
             let of_seed = |seed| format!("{link}{}", View { seed: Some(seed), ..View::default() });
@@ -139,48 +163,63 @@ fn results(page: Page) -> El {
         });
         save_file("seeds.csv", &text.unwrap_or_default());
     };
-    let save = text_button(says::SAVE_CSV, save).class("small");
-    let table = html("div").class("wide").child(quantiles(page));
-    html("div").child(table).child(histogram(page)).child(row().child(save))
-}
-
-/// Returns the table. Each value is a button that opens its run.
-fn quantiles(page: Page) -> El {
-    let line = move |n: usize| {
-        let cell = move |column: usize| {
-            let measure = &MEASURES[n];
-            let ranked = Memo::new(move || {
-                known().with_some(|known| {
-                    let spread = known.summary.metrics.iter().find(|spread| spread.metric == measure.name);
-                    spread.map(|spread| spread.quantiles()[column])
-                })
-            });
-            let name = move || ranked.get().map(|ranked| says::cell(measure, says::HEADS[column + 1], ranked));
-            let press = move || {
-                if let Some(ranked) = ranked.get_untracked() {
-                    open(page, ranked.seed);
-                }
-            };
-            let button = html("button")
-                .flag("hidden", move || ranked.get().is_none())
-                .bind("aria-label", name)
-                .bind("title", name)
-                .click(press)
-                .say(move || ranked.get().map(|ranked| says::value(measure, ranked.value)).unwrap_or_default());
-            html("td").child(button)
-        };
-        let head = html("th").attr("scope", "row").text(MEASURES[n].title);
-        html("tr").child(head).children((0..4).map(cell))
+    let row = |n: usize| {
+        let measure = &MEASURES[n];
+        view! {
+            <tr>
+                <th scope="row">{t(measure.title)}</th>
+                {(0..4).map(|column| view! { <QuantileCell measure column /> }).collect_view()}
+            </tr>
+        }
     };
-    table(says::DISTRIBUTION, &says::HEADS, || MEASURES.len() as u64, line)
+    view! {
+        <div>
+            <div class="wide">
+                <GridTable name=says::DISTRIBUTION heads=says::HEADS rows=|| MEASURES.len() children=row />
+            </div>
+            <SeedHistogram />
+            <div class="row">
+                <button class="small" on:click=save>
+                    {t(says::SAVE_CSV)}
+                </button>
+            </div>
+        </div>
+    }
 }
 
-/// Returns the histogram. Each bar is a button that opens its runs one after another.
-fn histogram(page: Page) -> El {
-    let chosen = RwSignal::new(0);
+/// A value of the table. It is a button that opens its run.
+#[component]
+fn QuantileCell(measure: &'static Measure, column: usize) -> impl IntoView {
+    let page = use_page();
+    let ranked = Memo::new(move |_| {
+        known(page).with_some(|known| {
+            let spread = known.summary.metrics.iter().find(|spread| spread.metric == measure.name);
+            spread.map(|spread| spread.quantiles()[column])
+        })
+    });
+    let name = move || ranked.get().map(|ranked| t(says::cell(measure, says::HEADS[column + 1], ranked)));
+    let press = move |_| {
+        if let Some(ranked) = ranked.get_untracked() {
+            open(page, ranked.seed);
+        }
+    };
+    view! {
+        <td>
+            <button hidden=move || ranked.get().is_none() aria-label=name title=name on:click=press>
+                {move || t(ranked.with_some(|ranked| says::value(measure, ranked.value)))}
+            </button>
+        </td>
+    }
+}
+
+/// The histogram of a chosen metric. Each bar is a button that opens its runs one after another.
+#[component]
+fn SeedHistogram() -> impl IntoView {
+    let page = use_page();
+    let chosen = RwSignal::new(0_usize);
     let measure = move || -> &'static Measure { &MEASURES[chosen.get()] };
-    let all = Memo::new(move || known().with_some(|known| bars(measure(), &known.samples)));
-    let seed = Memo::new(move || page.watch(|playback| playback.scenario().seed));
+    let all = Memo::new(move |_| known(page).with_some(|known| bars(measure(), &known.samples)));
+    let seed = Memo::new(move |_| page.watch(|playback| playback.scenario().seed));
     let runs = move |place| all.with(|bars| bars.get(place).map_or(0, |bar: &Bar| bar.seeds.len()));
     let name = move |place| {
         all.with(|bars| bars.get(place).map(|bar| says::bar(measure(), bar, seed.get()))).unwrap_or_default()
@@ -193,25 +232,44 @@ fn histogram(page: Page) -> El {
             open(page, seed);
         }
     };
-    let [bars, axis] = widgets::histogram(BARS, runs, name, from, press);
-    let options = MEASURES.iter().enumerate().map(|(n, measure)| option(n, measure.title, false));
-    let select = html("select").on_number("change", move |n| chosen.set(n as usize)).children(options);
-    let bars = bars.follow("aria-label", move || says::histogram(measure()));
-    html("div").child(labelled(says::METRIC, select)).child(bars).child(axis)
+    let choice =
+        |(n, measure): (usize, &Measure)| view! { <Choice value=n.to_string() name=measure.title is_chosen=false /> };
+    view! {
+        <div>
+            <Labelled name=says::METRIC>
+                <select on:change=on_number(move |n| {
+                    chosen.set(n as usize)
+                })>{MEASURES.iter().enumerate().map(choice).collect_view()}</select>
+            </Labelled>
+            <Histogram bars=BARS label=move || says::histogram(measure()) runs name from open=press />
+        </div>
+    }
 }
 
-/// Returns the violations, and the steps that some runs could not do.
-fn remarks(page: Page) -> El {
-    let (sentences, is_safe) = known().with_untracked(|known| {
+/// The violations, and the steps that some runs could not do.
+#[component]
+fn SeedRemarks() -> impl IntoView {
+    let page = use_page();
+    let (sentences, is_safe) = known(page).with_untracked(|known| {
         let Some(Comparison { summary, .. }) = known else { return (Vec::new(), true) };
         let violations = summary.violations.iter().map(|found| (found.sentence(summary.runs), found.seed));
         let problems = summary.problems.iter().map(|found| (found.sentence(summary.runs), found.seed));
         (violations.chain(problems).collect::<Vec<(Text, u64)>>(), summary.violations.is_empty())
     });
     let line = |(sentence, seed): (Text, u64)| {
-        let button = text_button(says::open(seed), move || open(page, seed)).class("small");
-        html("li").child(html("p").text(sentence)).child(button)
+        view! {
+            <li>
+                <p>{t(sentence)}</p>
+                <button class="small" on:click=move |_| open(page, seed)>
+                    {t(says::open(seed))}
+                </button>
+            </li>
+        }
     };
-    let safe = is_safe.then(|| html("p").text(says::SAFE));
-    html("div").maybe(safe).child(html("ul").children(sentences.into_iter().map(line)))
+    view! {
+        <div>
+            {is_safe.then(|| view! { <p>{t(says::SAFE)}</p> })}
+            <ul>{sentences.into_iter().map(line).collect_view()}</ul>
+        </div>
+    }
 }

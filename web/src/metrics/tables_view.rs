@@ -1,15 +1,16 @@
 //! The metrics of one run as tables, and as files.
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
 use raft_sim_explain::export::to_json;
 
 use super::text as says;
 use super::view::sum;
-use crate::dom::element::{El, html};
-use crate::dom::signal::Memo;
-use crate::dom::widgets::{save_file, table, text_button};
+use crate::dom::charts::GridTable;
+use crate::dom::take_away::save_file;
 use crate::text::common::{length, short_number};
+use crate::text::language::t;
 
 /// A column of the table over time: its name, and the value of an interval.
 type Gauge = (&'static str, fn(&ColumnReport) -> String);
@@ -29,28 +30,39 @@ const GAUGES: [Gauge; 8] = [
     ("Pending client operations", |part| part.wishes.to_string()),
 ];
 
-/// Returns the buttons that save all metrics.
-pub fn save_buttons(report: Memo<Report>) -> [El; 2] {
-    let button = |label: &'static str, name: &'static str, text: fn(&Report) -> String| {
-        let save = move || save_file(name, &report.with_untracked(text));
-        text_button(label, save).class("small")
+/// The buttons that save all metrics.
+#[component]
+pub fn SaveButtons(report: Memo<Report>) -> impl IntoView {
+    let button = |words: &'static str, file: &'static str, text: fn(&Report) -> String| {
+        let save = move |_| save_file(file, &report.with_untracked(text));
+        view! {
+            <button class="small" on:click=save>
+                {t(words)}
+            </button>
+        }
     };
-    [button(says::SAVE_JSON, "metrics.json", to_json), button(says::SAVE_CSV, "metrics.csv", Report::csv)]
+    (button(says::SAVE_JSON, "metrics.json", to_json), button(says::SAVE_CSV, "metrics.csv", Report::csv))
 }
 
-/// Returns tables with the numbers of the charts.
-pub fn tables(report: Memo<Report>) -> El {
-    let wide = |name: &'static str, table: El| {
-        // The keyboard scrolls what has the focus.
-        html("div").class("wide").attr("role", "group").attr("aria-label", name).attr("tabindex", "0").child(table)
-    };
-    html("div")
-        .class("tables")
-        .child(wide(says::DISTRIBUTIONS, distributions(report)))
-        .child(wide(says::SERIES, series(report)))
+/// The tables with the numbers of the charts.
+#[component]
+pub fn MetricsTables(report: Memo<Report>) -> impl IntoView {
+    // The keyboard scrolls what has the focus.
+    view! {
+        <div class="tables">
+            <div class="wide" role="group" aria-label=t(says::DISTRIBUTIONS) tabindex="0">
+                <DistributionTable report />
+            </div>
+            <div class="wide" role="group" aria-label=t(says::SERIES) tabindex="0">
+                <SeriesTable report />
+            </div>
+        </div>
+    }
 }
 
-fn distributions(report: Memo<Report>) -> El {
+/// The table of the measured durations.
+#[component]
+fn DistributionTable(report: Memo<Report>) -> impl IntoView {
     const ROWS: [Distribution; 5] = [
         ("Commit latency", |report| &report.commits),
         ("Election time", |report| &report.elections),
@@ -71,24 +83,37 @@ fn distributions(report: Memo<Report>) -> El {
         let count = move || report.with(|report| short_number(shape(report).count));
         let cell = |value: fn(&Shape) -> u64| {
             let shown = move |shape: &Shape| if shape.count == 0 { "–".into() } else { length(Time(value(shape))) };
-            html("td").say(move || report.with(|report| shown(shape(report))))
+            view! { <td>{move || t(report.with(|report| shown(shape(report))))}</td> }
         };
-        let head = html("th").attr("scope", "row").text(name);
-        html("tr").child(head).child(html("td").say(count)).children(VALUES.map(cell))
+        view! {
+            <tr>
+                <th scope="row">{t(name)}</th>
+                <td>{move || t(count())}</td>
+                {VALUES.map(cell).collect_view()}
+            </tr>
+        }
     };
     let heads = ["", "Count", "Minimum", "Mean", "p50", "p90", "p99", "Maximum"];
-    table(says::DISTRIBUTIONS, &heads, || ROWS.len() as u64, row)
+    view! { <GridTable name=says::DISTRIBUTIONS heads rows=|| ROWS.len() children=row /> }
 }
 
-fn series(report: Memo<Report>) -> El {
+/// The table with a row for each interval of the run.
+#[component]
+fn SeriesTable(report: Memo<Report>) -> impl IntoView {
     let row = move |n: usize| {
         let at =
             move || report.with(|report| report.series.get(n).map(|part| length(Time(part.at)))).unwrap_or_default();
         let cell = |(_, value): Gauge| {
-            html("td").say(move || report.with(|report| report.series.get(n).map(value)).unwrap_or_default())
+            view! { <td>{move || t(report.with(|report| report.series.get(n).map(value)).unwrap_or_default())}</td> }
         };
-        html("tr").child(html("th").attr("scope", "row").say(at)).children(GAUGES.map(cell))
+        view! {
+            <tr>
+                <th scope="row">{move || t(at())}</th>
+                {GAUGES.map(cell).collect_view()}
+            </tr>
+        }
     };
     let heads: Vec<&str> = std::iter::once("Start").chain(GAUGES.map(|(name, _)| name)).collect();
-    table(says::SERIES, &heads, move || report.with(|report| report.series.len() as u64), row)
+    let rows = move || report.with(|report| report.series.len());
+    view! { <GridTable name=says::SERIES heads rows children=row /> }
 }

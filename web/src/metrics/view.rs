@@ -1,63 +1,85 @@
 //! The metrics of the run up to the visible moment: the numbers of `raftlab run --metrics` as small charts. Each
 //! chart has a description in words. `docs/raftlab.md` defines the numbers.
 
+use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
+use raft_sim_engine::metrics::{ColumnReport, MessageReport, Report, ServerReport, Shape};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::chart::{BINS, STEP, TALL};
-use super::tables_view::{save_buttons, tables};
-use super::{chart, seeds_view, text as says};
-use crate::dom::element::{El, html, svg};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{row, spark, table, text_button};
-use crate::state::app_state::Page;
+use super::seeds_view::SeedsSection;
+use super::tables_view::{MetricsTables, SaveButtons};
+use super::{chart, text as says};
+use crate::dom::charts::{GridTable, Spark};
+use crate::dom::flow::When;
+use crate::state::app_state::use_page;
 use crate::state::side_panel::{Panel, PanelId, from_the_top};
 use crate::text::common;
+use crate::text::language::t;
 
 /// The function that returns a value for each part of the run.
 type Gauge = fn(&ColumnReport) -> u64;
 
-/// The function that returns the values of all parts.
-type Values = Box<dyn Fn(&Report) -> Vec<u64>>;
-
 /// The panel, as `app/side_panel.rs` lists it.
-pub const PANEL: Panel = Panel { id: PanelId("metrics"), title: "Metrics", view: measures, open: |_| (), needs: None };
+pub const PANEL: Panel = Panel {
+    id: PanelId("metrics"),
+    title: "Metrics",
+    view: || view! { <MetricsPanel /> }.into_any(),
+    open: |_| (),
+    needs: None,
+};
 
-fn measures(page: Page) -> El {
-    let report = Memo::new(move || page.watch(|playback| Report::of(playback.world())));
+/// The metrics of this run, and of many seeds.
+#[component]
+fn MetricsPanel() -> impl IntoView {
+    let page = use_page();
+    let report = Memo::new(move |_| page.watch(|playback| Report::of(playback.world())));
     from_the_top();
     let until = move || report.with(|report| text!("Until {time} of simulated time.", time = time(report.to)));
     let as_tables = RwSignal::new(false);
-    let switch = text_button(says::AS_TABLE, move || as_tables.update(|on| *on = !*on))
-        .class("small")
-        .truth("aria-pressed", move || as_tables.get());
-    html("div")
-        .class("measures")
-        .child(html("p").class("until").say(until))
-        .child(row().child(switch).children(save_buttons(report)))
-        .when(move || !as_tables.get(), move || charts(report))
-        .when(move || as_tables.get(), move || tables(report))
-        .child(followers(report))
-        .child(messages(report))
-        .child(seeds_view::seeds(page))
+    view! {
+        <div class="measures">
+            <p class="until">{move || t(until())}</p>
+            <div class="row">
+                <button
+                    class="small"
+                    aria-pressed=move || as_tables.get().to_string()
+                    on:click=move |_| as_tables.update(|on| *on = !*on)
+                >
+                    {t(says::AS_TABLE)}
+                </button>
+                <SaveButtons report />
+            </div>
+            <When holds=move || as_tables.get() fallback=move || view! { <MetricsCharts report /> }>
+                <MetricsTables report />
+            </When>
+            <ServerTable report />
+            <MessageTable report />
+            <SeedsSection />
+        </div>
+    }
 }
 
-fn charts(report: Memo<Report>) -> El {
-    html("div")
-        .class("charts")
-        .child(latency(report, "Commit latency", "writes", |report| &report.commits))
-        .child(latency(report, "Election time", "elections", |report| &report.elections))
-        .child(leaderless(report))
-        .child(gauge(report, "Commits per second", |part| part.committed.into(), Reading::Rate))
-        .child(gauge(report, "Messages per second", |part| part.messages.into(), Reading::Rate))
-        .child(gauge(report, "Bytes per second", |part| part.traffic, Reading::Bytes))
-        .child(gauge(report, "Messages in transit", |part| part.in_flight.into(), Reading::Now))
-        .child(gauge(report, "Longest queue on a link", |part| part.queue, Reading::Time))
-        .child(gauge(report, "Pending disk writes", |part| sum(&part.writes), Reading::Now))
-        .child(gauge(report, "Messages waiting at paused servers", |part| sum(&part.inbox), Reading::Now))
-        .child(gauge(report, "Pending client operations", |part| part.wishes.into(), Reading::Now))
+/// All charts of a run.
+#[component]
+fn MetricsCharts(report: Memo<Report>) -> impl IntoView {
+    let gauge = |name, of: Gauge, reading| view! { <GaugeChart report name of reading /> };
+    view! {
+        <div class="charts">
+            <LatencyChart report name="Commit latency" what="writes" shape=|report| &report.commits />
+            <LatencyChart report name="Election time" what="elections" shape=|report| &report.elections />
+            <LeaderlessChart report />
+            {gauge("Commits per second", |part| part.committed.into(), Reading::Rate)}
+            {gauge("Messages per second", |part| part.messages.into(), Reading::Rate)}
+            {gauge("Bytes per second", |part| part.traffic, Reading::Bytes)}
+            {gauge("Messages in transit", |part| part.in_flight.into(), Reading::Now)}
+            {gauge("Longest queue on a link", |part| part.queue, Reading::Time)}
+            {gauge("Pending disk writes", |part| sum(&part.writes), Reading::Now)}
+            {gauge("Messages waiting at paused servers", |part| sum(&part.inbox), Reading::Now)}
+            {gauge("Pending client operations", |part| part.wishes.into(), Reading::Now)}
+        </div>
+    }
 }
 
 pub(super) fn sum(of: &[u32]) -> u64 {
@@ -68,30 +90,52 @@ fn time(micros: u64) -> String {
     common::length(Time(micros))
 }
 
-/// Returns a chart with its name, its description, and the ends of its axis.
-fn figure(
+fn view_box(width: u64) -> String {
+    format!("0 0 {width} {TALL}")
+}
+
+/// A chart with its name, its description, and the ends of its axis. Its children are its paths.
+#[component]
+fn ChartFigure(
     name: &'static str,
-    says: impl Fn() -> Text + 'static,
-    picture: El,
-    ends: [Box<dyn Fn() -> String>; 2],
-) -> El {
-    let says = Memo::new(says);
-    let label = move || says.with(|says| text!("{name}: {says}", name, says = says.clone()));
-    let end = |text: Box<dyn Fn() -> String>| html("span").say(text);
-    html("figure")
-        .class("chart")
-        .child(html("figcaption").child(html("b").text(name)).child(html("span").say(move || says.get())))
-        .child(picture.attr("role", "img").follow("aria-label", label).attr("preserveAspectRatio", "none"))
-        .child(html("div").class("ends").attr("aria-hidden", "true").children(ends.map(end)))
+    says: Memo<Text>,
+    /// Returns the width of the drawing.
+    width: impl Fn() -> u64 + Send + 'static,
+    /// Returns the ends of the axis, in microseconds.
+    ends: impl Fn() -> (u64, u64) + Copy + Send + 'static,
+    children: Children,
+) -> impl IntoView {
+    let label = move || t(text!("{name}: {says}", name, says = says.get()));
+    let start = move || match ends() {
+        (0, _) => "0".into(),
+        (from, _) => time(from),
+    };
+    view! {
+        <figure class="chart">
+            <figcaption>
+                <b>{t(name)}</b>
+                <span>{move || t(says.get())}</span>
+            </figcaption>
+            <svg viewBox=move || view_box(width()) role="img" aria-label=label preserveAspectRatio="none">
+                {children()}
+            </svg>
+            <div class="ends" aria-hidden="true">
+                <span>{move || t(start())}</span>
+                <span>{move || t(time(ends().1))}</span>
+            </div>
+        </figure>
+    }
 }
 
-fn drawing(width: impl Fn() -> u64 + 'static) -> El {
-    svg("svg").follow("viewBox", move || format!("0 0 {} {TALL}", width()))
-}
-
-/// Returns a histogram with lines at the median and the 99th percentile.
-fn latency(report: Memo<Report>, name: &'static str, what: &'static str, shape: fn(&Report) -> &Shape) -> El {
-    let says = move || {
+/// A histogram with lines at the median and the 99th percentile.
+#[component]
+fn LatencyChart(
+    report: Memo<Report>,
+    name: &'static str,
+    what: &'static str,
+    shape: fn(&Report) -> &Shape,
+) -> impl IntoView {
+    let says = Memo::new(move |_| {
         report.with(|report| {
             let shape = shape(report);
             if shape.count == 0 {
@@ -101,7 +145,7 @@ fn latency(report: Memo<Report>, name: &'static str, what: &'static str, shape: 
             let n = common::short_number(shape.count);
             text!("p50 {p50}, p99 {p99}, maximum {most}, {what}: {n}", p50, p99, most, what, n)
         })
-    };
+    });
     let bars = move || report.with(|report| chart::columns(&chart::bins(shape(report))));
     let line = move |of: fn(&Shape) -> u64| {
         report.with(|report| {
@@ -109,18 +153,21 @@ fn latency(report: Memo<Report>, name: &'static str, what: &'static str, shape: 
             if shape.count == 0 { String::new() } else { chart::line(of(shape), chart::reach(shape)) }
         })
     };
-    let picture = drawing(|| BINS as u64 * STEP)
-        .child(svg("path").class("bars commits").follow("d", bars))
-        .child(svg("path").class("half").follow("d", move || line(|shape| shape.p50)))
-        .child(svg("path").class("most").follow("d", move || line(|shape| shape.p99)));
-    let reach = move || report.with(|report| time(chart::reach(shape(report))));
-    figure(name, says, picture, [Box::new(|| "0".into()), Box::new(reach)])
+    let ends = move || (0, report.with(|report| chart::reach(shape(report))));
+    view! {
+        <ChartFigure name says width=|| BINS as u64 * STEP ends>
+            <path class="bars commits" d=bars />
+            <path class="half" d=move || line(|shape| shape.p50) />
+            <path class="most" d=move || line(|shape| shape.p99) />
+        </ChartFigure>
+    }
 }
 
-/// Returns the chart of the times without a leader.
-fn leaderless(report: Memo<Report>) -> El {
+/// The chart of the times without a leader.
+#[component]
+fn LeaderlessChart(report: Memo<Report>) -> impl IntoView {
     const WIDE: u64 = 400;
-    let says = move || {
+    let says = Memo::new(move |_| {
         report.with(|report| {
             let (all, spans) = (report.to.saturating_sub(report.from).max(1), report.leaderless_spans.len());
             let share = report.leaderless * 100 / all;
@@ -134,12 +181,14 @@ fn leaderless(report: Memo<Report>) -> El {
                 ),
             }
         })
-    };
+    });
     let gaps = move || report.with(|report| chart::spans(&report.leaderless_spans, report.from, report.to, WIDE));
-    let picture = drawing(|| WIDE)
-        .child(svg("path").class("ground").attr("d", chart::spans(&[(0, 1)], 0, 1, WIDE)))
-        .child(svg("path").class("gaps").follow("d", gaps));
-    figure("Time without a leader", says, picture, axis(report))
+    view! {
+        <ChartFigure name="Time without a leader" says width=|| WIDE ends=move || report.with(axis)>
+            <path class="ground" d=chart::spans(&[(0, 1)], 0, 1, WIDE) />
+            <path class="gaps" d=gaps />
+        </ChartFigure>
+    }
 }
 
 /// The unit of a chart over time, for its description.
@@ -183,66 +232,79 @@ impl Reading {
     }
 }
 
-/// Returns a chart over time.
-fn gauge(report: Memo<Report>, name: &'static str, of: Gauge, reading: Reading) -> El {
+/// A chart over time.
+#[component]
+fn GaugeChart(report: Memo<Report>, name: &'static str, of: Gauge, reading: Reading) -> impl IntoView {
     let values = move |report: &Report| report.series.iter().map(of).collect::<Vec<u64>>();
-    let says = move || report.with(|report| reading.says(&values(report), report));
-    figure(name, says, over_time(report, Box::new(values)), axis(report))
+    let says = Memo::new(move |_| report.with(|report| reading.says(&values(report), report)));
+    view! {
+        <ChartFigure name says width=move || report.with(width_over_time) ends=move || report.with(axis)>
+            <path class="bars" d=move || chart::columns(&report.with(values)) />
+        </ChartFigure>
+    }
 }
 
-fn over_time(report: Memo<Report>, values: Values) -> El {
-    let bars = move || report.with(|report| chart::columns(&values(report)));
-    let wide = move || report.with(|report| chart::wide(report.series.len()));
-    drawing(wide).child(svg("path").class("bars").follow("d", bars))
+fn width_over_time(report: &Report) -> u64 {
+    chart::wide(report.series.len())
 }
 
 /// Returns the ends of a chart over time: the start of the run and the current time.
-fn axis(report: Memo<Report>) -> [Box<dyn Fn() -> String>; 2] {
-    let end = move || report.with(|report| time(report.to));
-    [
-        Box::new(move || report.with(|report| if report.from == 0 { "0".into() } else { time(report.from) })),
-        Box::new(end),
-    ]
+fn axis(report: &Report) -> (u64, u64) {
+    (report.from, report.to)
 }
 
-fn followers(report: Memo<Report>) -> El {
+/// The table of the messages that each server has received.
+#[component]
+fn ServerTable(report: Memo<Report>) -> impl IntoView {
     let row = move |n: usize| {
-        let server = move |read: fn(&raft_sim_engine::metrics::ServerReport) -> Text| {
-            move || report.with(|report| report.servers.get(n).map(read).unwrap_or_default())
+        let server = move |read: fn(&ServerReport) -> Text| {
+            move || t(report.with(|report| report.servers.get(n).map(read).unwrap_or_default()))
         };
-        let cell = move |read| html("td").say(server(read));
-        let entries = move |report: &Report| {
-            report.series.iter().map(|part| part.entries.get(n).copied().unwrap_or_default().into()).collect()
-        };
-        let lag = move |report: &Report| {
-            report.series.iter().map(|part| part.lag.get(n).copied().unwrap_or_default().into()).collect()
-        };
-        let spark = move |values: Values| {
-            over_time(report, values).class("spark").attr("preserveAspectRatio", "none").attr("aria-hidden", "true")
-        };
-        html("tr")
-            .child(html("th").attr("scope", "row").say(server(|server| Text::verbatim(&server.id))))
-            .child(
-                cell(|server| Text::verbatim(common::short_number(server.entries_per_second)))
-                    .child(spark(Box::new(entries))),
-            )
-            .child(cell(|server| Text::verbatim(common::bytes(server.bytes_per_second))))
-            .child(
-                cell(|server| text!("{n}, maximum {most}", n = server.lag, most = server.most_lag))
-                    .child(spark(Box::new(lag))),
-            )
-            .child(cell(|server| Text::verbatim(server.missed_heartbeats)))
+        view! {
+            <tr>
+                <th scope="row">{server(|server| Text::verbatim(&server.id))}</th>
+                <td>
+                    {server(|server| Text::verbatim(common::short_number(server.entries_per_second)))}
+                    <ServerSpark report n of=|part| &part.entries />
+                </td>
+                <td>{server(|server| Text::verbatim(common::bytes(server.bytes_per_second)))}</td>
+                <td>
+                    {server(|server| text!("{n}, maximum {most}", n = server.lag, most = server.most_lag))}
+                    <ServerSpark report n of=|part| &part.lag />
+                </td>
+                <td>{server(|server| Text::verbatim(server.missed_heartbeats))}</td>
+            </tr>
+        }
     };
     let heads = ["", "Entries/s", "Bytes/s", "Lag", "Missed heartbeats"];
-    table("Messages received by each server", &heads, move || report.with(|report| report.servers.len() as u64), row)
+    let rows = move || report.with(|report| report.servers.len());
+    view! { <GridTable name="Messages received by each server" heads rows children=row /> }
 }
 
-fn messages(report: Memo<Report>) -> El {
+/// A small chart over time for the server at the place `n`.
+#[component]
+fn ServerSpark(report: Memo<Report>, n: usize, of: fn(&ColumnReport) -> &[u32]) -> impl IntoView {
+    let value = move |part: &ColumnReport| u64::from(of(part).get(n).copied().unwrap_or_default());
+    let bars = move || report.with(|report| chart::columns(&report.series.iter().map(value).collect::<Vec<_>>()));
+    view! {
+        <svg
+            class="spark"
+            viewBox=move || view_box(report.with(width_over_time))
+            preserveAspectRatio="none"
+            aria-hidden="true"
+        >
+            <path class="bars" d=bars />
+        </svg>
+    }
+}
+
+/// The table of the messages of each kind.
+#[component]
+fn MessageTable(report: Memo<Report>) -> impl IntoView {
     let row = move |n: usize| {
-        let kind = move |read: fn(&raft_sim_engine::metrics::MessageReport) -> String| {
-            move || report.with(|report| report.messages.get(n).map(read).unwrap_or_default())
+        let kind = move |read: fn(&MessageReport) -> String| {
+            move || t(report.with(|report| report.messages.get(n).map(read).unwrap_or_default()))
         };
-        let cell = move |read| html("td").say(kind(read));
         let share = move || {
             report.with(|report| {
                 let most = report.messages.iter().map(|kind| kind.bytes).max().unwrap_or_default().max(1);
@@ -250,12 +312,16 @@ fn messages(report: Memo<Report>) -> El {
                 format!("M0 0h{}v8H0z", bytes * 100 / most)
             })
         };
-        html("tr")
-            .child(html("th").attr("scope", "row").say(kind(|kind| kind.kind.clone())))
-            .child(cell(|kind| common::short_number(kind.sent)))
-            .child(cell(|kind| common::bytes(kind.bytes)).child(spark(share)))
-            .child(cell(|kind| kind.lost.to_string()))
+        view! {
+            <tr>
+                <th scope="row">{kind(|kind| kind.kind.clone())}</th>
+                <td>{kind(|kind| common::short_number(kind.sent))}</td>
+                <td>{kind(|kind| common::bytes(kind.bytes))} <Spark d=share /></td>
+                <td>{kind(|kind| kind.lost.to_string())}</td>
+            </tr>
+        }
     };
     let heads = ["", "Sent", "Bytes", "Loss"];
-    table("Messages by kind", &heads, move || report.with(|report| report.messages.len() as u64), row)
+    let rows = move || report.with(|report| report.messages.len());
+    view! { <GridTable name="Messages by kind" heads rows children=row /> }
 }

@@ -1,24 +1,27 @@
 //! The dialog "Could these logs exist?". The logs stay while the reader looks at a run.
 
-use leptos::prelude::event_target_checked;
-use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Event, KeyboardEvent};
+use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
 use raft_core::{Index, ServerId, Term};
 use raft_sim_classroom::possible_logs::{Cell, Contradiction, Fate, Logs, MOST_ENTRIES, MOST_SERVERS, Origin, Outlook};
 use raft_sim_engine::share_link::View;
 
 use super::{Grid, text as says};
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{DialogContent, changing_field, text_button};
+use crate::dom::events::on_number;
+use crate::dom::fields::Labelled;
+use crate::dom::flow::{Anew, Repeat};
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::take_away::CopyField;
 use crate::scene::tint;
-use crate::state::app_state::{Dialog, Page};
+use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::modal::Modal;
 use crate::state::tasks::Task;
+use crate::text::language::t;
 
-thread_local! {
-    static GRID: RwSignal<Grid> = RwSignal::lasting(Grid::default());
-}
+/// The grid, which outlives the dialog.
+#[derive(Default)]
+struct KeptGrid(RwSignal<Grid>);
 
 /// The answer for the logs in the grid.
 #[derive(Clone, PartialEq)]
@@ -31,17 +34,19 @@ enum Answer {
 pub fn open_link(page: Page, link: &str) -> bool {
     let logs = Logs::from_link(link);
     if let Some(logs) = &logs {
-        GRID.with(|grid| grid.set(Grid::of(logs)));
+        page.state::<KeptGrid>().0.set(Grid::of(logs));
         page.dialog.set(Some(Dialog::PossibleLogs));
     }
     logs.is_some()
 }
 
-/// Returns the dialog. `exam` is the button for exam questions.
-pub fn dialog(page: Page, exam: El) -> DialogContent {
+/// The dialog with the grid and its answer. Its child is the button for exam questions.
+#[component]
+pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
+    let page = use_page();
     page.pause();
-    let grid = GRID.with(|grid| *grid);
-    let answer = Memo::new(move || {
+    let &KeptGrid(grid) = page.state();
+    let answer = Memo::new(move |_| {
         let logs = grid.with(Grid::logs);
         match logs.run() {
             Ok(run) => Answer::Possible(run, logs.outlook()),
@@ -60,33 +65,38 @@ pub fn dialog(page: Page, exam: El) -> DialogContent {
             Answer::Impossible(reason) => reason.text.clone(),
         })
     };
-    let status = html("div")
-        .class("logs-answer")
-        .attr("role", "status")
-        .child(html("b").say(verdict))
-        .text(" ")
-        .child(html("span").say(reason));
+    let future = move || match answer.get() {
+        Answer::Possible(run, outlook) => Some(view! { <LogsFuture grid scenario=run.scenario outlook /> }),
+        Answer::Impossible(_) => None,
+    };
     let link = move || [browser::here(), grid.with(|grid| grid.logs().link())].concat();
-    let given = html("div")
-        .child(html("p").text(says::ABOUT))
-        .child(cells(grid, answer))
-        .child(settings(grid))
-        .child(changing_field("logs-link", says::LINK, 0, None, link))
-        .child(html("div").class("with").child(exam));
-    let found = html("div").child(status).slot(move || {
-        answer.with(|answer| match answer {
-            Answer::Possible(run, outlook) => Some(future(page, grid, run, outlook)),
-            Answer::Impossible(_) => None,
-        })
-    });
-    let body = html("div").class("compare possible-logs").child(given).child(found);
-    DialogContent { title: says::TITLE, fields: false, body: vec![body] }
+    view! {
+        <Modal title=says::TITLE>
+            <div class="compare possible-logs">
+                <div>
+                    <p>{t(says::ABOUT)}</p>
+                    <LogGrid grid answer />
+                    <LogGridSettings grid />
+                    <CopyField id="logs-link" name=says::LINK text=link />
+                    <div class="with">{children()}</div>
+                </div>
+                <div>
+                    <div class="logs-answer" role="status">
+                        <b>{move || t(verdict())}</b>
+                        " "
+                        <span>{move || t(reason())}</span>
+                    </div>
+                    <Anew view=future />
+                </div>
+            </div>
+        </Modal>
+    }
 }
 
-/// Returns the grid. One cell is in the tab order, and the arrow keys lead to the others.
-fn cells(grid: RwSignal<Grid>, answer: Memo<Answer>) -> El {
-    let key = move |event: Event| {
-        let event: &KeyboardEvent = event.unchecked_ref();
+/// The grid. One cell is in the tab order, and the arrow keys lead to the others.
+#[component]
+fn LogGrid(grid: RwSignal<Grid>, answer: Memo<Answer>) -> impl IntoView {
+    let key = move |event: KeyboardEvent| {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
@@ -100,30 +110,53 @@ fn cells(grid: RwSignal<Grid>, answer: Memo<Answer>) -> El {
         }
     };
     let hidden = move |column: usize| grid.with(|grid| column >= grid.columns());
-    let head = (0..MOST_ENTRIES).map(|column| {
-        let cell = html("th").attr("scope", "col").flag("hidden", move || hidden(column));
-        cell.text((column + 1).to_string())
-    });
+    let head = move |column: usize| {
+        view! {
+            <th scope="col" hidden=move || hidden(column)>
+                {(column + 1).to_string()}
+            </th>
+        }
+    };
     let row = move |row: usize| {
         let server = ServerId(row as u32 + 1);
-        let cells = (0..MOST_ENTRIES).map(|column| {
-            let cell = html("td").flag("hidden", move || hidden(column));
-            cell.child(button(grid, answer, server, (row, column)))
-        });
-        html("tr").child(html("th").attr("scope", "row").verbatim(&server.to_string())).children(cells)
+        let cell = move |column: usize| {
+            view! {
+                <td hidden=move || hidden(column)>
+                    <LogCell grid answer server at=(row, column) />
+                </td>
+            }
+        };
+        view! {
+            <tr>
+                <th scope="row">{server.to_string()}</th>
+                {(0..MOST_ENTRIES).map(cell).collect_view()}
+            </tr>
+        }
     };
-    let rows = html("tbody").repeat(move || grid.with(Grid::servers), row);
-    let head = html("thead").child(html("tr").child(html("td")).children(head));
-    let table =
-        html("table").class("log-grid").attr("role", "grid").attr("aria-label", says::GRID).child(head).child(rows);
-    html("div").class("scroll").child(table.on("keydown", key))
+    view! {
+        <div class="scroll">
+            <table class="log-grid" role="grid" aria-label=t(says::GRID) on:keydown=key>
+                <thead>
+                    <tr>
+                        <td />
+                        {(0..MOST_ENTRIES).map(head).collect_view()}
+                    </tr>
+                </thead>
+                <tbody>
+                    <Repeat count=move || grid.with(Grid::servers) children=row />
+                </tbody>
+            </table>
+        </div>
+    }
 }
 
 fn id((row, column): (usize, usize)) -> String {
     format!("log-{}-{}", row + 1, column + 1)
 }
 
-fn button(grid: RwSignal<Grid>, answer: Memo<Answer>, server: ServerId, at: (usize, usize)) -> El {
+/// The button with the term of one entry.
+#[component]
+fn LogCell(grid: RwSignal<Grid>, answer: Memo<Answer>, server: ServerId, at: (usize, usize)) -> impl IntoView {
     let term = move || grid.with(|grid| grid.term(at));
     let here = Cell { server, index: Index(at.1 as u64 + 1) };
     let clashes =
@@ -136,7 +169,7 @@ fn button(grid: RwSignal<Grid>, answer: Memo<Answer>, server: ServerId, at: (usi
             if clashes() { " clash" } else { "" }
         )
     };
-    let click = move || {
+    let click = move |_| {
         let mut new = grid.get_untracked();
         new.click(at);
         let at = new.at;
@@ -148,36 +181,59 @@ fn button(grid: RwSignal<Grid>, answer: Memo<Answer>, server: ServerId, at: (usi
         new.select(at);
         grid.set_if_new(new);
     };
-    html("button")
-        .attr("id", id(at))
-        .on("focus", focus)
-        .follow("class", class)
-        .follow("tabindex", move || if grid.with(|grid| grid.at == at) { "0" } else { "-1" })
-        .follow("aria-label", move || says::cell(server, at.1 + 1, term()))
-        .truth("aria-invalid", clashes)
-        .click(click)
-        .say(move || term().map(|term| term.to_string()).unwrap_or_default())
+    view! {
+        <button
+            id=id(at)
+            class=class
+            tabindex=move || if grid.with(|grid| grid.at == at) { "0" } else { "-1" }
+            aria-label=move || t(says::cell(server, at.1 + 1, term()))
+            aria-invalid=move || clashes().to_string()
+            on:focus=focus
+            on:click=click
+        >
+            {move || term().map(|term| term.to_string()).unwrap_or_default()}
+        </button>
+    }
 }
 
-fn settings(grid: RwSignal<Grid>) -> El {
-    let count = (1..=MOST_SERVERS).map(|count| {
-        let here = move || grid.with(Grid::servers) == count;
-        html("option").attr("value", count.to_string()).flag("selected", here).text(count.to_string())
-    });
+/// The number of servers, and the switch for empty entries.
+#[component]
+fn LogGridSettings(grid: RwSignal<Grid>) -> impl IntoView {
+    let option = move |count: usize| {
+        let is_chosen = move || grid.with(Grid::servers) == count;
+        view! {
+            <option value=count.to_string() selected=is_chosen>
+                {count.to_string()}
+            </option>
+        }
+    };
     let resize = move |count| grid.update(|grid| grid.resize(count as usize));
-    let select = html("select").on_number("change", resize).children(count);
-    let no_op = html("input")
-        .attr("type", "checkbox")
-        .prop("checked", move || grid.with(|grid| grid.no_op).into())
-        .on("change", move |event| grid.update(|grid| grid.no_op = event_target_checked(&event)));
-    html("div")
-        .class("with")
-        .child(html("label").child(html("span").text(says::SERVERS)).text(" ").child(select))
-        .child(html("label").child(no_op).child(html("span").text(says::NO_OP)))
+    view! {
+        <div class="with">
+            <Labelled name=says::SERVERS>
+                " " <select on:change=on_number(resize)>{(1..=MOST_SERVERS).map(option).collect_view()}</select>
+            </Labelled>
+            <label>
+                <input
+                    type="checkbox"
+                    prop:checked=move || grid.with(|grid| grid.no_op)
+                    on:change=move |event| grid.update(|grid| grid.no_op = event_target_checked(&event))
+                />
+                <span>{t(says::NO_OP)}</span>
+            </label>
+        </div>
+    }
 }
 
-/// Returns what can happen next, and the buttons that show it.
-fn future(page: Page, grid: RwSignal<Grid>, run: &Origin, outlook: &Outlook) -> El {
+/// The things that can happen next, and the buttons that show them.
+#[component]
+fn LogsFuture(
+    grid: RwSignal<Grid>,
+    /// The text of the run to these logs.
+    scenario: String,
+    outlook: Outlook,
+) -> impl IntoView {
+    let page = use_page();
     let open = move |text: String| {
         page.leave_dialog(move || {
             // The calm start has no logs.
@@ -185,39 +241,64 @@ fn future(page: Page, grid: RwSignal<Grid>, run: &Origin, outlook: &Outlook) -> 
             page.dispatch(Task::OpenText(text, View::default()));
         })
     };
-    let scenario = run.scenario.clone();
-    let play = text_button(says::PLAY, move || open(scenario.clone())).class("primary");
-    let go_on = text_button(says::GO_ON, move || open(grid.with_untracked(|grid| grid.logs().start())));
     let candidates = outlook.candidates.iter().map(|candidate| {
-        let sign = html("span").attr("aria-hidden", "true").text(if candidate.can_win { "✓ " } else { "✕ " });
-        html("li").child(sign).text(candidate.text())
+        view! {
+            <li>
+                <span aria-hidden="true">{if candidate.can_win { "✓ " } else { "✕ " }}</span>
+                {t(candidate.text())}
+            </li>
+        }
     });
-    html("div")
-        .class("logs-future")
-        .child(html("div").class("with").child(play).child(go_on))
-        .child(html("section").child(html("h3").text(says::ELECTION)).child(html("ul").children(candidates)))
-        .maybe((!outlook.entries.is_empty()).then(|| entries(outlook)))
+    let candidates = candidates.collect_view();
+    view! {
+        <div class="logs-future">
+            <div class="with">
+                <button class="primary" on:click=move |_| open(scenario.clone())>
+                    {t(says::PLAY)}
+                </button>
+                <button on:click=move |_| open(
+                    grid.with_untracked(|grid| grid.logs().start()),
+                )>{t(says::GO_ON)}</button>
+            </div>
+            <section>
+                <h3>{t(says::ELECTION)}</h3>
+                <ul>{candidates}</ul>
+            </section>
+            {(!outlook.entries.is_empty()).then(|| view! { <EntryFates outlook /> })}
+        </div>
+    }
 }
 
-fn entries(outlook: &Outlook) -> El {
-    let head = html("tr").children(says::COLUMNS.map(|name| html("th").attr("scope", "col").text(name)));
+/// The table that says which entries are safe.
+#[component]
+fn EntryFates(outlook: Outlook) -> impl IntoView {
+    let head = |name| view! { <th scope="col">{t(name)}</th> };
     let row = |fate: &Fate| {
         let servers: Vec<String> = fate.servers.iter().map(ServerId::to_string).collect();
-        let lost = outlook.loss(fate);
-        html("tr")
-            .child(html("td").verbatim(&fate.at.index.to_string()))
-            .child(html("td").verbatim(&fate.at.term.to_string()))
-            .child(html("td").verbatim(&servers.join(" ")))
-            .child(html("td").text(says::committed(fate.committed)))
-            .child(html("td").text(lost))
+        view! {
+            <tr>
+                <td>{fate.at.index.to_string()}</td>
+                <td>{fate.at.term.to_string()}</td>
+                <td>{servers.join(" ")}</td>
+                <td>{t(says::committed(fate.committed))}</td>
+                <td>{t(outlook.loss(fate))}</td>
+            </tr>
+        }
     };
-    let table = html("table")
-        .class("grid-table")
-        .attr("aria-label", says::ENTRIES)
-        .child(html("thead").child(head))
-        .child(html("tbody").children(outlook.entries.iter().map(row)));
-    html("section")
-        .child(html("h3").text(says::ENTRIES))
-        .child(html("div").class("scroll").child(table))
-        .child(html("p").child(html("small").text(says::COMMITTED)))
+    view! {
+        <section>
+            <h3>{t(says::ENTRIES)}</h3>
+            <div class="scroll">
+                <table class="grid-table" aria-label=t(says::ENTRIES)>
+                    <thead>
+                        <tr>{says::COLUMNS.map(head).collect_view()}</tr>
+                    </thead>
+                    <tbody>{outlook.entries.iter().map(row).collect_view()}</tbody>
+                </table>
+            </div>
+            <p>
+                <small>{t(says::COMMITTED)}</small>
+            </p>
+        </section>
+    }
 }

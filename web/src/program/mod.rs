@@ -1,7 +1,10 @@
-//! The reader's own Raft, written in the page: the results of its tests. `view` has the editor and runs the program.
+//! The reader's own Raft, written in the page: the results of its tests. `view` has the panel, and `script` runs
+//! the program.
 
 #[cfg(target_arch = "wasm32")]
 pub mod view;
+#[cfg(target_arch = "wasm32")]
+pub mod script;
 #[cfg(target_arch = "wasm32")]
 mod stored;
 pub mod text;

@@ -1,19 +1,21 @@
 //! The code in the storage of the browser. The editor follows the changes of another tab, and says so.
 
-use leptos::prelude::{on_cleanup, untrack};
+use leptos::prelude::*;
 
-use super::text as says;
-use crate::dom::element::{El, html, react};
-use crate::dom::signal::RwSignal;
-use crate::dom::versions::Versions;
-use crate::dom::widgets::{close_button, text_button};
+use super::{script, text as says};
+use crate::dom::flow::When;
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::versions::{VersionCards, Versions};
+use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js, storage};
+use crate::state::app_state::{Page, use_page};
+use crate::text::language::t;
 
 /// The id of the editor.
 const FIELD: &str = "program-code";
 
-#[derive(Clone, Copy)]
-struct Stored {
+/// The stored code, and what the editor shows of it.
+struct StoredCode {
     versions: Versions,
     /// The code that the editor has reported last.
     shown: RwSignal<Option<String>>,
@@ -23,22 +25,20 @@ struct Stored {
     earlier: RwSignal<Option<String>>,
 }
 
-thread_local! {
-    static STORED: Stored = Stored {
-        versions: Versions::new("program"),
-        shown: RwSignal::lasting(None),
-        waits: RwSignal::lasting(true),
-        earlier: RwSignal::lasting(None),
-    };
-}
-
-fn stored() -> Stored {
-    STORED.with(|stored| *stored)
+impl Default for StoredCode {
+    fn default() -> Self {
+        StoredCode {
+            versions: Versions::new("program"),
+            shown: RwSignal::new(None),
+            waits: RwSignal::new(true),
+            earlier: RwSignal::new(None),
+        }
+    }
 }
 
 /// Returns the code with which the editor starts; `None` for the template.
-pub fn first() -> Option<String> {
-    let Stored { versions, shown, .. } = stored();
+pub fn first(page: Page) -> Option<String> {
+    let &StoredCode { versions, shown, .. } = page.state();
     // The editor keeps its code while the panel is closed.
     shown.get_untracked().or_else(|| {
         let code = versions.latest()?;
@@ -48,8 +48,8 @@ pub fn first() -> Option<String> {
 }
 
 /// Takes the code that the editor reports: once when it opens, and after each change.
-pub fn report(code: &str, is_change: bool) {
-    let Stored { versions, shown, waits, earlier } = stored();
+pub fn report(page: Page, code: &str, is_change: bool) {
+    let &StoredCode { versions, shown, waits, earlier } = page.state();
     if is_change {
         versions.write(code);
         if !waits.get_untracked() {
@@ -60,38 +60,46 @@ pub fn report(code: &str, is_change: bool) {
     waits.set_if_new(false);
 }
 
-/// Returns the cards about the code of other tabs, and follows these tabs. `replace` gives the editor another code.
-pub fn cards(replace: fn(Option<String>)) -> El {
-    let Stored { versions, shown, waits, earlier } = stored();
-    let show = move |code: &str| replace(Some(code.to_owned()));
-    let cards = versions.cards(says::STORED, FIELD, move || shown.get().unwrap_or_default(), show);
+/// The cards about the code of other tabs. While they exist, the editor follows these tabs.
+#[component]
+pub fn StoredCodeCards() -> impl IntoView {
+    let page = use_page();
+    let &StoredCode { versions, shown, waits, earlier } = page.state();
+    let show = move |code: &str| script::replace(page, Some(code.to_owned()));
     on_cleanup(move || waits.set(true));
     // A hidden tab follows later: each change would end its tests, and play its run again.
     let is_hidden = || js::get(&browser::document(), "hidden").is_truthy();
     let hidden = RwSignal::new(is_hidden());
     storage::watch(move || hidden.set_if_new(is_hidden()));
-    react(Box::new(move || {
+    react(move || {
         if let (Some(code), false, false) = (versions.successor(), waits.get(), hidden.get()) {
             earlier.set_if_new(earlier.get_untracked().or(shown.get_untracked()));
             versions.edit(&code);
             waits.set(true);
             untrack(|| show(&code));
         }
-    }));
+    });
     let close = move || {
         earlier.set(None);
         browser::focus(FIELD);
     };
-    let back = move || {
+    let back = move |_| {
         if let Some(code) = earlier.get_untracked() {
             versions.add(&code);
             show(&code);
         }
         close();
     };
-    let followed = move || {
-        let card = html("div").class("editor-card").attr("role", "status").child(html("p").text(says::FOLLOWS));
-        card.child(text_button(says::EARLIER, back)).child(close_button("Dismiss", close))
-    };
-    cards.when(move || earlier.with(Option::is_some), followed)
+    view! {
+        <div class="versions">
+            <VersionCards versions about=says::STORED field=FIELD shown=move || shown.get().unwrap_or_default() show />
+            <When holds=move || earlier.with(Option::is_some)>
+                <div class="editor-card" role="status">
+                    <p>{t(says::FOLLOWS)}</p>
+                    <button on:click=back>{t(says::EARLIER)}</button>
+                    <CloseButton name="Dismiss" close />
+                </div>
+            </When>
+        </div>
+    }
 }

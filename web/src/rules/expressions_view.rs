@@ -1,7 +1,6 @@
 //! The list of rules as expressions. Enter starts the run again with the new rule, from the same seed.
 
-use leptos::prelude::{event_target_value, untrack};
-use leptos::wasm_bindgen::JsValue;
+use leptos::prelude::*;
 use leptos::web_sys::Event;
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario as scenario;
@@ -10,60 +9,70 @@ use raft_sim_scenario::text::Text;
 
 use super::expressions::{in_force, is_found, offers, read, verdict, with};
 use super::text as words;
-use crate::dom::element::{El, html};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::{code_field, text_button};
+use crate::dom::events::on_enter;
+use crate::dom::fields::for_code;
+use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::Prose;
 use crate::dom::{browser, js, scheduler};
-use crate::state::app_state::Page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::rule_failure::{self, Failure};
 use crate::state::tasks::Task;
 use crate::text::common;
-use crate::text::language::Say;
+use crate::text::language::{t, verbatim};
 
 /// True if the search finds a rule by its expression or its reason.
 pub fn found(search: RwSignal<String>) -> Memo<bool> {
-    Memo::new(move || search.with(|search| Rule::all().any(|rule| is_found(rule, search, |text| text.said()))))
+    Memo::new(move |_| search.with(|search| Rule::all().any(|rule| is_found(rule, search, |text| t(text)))))
 }
 
 /// The button that shows the list, and the list. The list is open if a rule was edited or searched, except during a
 /// course: the list has its solutions.
-pub fn list(page: Page, search: RwSignal<String>) -> El {
-    let edited = Memo::new(move || page.cluster.with(|cluster| cluster.rules.clone()));
-    let opened = RwSignal::new(untrack(|| page.study.get().is_none() && edited.with(|edited| !edited.is_empty())));
+#[component]
+pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
+    let page = use_page();
+    let edited = Memo::new(move |_| page.cluster.with(|cluster| cluster.rules.clone()));
+    let opened = RwSignal::new(page.study.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty));
     let is_open = move || opened.get() || !search.with(String::is_empty);
-    let toggle =
-        text_button(words::EXPRESSIONS, move || opened.update(|open| *open = !*open)).truth("aria-expanded", is_open);
     let look = move || {
         // The search for a rule hides the card with the progress.
         opened.set(true);
         search.set(String::new());
         page.dispatch(Task::SearchViolation);
     };
-    let rules = move || {
-        html("ul").children(Rule::all().map(|rule| {
-            let found = Memo::new(move || search.with(|search| is_found(rule, search, |text| text.said())));
-            item(page, rule, edited, look).flag("hidden", move || !found.get())
-        }))
-    };
-    html("section")
-        .attr("aria-label", words::EXPRESSIONS)
-        .child(toggle)
-        .when(is_open, || html("p").text(words::EXPRESSIONS_ABOUT))
-        .when(is_open, rules)
+    view! {
+        <section aria-label=t(words::EXPRESSIONS) hidden=is_hidden>
+            <button aria-expanded=move || is_open().to_string() on:click=move |_| opened.update(|open| *open = !*open)>
+                {t(words::EXPRESSIONS)}
+            </button>
+            <When holds=is_open>
+                <p>{t(words::EXPRESSIONS_ABOUT)}</p>
+                <ul>{Rule::all().map(|rule| view! { <RuleExpression rule edited search look /> }).collect_view()}</ul>
+            </When>
+        </section>
+    }
 }
 
-fn item(page: Page, rule: Rule, edited: Memo<Vec<EditedRule>>, look: impl Fn() + Copy + 'static) -> El {
-    let row = rule.row();
-    let id = format!("rule-{}", row.name);
-    let state = format!("{id}-state");
-    let now = Memo::new(move || edited.with(|edited| in_force(edited, rule)));
+/// A rule with the field for its expression.
+#[component]
+fn RuleExpression(
+    rule: Rule,
+    edited: Memo<Vec<EditedRule>>,
+    search: RwSignal<String>,
+    /// Starts the search for a violation.
+    look: impl Fn() + Copy + Send + Sync + 'static,
+) -> impl IntoView {
+    let (page, row) = (use_page(), rule.row());
+    let id = move || format!("rule-{}", rule.row().name);
+    let state = move || format!("{}-state", id());
+    let found = Memo::new(move |_| search.with(|search| is_found(rule, search, |text| t(text))));
+    let now = Memo::new(move |_| edited.with(|edited| in_force(edited, rule)));
     // Nothing is typed yet: the field shows the rule of the run.
     let draft = RwSignal::new(None::<String>);
     let text = move || draft.get().unwrap_or_else(|| now.get());
     let fits = RwSignal::new((Vec::<String>::new(), 0..0));
-    let says = Memo::new(move || verdict(rule, &text()));
+    let says = Memo::new(move |_| verdict(rule, &text()));
     let is_wrong = move || read(rule, &text()).is_err();
-    let is_edited = Memo::new(move || edited.with(|edited| edited.iter().any(|edited| edited.rule == rule)));
+    let is_edited = Memo::new(move |_| edited.with(|edited| edited.iter().any(|edited| edited.rule == rule)));
     let run_with = move |new: EditedRule| {
         draft.set(None);
         fits.set((Vec::new(), 0..0));
@@ -81,77 +90,98 @@ fn item(page: Page, rule: Rule, edited: Memo<Vec<EditedRule>>, look: impl Fn() +
         fits.set(offers(rule, &text, js::number(&event.target().into(), "selectionStart") as usize));
         draft.set(Some(text));
     };
-    let field = code_field()
-        .attr("id", id.clone())
-        .attr("aria-describedby", state.clone())
-        .truth("aria-invalid", is_wrong)
-        .prop("value", move || JsValue::from_str(&text()))
-        .on("input", typed)
-        .on_enter(run);
+    let take = move |word: &str| {
+        let (mut text, (_, place)) = (untrack(text), fits.get_untracked());
+        if text.get(place.clone()).is_some() {
+            text.replace_range(place, word);
+            draft.set(Some(text));
+        }
+        fits.set((Vec::new(), 0..0));
+        scheduler::soon(move || browser::focus(&id()));
+    };
     let words_that_fit = move || {
-        let (words, place) = fits.get();
-        let button = |word: String| {
-            let (place, id, shown) = (place.clone(), id.clone(), word.clone());
-            let take = move || {
-                let mut text = untrack(text);
-                if text.get(place.clone()).is_some() {
-                    text.replace_range(place.clone(), &word);
-                    draft.set(Some(text));
-                }
-                fits.set((Vec::new(), 0..0));
-                let id = id.clone();
-                scheduler::soon(move || browser::focus(&id));
-            };
-            html("button").class("quiet").click(take).verbatim(&shown)
-        };
-        (!words.is_empty()).then(|| {
-            html("div")
-                .class("why-row")
-                .attr("role", "group")
-                .attr("aria-label", words::WORDS)
-                .children(words.iter().cloned().map(button))
-        })
+        let (all, _) = fits.get();
+        (!all.is_empty()).then(|| view! { <FittingWords all take /> })
     };
-    let can_run = move || draft.with(Option::is_some) && !is_wrong();
     let failure = RwSignal::new(Text::default());
-    let is_safe = move || edited.with(|edited| edited.iter().all(|edited| edited.compare().is_safe()));
-    let of_edited = move || {
-        let show = move || show_failure(page, edited.get_untracked(), failure);
-        html("div")
-            .class("why-row")
-            .child(text_button(words::SHOW_FAILURE, show))
-            .maybe((!untrack(is_safe)).then(|| text_button(words::FIND, look)))
-            .child(text_button(words::USE_PAPER, move || run_with(rule.paper())))
-            .child(html("p").attr("role", "status").say(move || failure.get()))
+    let is_safe = move || edited.with_untracked(|edited| edited.iter().all(|edited| edited.compare().is_safe()));
+    view! {
+        <li data-off=move || is_edited.get().to_string() hidden=move || !found.get()>
+            <label class="rule">
+                <code>{verbatim(row.name)}</code>
+                <input
+                    use:for_code
+                    id=id()
+                    aria-describedby=state()
+                    aria-invalid=move || is_wrong().to_string()
+                    prop:value=text
+                    on:input=typed
+                    on:keydown=on_enter(run)
+                />
+            </label>
+            <Anew view=words_that_fit />
+            <p id=state() role="status">
+                {move || t(says.get())}
+            </p>
+            <When holds=move || draft.with(Option::is_some) && !is_wrong()>
+                <button class="primary" on:click=move |_| run()>
+                    {t(words::RUN)}
+                </button>
+            </When>
+            <When holds=move || is_edited.get()>
+                <div class="why-row">
+                    <button on:click=move |_| show_failure(
+                        page,
+                        edited.get_untracked(),
+                        failure,
+                    )>{t(words::SHOW_FAILURE)}</button>
+                    {(!is_safe()).then(|| view! { <button on:click=move |_| look()>{t(words::FIND)}</button> })}
+                    <button on:click=move |_| run_with(rule.paper())>{t(words::USE_PAPER)}</button>
+                    <p role="status">{move || t(failure.get())}</p>
+                </div>
+            </When>
+            <small>
+                <Prose words=row.means />
+            </small>
+            <small>
+                <span>{t(row.why)}</span>
+                " "
+                <span class="ref">{t(common::section(row.section))}</span>
+            </small>
+        </li>
+    }
+}
+
+/// The words that fit at the cursor, as buttons.
+#[component]
+fn FittingWords(all: Vec<String>, take: impl Fn(&str) + Copy + 'static) -> impl IntoView {
+    let button = |word: String| {
+        let shown = word.clone();
+        view! {
+            <button class="quiet" on:click=move |_| take(&word)>
+                {shown}
+            </button>
+        }
     };
-    html("li")
-        .truth("data-off", move || is_edited.get())
-        .child(html("label").class("rule").child(html("code").verbatim(row.name)).child(field))
-        .slot(words_that_fit)
-        .child(html("p").attr("id", state).attr("role", "status").say(move || says.get()))
-        .when(can_run, move || text_button(words::RUN, run).class("primary"))
-        .when(move || is_edited.get(), of_edited)
-        .child(html("small").prose(row.means))
-        .child(
-            html("small")
-                .child(html("span").text(row.why))
-                .text(" ")
-                .child(html("span").class("ref").text(common::section(row.section))),
-        )
+    view! {
+        <div class="why-row" role="group" aria-label=t(words::WORDS)>
+            {all.into_iter().map(button).collect_view()}
+        </div>
+    }
 }
 
 /// Opens a run in which these rules fail, if one of the known runs or of the simple runs is such a run.
 fn show_failure(page: Page, rules: Vec<EditedRule>, says: RwSignal<Text>) {
     says.set(words::LOOKS_FOR_FAILURE.into());
     let is_safe = rules.iter().all(|edited| edited.compare().is_safe());
-    rule_failure::find(rules, move |failure| {
+    rule_failure::find(page, rules, move |failure| {
         let (text, run) = match failure {
             Failure::Violates(run) => (words::VIOLATES_HERE, Some((run, View::default()))),
             Failure::Stalls(run, end) => (words::STALLS_HERE, Some((run, View { at: Some(end), ..View::default() }))),
             Failure::None if is_safe => (words::NO_STALL, None),
             Failure::None => (words::NO_KNOWN_RUN, None),
         };
-        says.set(text.into());
+        says.try_set(text.into());
         page.live.set(text.into());
         if let Some((run, view)) = run {
             page.dispatch(Task::OpenText(scenario::format(&run), view));

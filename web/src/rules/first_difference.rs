@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Pair;
 use raft_sim_explain::narration::line;
@@ -9,14 +10,14 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::text as words;
-use crate::dom::element::{El, html};
+use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::text_button;
-use crate::state::app_state::Page;
+use crate::dom::signal::SetIfNew as _;
+use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
 use crate::text::common::moment;
+use crate::text::language::t;
 
 /// The events of one piece of work.
 const EVENTS: usize = 200;
@@ -35,16 +36,16 @@ struct Change {
     after: Arc<Scenario>,
 }
 
-thread_local! {
-    static CHANGE: RwSignal<Option<Change>> = RwSignal::lasting(None);
-}
+/// The result for the last change of the rules.
+#[derive(Default)]
+struct LastChange(RwSignal<Option<Change>>);
 
 /// The comparison in progress.
 static PAIR: Job = Job::idle();
 
 /// Compares the current run with the run before a change.
 pub fn compare(page: Page, before: Arc<Scenario>) {
-    forget();
+    forget(page);
     let after = page.scenario();
     if before.rules == after.rules {
         return;
@@ -54,7 +55,7 @@ pub fn compare(page: Page, before: Arc<Scenario>) {
     let mut slice = move || {
         let there = scheduler::work(|| pair.divergence().is_some() || pair.approach(end, EVENTS), |there| !there);
         if there {
-            CHANGE.with(|known| known.set(Some(change(&pair, before.clone(), after.clone(), end))));
+            page.state::<LastChange>().0.set(Some(change(&pair, before.clone(), after.clone(), end)));
         }
         there
     };
@@ -64,9 +65,9 @@ pub fn compare(page: Page, before: Arc<Scenario>) {
 }
 
 /// Forgets the comparison, because another run opens.
-pub fn forget() {
+pub fn forget(page: Page) {
     PAIR.end();
-    CHANGE.with(|change| change.set_if_new(None));
+    page.state::<LastChange>().0.set_if_new(None);
 }
 
 fn change(pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -> Change {
@@ -85,10 +86,20 @@ fn change(pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -
     }
 }
 
-/// Returns the first difference, with buttons that go there and that show both runs.
-pub fn card(page: Page) -> impl Fn() -> Option<El> {
-    let change = CHANGE.with(|change| *change);
-    move || {
+/// The card with the first difference, with buttons that go there and that show both runs.
+#[component]
+pub fn FirstDifferenceCard() -> impl IntoView {
+    let page = use_page();
+    let LastChange(change) = page.state();
+    let go = move |first: Result<u64, Time>| {
+        page.pause();
+        match first {
+            Ok(event) => page.seek_event(event),
+            Err(time) => page.seek(time),
+        }
+    };
+    let compare = move |place| _ = page.dispatch(Task::CompareBranch(Some(place)));
+    let card = move || {
         let Change { says, first, before, after } = change.get()?;
         // The numbers of the event and of the branch hold only for this run and for this list of branches.
         page.version.track();
@@ -96,20 +107,22 @@ pub fn card(page: Page) -> impl Fn() -> Option<El> {
         if page.scenario() != after {
             return None;
         }
-        let go = move |first: Result<u64, Time>| {
-            page.pause();
-            match first {
-                Ok(event) => page.seek_event(event),
-                Err(time) => page.seek(time),
-            }
-        };
-        let go = first.map(|first| text_button(words::GO_TO_DIFFERENCE, move || go(first)));
         let branch = page.read(|playback| playback.branches().iter().position(|branch| branch.scenario == before));
-        let both = branch.map(|place| {
-            let compare = move || _ = page.dispatch(Task::CompareBranch(Some(place)));
-            text_button(words::COMPARE_RUNS, compare)
-        });
-        let buttons = html("div").class("why-row").maybe(go).maybe(both);
-        Some(html("div").class("still").attr("role", "note").child(html("span").text(&says)).child(buttons))
-    }
+        Some(view! {
+            <div class="still" role="note">
+                <span>{t(says)}</span>
+                <div class="why-row">
+                    {first
+                        .map(|first| {
+                            view! { <button on:click=move |_| go(first)>{t(words::GO_TO_DIFFERENCE)}</button> }
+                        })}
+                    {branch
+                        .map(|place| {
+                            view! { <button on:click=move |_| compare(place)>{t(words::COMPARE_RUNS)}</button> }
+                        })}
+                </div>
+            </div>
+        })
+    };
+    view! { <Anew view=card /> }
 }

@@ -6,6 +6,8 @@
 pub(crate) mod saved_branch;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod offer_view;
 pub mod text;
 
 use core::fmt;

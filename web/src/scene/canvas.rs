@@ -11,7 +11,7 @@ use raft_sim_picture::marks::{EntryState, Group, Mark, Subject};
 use raft_sim_picture::svg;
 
 use super::highlight::Fact;
-use crate::dom::{browser, element};
+use crate::dom::browser;
 
 /// The reader's access to the things in a picture.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl Canvas {
 
 impl Node {
     fn new(mark: &Mark, access: Access) -> Node {
-        let element = element::svg(svg::tag(mark)).node().clone();
+        let element = svg_element(svg::tag(mark));
         let has_spaces = matches!(mark, Mark::Group(Group { subject: Subject::Server(_) | Subject::Client(_), .. }));
         let mut node = Node { element, text: None, children: Vec::new(), has_spaces };
         node.paint(mark, None, access);
@@ -133,6 +133,11 @@ impl Node {
             }
         }
     }
+}
+
+/// Creates an element for a moving part. All other elements come from views.
+pub(super) fn svg_element(tag: &str) -> Element {
+    browser::document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag).expect("a tag of SVG")
 }
 
 /// Returns true if the element of a mark can show another one. A control keeps its meaning as long as it exists.

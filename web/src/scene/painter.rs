@@ -6,11 +6,11 @@ use std::collections::HashMap;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Text};
 
+use super::canvas::svg_element;
 use super::geometry::{Point, translate};
 use crate::dom::browser;
-use crate::dom::element::{in_attribute, svg};
 use crate::scene::highlight::Fact;
-use crate::text::language::Say;
+use crate::text::language::{Say, is_read};
 
 /// The elements by id, with the last value of each attribute.
 #[derive(Default)]
@@ -60,7 +60,7 @@ impl Painter {
 
     /// Sets an attribute if its value differs from the last one.
     pub fn write(&mut self, id: &str, name: &'static str, value: impl Say) {
-        self.set(id, name, &in_attribute(name, value));
+        self.set(id, name, &if is_read(name) { value.said() } else { value.english() });
     }
 
     fn set(&mut self, id: &str, name: &'static str, value: &str) {
@@ -124,7 +124,10 @@ pub fn overlay(tag: &'static str, into: &str, id: &str) {
     if browser::document().get_element_by_id(id).is_none()
         && let Some(picture) = browser::find(into)
     {
-        let mark = svg(tag).class(id).attr("id", id).attr("aria-hidden", "true").attr("pointer-events", "none");
-        let _ = picture.append_child(mark.node());
+        let mark = svg_element(tag);
+        for (name, value) in [("class", id), ("id", id), ("aria-hidden", "true"), ("pointer-events", "none")] {
+            browser::set(&mark, name, value);
+        }
+        let _ = picture.append_child(&mark);
     }
 }

@@ -8,9 +8,8 @@ use raft_sim_picture::marks::Mark;
 use raft_sim_scenario::text::Text;
 
 use super::canvas::{Access, Canvas};
-use crate::dom::element::react;
 use crate::dom::resize::watch_size;
-use crate::dom::signal::{Memo, RwSignal};
+use crate::dom::signal::react;
 
 /// Draws a picture in its own size, and again when a signal in `picture` changes. A stylesheet can make it smaller.
 ///
@@ -18,12 +17,12 @@ use crate::dom::signal::{Memo, RwSignal};
 #[component]
 pub fn StillPicture(
     /// Returns the picture.
-    picture: Box<dyn Fn() -> Picture>,
+    picture: Box<dyn Fn() -> Picture + Send + Sync>,
     /// Its name for screen readers, in the reader's language; without one, they skip it.
     #[prop(optional)]
     label: Option<String>,
 ) -> impl IntoView {
-    let picture = Memo::new(picture);
+    let picture = Memo::new(move |_| picture());
     let size = move || picture.with(|picture| (picture.seating.width, picture.seating.height));
     let group = NodeRef::<svg::G>::new();
     paint_into(group, Box::new(move || picture.with(|picture| picture.marks.clone())));
@@ -46,13 +45,13 @@ pub fn StillPicture(
 #[component]
 pub fn WidePicture(
     /// Returns the picture for a width.
-    picture: Box<dyn Fn(f64) -> Picture>,
+    picture: Box<dyn Fn(f64) -> Picture + Send + Sync>,
     /// Returns the sentences that screen readers say in its place.
-    sentences: Box<dyn Fn() -> Vec<Text>>,
+    sentences: Box<dyn Fn() -> Vec<Text> + Send + Sync>,
 ) -> impl IntoView {
-    let label = Memo::new(move || sentences().into_iter().map(super::translated).collect::<Vec<_>>().join("; "));
+    let label = Memo::new(move |_| sentences().into_iter().map(super::translated).collect::<Vec<_>>().join("; "));
     let (around, width) = (NodeRef::<html::Div>::new(), RwSignal::new(0.0));
-    around.on_load(move |around| watch_size(&around, move |wide, _| width.set(wide)));
+    around.on_load(move |around| watch_size(&around, move |wide, _| _ = width.try_set(wide)));
     view! {
         <div class="wide-picture" role="img" aria-label=move || label.get() node_ref=around>
             <StillPicture picture=Box::new(move || picture(width.get())) />
@@ -74,10 +73,10 @@ pub fn SampleSign(marks: Vec<Mark>) -> impl IntoView {
 
 fn paint_into(group: NodeRef<svg::G>, marks: Box<dyn Fn() -> Vec<Mark>>) {
     let (mut canvas, mut before) = (None, Vec::new());
-    react(Box::new(move || {
+    react(move || {
         let Some(group) = group.get() else { return };
         let marks = marks();
         canvas.get_or_insert_with(|| Canvas::new(group.into(), Access::Nothing)).paint(&marks, &before);
         before = marks;
-    }));
+    });
 }

@@ -4,19 +4,19 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
 use raft_sim_explain::export;
 use raft_sim_explain::export::Excerpt;
 use raft_sim_scenario::{Scenario, parse_time};
 use raft_sim_traces as foreign_traces;
 
-use super::raster_export;
+use super::raster_export::{GifMaker, PngMaker};
 use super::text as says;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{field, labelled, option};
-use crate::state::app_state::Page;
+use crate::dom::fields::{Choice, Labelled};
+use crate::dom::flow::Anew;
+use crate::dom::take_away::CopyField;
+use crate::state::app_state::use_page;
+use crate::text::language::t;
 
 /// The maximum number of events for an export on the page. `raftlab` has no such limit.
 pub const MOST_EVENTS: usize = 300_000;
@@ -58,46 +58,54 @@ const FORMATS: [Format; 16] = [
     (says::REPORT, "report.html", Make::Whole(export::report)),
 ];
 
-/// Returns the choice of a format and a time range, and the export.
-pub fn exporting(page: Page) -> El {
+/// The choice of a format and a time range, and the export.
+#[component]
+pub fn ExportForm() -> impl IntoView {
     let made: RwSignal<Option<usize>> = RwSignal::new(None);
-    let now = page.now();
+    let now = use_page().now();
     let (from, to) = (RwSignal::new(Some(Time::ZERO)), RwSignal::new(Some(now)));
     let pick = move |event| made.set(event_target_value(&event).parse().ok());
-    let options = FORMATS.iter().enumerate().map(|(n, (words, ..))| option(n, words, false));
-    let nothing = html("option").attr("value", "").text(says::CHOOSE);
-    let select =
-        html("select").attr("aria-labelledby", "share-tools-label").on("change", pick).child(nothing).children(options);
+    let formats = FORMATS
+        .iter()
+        .enumerate()
+        .map(|(n, &(name, ..))| view! { <Choice value=n.to_string() name is_chosen=false /> });
     let shown = move || {
         let format = made.get().and_then(|n| FORMATS.get(n))?;
-        let (from, to) = (from.get(), to.get());
-        Some(untrack(|| match (from, to) {
-            (Some(from), Some(to)) if from < to => result(page, format, from, to),
-            _ => html("p").class("warm").attr("role", "status").text(says::NO_STRETCH),
-        }))
+        Some(match (from.get(), to.get()) {
+            (Some(from), Some(to)) if from < to => view! { <ExportResult format from to /> }.into_any(),
+            _ => view! {
+                <p class="warm" role="status">
+                    {t(says::NO_STRETCH)}
+                </p>
+            }
+            .into_any(),
+        })
     };
-    html("div")
-        .class("field exporting")
-        .child(html("h3").attr("id", "share-tools-label").text(says::HEAD))
-        .child(html("div").class("with").child(select).child(moment(says::FROM, from, Time::ZERO)).child(moment(
-            says::TO,
-            to,
-            now,
-        )))
-        .slot(shown)
+    view! {
+        <div class="field exporting">
+            <h3 id="share-tools-label">{t(says::HEAD)}</h3>
+            <div class="with">
+                <select aria-labelledby="share-tools-label" on:change=pick>
+                    <Choice value="" name=says::CHOOSE is_chosen=false />
+                    {formats.collect_view()}
+                </select>
+                <TimeField name=says::FROM time=from first=Time::ZERO />
+                <TimeField name=says::TO time=to first=now />
+            </div>
+            <Anew view=shown />
+        </div>
+    }
 }
 
-/// Returns a field for a time in milliseconds. An empty field has the initial value.
-fn moment(label: &'static str, time: RwSignal<Option<Time>>, first: Time) -> El {
+/// A field for a time in milliseconds. An empty field has the initial value.
+#[component]
+fn TimeField(name: &'static str, time: RwSignal<Option<Time>>, first: Time) -> impl IntoView {
     let set = move |event| time.set(read(&event_target_value(&event), first));
-    let shown = milliseconds(first);
-    let input = html("input")
-        .attr("type", "text")
-        .attr("inputmode", "decimal")
-        .attr("size", "7")
-        .prop("value", move || JsValue::from_str(&shown))
-        .on("change", set);
-    labelled(label, input)
+    view! {
+        <Labelled name>
+            <input type="text" inputmode="decimal" size="7" prop:value=milliseconds(first) on:change=set />
+        </Labelled>
+    }
 }
 
 /// Returns a time as the fields show it.
@@ -116,22 +124,32 @@ fn read(typed: &str, empty: Time) -> Option<Time> {
     parse_time(&[&typed, "ms"].concat()).or_else(|| parse_time(&typed))
 }
 
-fn result(page: Page, (words, name, make): &'static Format, from: Time, to: Time) -> El {
-    let scenario = page.scenario();
+/// The export of a time range in a format, with the buttons that save it.
+#[component]
+fn ExportResult(format: &'static Format, from: Time, to: Time) -> impl IntoView {
+    let (&(words, file, ref make), scenario) = (format, use_page().scenario());
     let made = match make {
-        Make::Film => return raster_export::maker(scenario, from, to, name),
+        Make::Film => return view! { <GifMaker scenario from to file /> }.into_any(),
         Make::Whole(make) => Some((make(scenario, Some(to), MOST_EVENTS), false)),
         Make::Picture(make) => excerpt(scenario, from, to).map(|excerpt| (make(&excerpt), true)),
         Make::Text(make) => excerpt(scenario, from, to).map(|excerpt| (make(&excerpt), false)),
     };
-    let Some((text, picture)) = made else { return html("p").attr("role", "status").text(says::TOO_LONG) };
+    let Some((text, picture)) = made else { return view! { <p role="status">{t(says::TOO_LONG)}</p> }.into_any() };
     let kind = if picture { "image/svg+xml" } else { "text/plain" };
     let address = format!("data:{kind};charset=utf-8,{}", js_sys::encode_uri_component(&text));
-    let keep = html("a").class("button").attr("href", &address).attr("download", name).text(says::SAVE);
-    html("div")
-        .class("field")
-        .child(field("share-export", words, text.clone(), 5))
-        .child(html("div").class("with").child(keep).maybe(picture.then(|| raster_export::pixels(text, name))))
+    let png = picture.then(|| view! { <PngMaker svg=text.clone() file /> });
+    view! {
+        <div class="field">
+            <CopyField id="share-export" name=words rows=5 text=move || text.clone() />
+            <div class="with">
+                <a class="button" href=address download=file>
+                    {t(says::SAVE)}
+                </a>
+                {png}
+            </div>
+        </div>
+    }
+    .into_any()
 }
 
 fn excerpt(scenario: Arc<Scenario>, from: Time, to: Time) -> Option<Excerpt> {

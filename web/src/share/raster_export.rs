@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use js_sys::{Array, Function};
-use leptos::prelude::on_cleanup;
+use leptos::prelude::*;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
@@ -15,10 +15,11 @@ use raft_sim_scenario::Scenario;
 
 use super::export::{MOST_EVENTS, SLOWER};
 use super::text as says;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{not_loaded, text_button};
+use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::NotLoaded;
 use crate::dom::{js, lazy_script};
+use crate::state::app_state::{Page, use_page};
+use crate::text::language::t;
 
 /// The script that makes the pixels.
 const SCRIPT: &str = "film.js";
@@ -42,43 +43,53 @@ type Next = Closure<dyn FnMut() -> JsValue>;
 /// The function that receives the messages of the script.
 type MessageHandler = Closure<dyn FnMut(JsValue)>;
 
-thread_local! {
+/// The functions that the page and the script have exchanged for the last export.
+#[derive(Default)]
+struct ScriptFunctions {
     /// The function that ends the running export.
-    static END: RefCell<Option<Function>> = const { RefCell::new(None) };
+    end: RefCell<Option<Function>>,
     /// The functions that the script calls. They stay until the next export, because the script notices its end only
     /// between two pictures.
-    static CALLED: RefCell<Option<(Option<Next>, MessageHandler)>> = const { RefCell::new(None) };
+    called: RefCell<Option<(Option<Next>, MessageHandler)>>,
 }
 
-/// Returns a button that creates a PNG of a picture, and then a link to it.
-pub fn pixels(svg: String, name: &str) -> El {
-    let stage = RwSignal::new(Export::Idle);
-    let name = [name.trim_end_matches("svg"), "png"].concat();
-    let make = move || begin(stage, js::object(&[("svg", svg.as_str().into()), ("scale", SCALE.into())]), None);
-    html("div")
-        .class("with")
-        .child(text_button(says::PNG, make.clone()))
-        .slot(move || link(&stage.get(), &name, says::SAVE_PNG))
-        .child(html("span").attr("role", "status").say(move || match stage.get() {
-            Export::Failed(why) => why,
-            _ => Text::default(),
-        }))
-        .when(move || stage.get() == Export::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
+/// A button that creates a PNG of a picture, and then a link to it. `file` is the name of the SVG.
+#[component]
+pub fn PngMaker(svg: String, file: &'static str) -> impl IntoView {
+    let (page, stage) = (use_page(), RwSignal::new(Export::Idle));
+    let make = Callback::new(move |()| {
+        begin(page, stage, js::object(&[("svg", svg.as_str().into()), ("scale", SCALE.into())]), None);
+    });
+    let failure = move || match stage.get() {
+        Export::Failed(why) => why,
+        _ => Text::default(),
+    };
+    view! {
+        <div class="with">
+            <button on:click=move |_| make.run(())>{t(says::PNG)}</button>
+            <SaveLink stage file=[file.trim_end_matches("svg"), "png"].concat() words=says::SAVE_PNG />
+            <span role="status">{move || t(failure())}</span>
+            <When holds=move || stage.get() == Export::NotLoaded>
+                <NotLoaded file=SCRIPT again=move || make.run(()) />
+            </When>
+        </div>
+    }
 }
 
-/// Returns the controls that create an animation of the ring, show its progress, and save it.
-pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) -> El {
-    let stage = RwSignal::new(Export::Idle);
+/// The controls that create an animation of the ring, show its progress, and save it.
+#[component]
+pub fn GifMaker(scenario: Arc<Scenario>, from: Time, to: Time, file: &'static str) -> impl IntoView {
+    let (page, stage) = (use_page(), RwSignal::new(Export::Idle));
     let frames = Reel::new(Arc::clone(&scenario), from, to, SLOWER, 0).frames;
-    let make = move || {
+    let make = Callback::new(move |()| {
         let mut reel = Reel::new(Arc::clone(&scenario), from, to, SLOWER, MOST_EVENTS);
         let next = Closure::new(move || reel.next_frame().map_or(JsValue::UNDEFINED, JsValue::from));
         let colours: Array = all_light().map(JsValue::from).collect();
         let delay = (FRAME.0 / 10_000) as u32;
         let order =
             js::object(&[("next", next.as_ref().clone()), ("colours", colours.into()), ("delay", delay.into())]);
-        begin(stage, order, Some(next));
-    };
+        begin(page, stage, order, Some(next));
+    });
     let goes = move || matches!(stage.get(), Export::Goes { .. });
     let says = move || match stage.get() {
         Export::Idle | Export::NotLoaded => Text::default(),
@@ -88,58 +99,75 @@ pub fn maker(scenario: Arc<Scenario>, from: Time, to: Time, name: &'static str) 
         Export::Cancelled => says::CANCELLED.into(),
         Export::Failed(why) => why,
     };
-    let progress = move || {
-        let value = move || match stage.get() {
-            Export::Goes { frames } => frames.to_string(),
-            _ => String::new(),
-        };
-        let bar = html("progress").attr("aria-label", says::GIF).attr("max", frames.to_string());
-        let cancel = move || {
-            end();
-            stage.set(Export::Cancelled);
-        };
-        html("div").class("with").child(bar.follow("value", value)).child(text_button(says::CANCEL, cancel))
+    let progress = move || match stage.get() {
+        Export::Goes { frames } => frames.to_string(),
+        _ => String::new(),
     };
-    on_cleanup(end);
-    html("div")
-        .class("field")
-        .child(
-            html("div")
-                .class("with")
-                .child(text_button(says::MAKE, make.clone()).flag("disabled", goes))
-                .slot(move || link(&stage.get(), name, says::SAVE)),
-        )
-        .when(goes, progress)
-        .when(move || stage.get() == Export::NotLoaded, move || not_loaded(SCRIPT, make.clone()))
-        .child(html("small").attr("role", "status").say(says))
+    let cancel = move |_| {
+        end(page);
+        stage.set(Export::Cancelled);
+    };
+    on_cleanup(move || end(page));
+    view! {
+        <div class="field">
+            <div class="with">
+                <button disabled=goes on:click=move |_| make.run(())>
+                    {t(says::MAKE)}
+                </button>
+                <SaveLink stage file words=says::SAVE />
+            </div>
+            <When holds=goes>
+                <div class="with">
+                    <progress aria-label=t(says::GIF) max=frames.to_string() value=progress />
+                    <button on:click=cancel>{t(says::CANCEL)}</button>
+                </div>
+            </When>
+            <When holds=move || stage.get() == Export::NotLoaded>
+                <NotLoaded file=SCRIPT again=move || make.run(()) />
+            </When>
+            <small role="status">{move || t(says())}</small>
+        </div>
+    }
 }
 
-fn link(stage: &Export, name: &str, words: &str) -> Option<El> {
-    let Export::Done { url, .. } = stage else { return None };
-    Some(html("a").class("button").attr("href", url).attr("download", name).text(words))
+/// The link that saves an export, once it is done.
+#[component]
+fn SaveLink(stage: RwSignal<Export>, #[prop(into)] file: String, words: &'static str) -> impl IntoView {
+    let link = move || {
+        let Export::Done { url, .. } = stage.get() else { return None };
+        Some(view! {
+            <a class="button" href=url download=file.clone()>
+                {t(words)}
+            </a>
+        })
+    };
+    view! { <Anew view=link /> }
 }
 
-fn begin(stage: RwSignal<Export>, order: JsValue, next: Option<Next>) {
-    end();
+fn begin(page: Page, stage: RwSignal<Export>, order: JsValue, next: Option<Next>) {
+    end(page);
     stage.set(Export::Goes { frames: 0 });
     lazy_script::with(SCRIPT, "raftFilm", move |script| {
-        let Some(script) = script else { return stage.set(Export::NotLoaded) };
-        // The dialog may be closed, or the export cancelled.
-        let mut wanted = false;
-        stage.update(|stage| wanted = matches!(stage, Export::Goes { .. }));
-        if !wanted {
+        if !is_wanted(stage) {
             return;
         }
+        let Some(script) = script else { return stage.set(Export::NotLoaded) };
         let news = Closure::new(move |news: JsValue| hear(stage, &news));
         let end = script.call2(&JsValue::NULL, &order, news.as_ref()).ok().and_then(|end| end.dyn_into().ok());
-        CALLED.set(Some((next, news)));
-        END.set(end);
+        let functions: &ScriptFunctions = page.state();
+        functions.called.replace(Some((next, news)));
+        functions.end.replace(end);
     });
 }
 
+/// Returns false if the dialog is closed, or the export cancelled.
+fn is_wanted(stage: RwSignal<Export>) -> bool {
+    matches!(stage.try_get_untracked(), Some(Export::Goes { .. }))
+}
+
 /// Ends the running export.
-fn end() {
-    if let Some(end) = END.take() {
+fn end(page: Page) {
+    if let Some(end) = page.state::<ScriptFunctions>().end.take() {
         let _ = end.call0(&JsValue::NULL);
     }
 }
@@ -154,10 +182,7 @@ fn hear(stage: RwSignal<Export>, news: &JsValue) {
         }
         _ => Export::Failed(says::failed(&text("what"))),
     };
-    // The dialog may be closed, or the export cancelled.
-    stage.update(|stage| {
-        if matches!(stage, Export::Goes { .. }) {
-            *stage = heard;
-        }
-    });
+    if is_wanted(stage) {
+        stage.set(heard);
+    }
 }

@@ -1,7 +1,6 @@
 //! The share dialog: the run as a link, a QR code, an embed snippet, and an export.
 
-use std::rc::Rc;
-
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::{MAX_LINK, View};
 use raft_sim_engine::world::event_log::{Record, What};
@@ -10,24 +9,29 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::embed_snippets::{Run, SNIPPETS};
-use super::export::exporting;
+use super::export::ExportForm;
 use super::qr_code;
 use crate::dom::browser;
-use crate::dom::element::{El, html, svg};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{DialogContent, changing_field, expander, field, option};
-use crate::state::app_state::{Dialog, Page, link_to};
+use crate::dom::events::on_number;
+use crate::dom::fields::Choice;
+use crate::dom::flow::When;
+use crate::dom::take_away::CopyField;
+use crate::dom::widgets::Expander;
+use crate::state::app_state::{Dialog, Page, link_to, use_page};
+use crate::state::modal::{DialogButton, Modal};
 use crate::state::scenarios;
 use crate::text::common;
+use crate::text::language::{t, verbatim};
 
 /// The most marks at which a figure can start.
 const MARKS: usize = 20;
 
-/// Returns the dialog. `lacks` describes the parts that the link leaves out.
-pub fn share(page: Page, lacks: Option<&str>) -> DialogContent {
+/// The dialog that shares the run. `lacks` describes the parts that the link leaves out.
+#[component]
+pub fn ShareDialog(lacks: Option<&'static str>) -> impl IntoView {
+    let page = use_page();
     page.pause();
     let (link, exercise) = (page.link(), page.exercise_link());
-    let title = page.title_or(common::NAME);
     let text = page.read(|playback| scenario::format(playback.scenario()));
     let now = common::moment(page.now());
     let says = text!(
@@ -38,26 +42,42 @@ pub fn share(page: Page, lacks: Option<&str>) -> DialogContent {
     // With steps of the reader, the link is a solution.
     let is_solution = exercise.is_some() && page.read(|playback| scenarios::of(playback.scenario()).is_none());
     let name = if is_solution { super::text::SOLUTION } else { "Link" };
-    let too_long = || html("p").class("warm").attr("role", "alert").text(super::text::TOO_LONG_LINK);
-    let mut body = vec![
-        html("p").text(&says),
-        html("div").class("with").child(page.dialog_button(Dialog::SavedRuns, super::text::KEEP)),
-        field("share-link", name, link.clone(), 0)
-            .maybe(is_too_long.then(too_long))
-            .maybe(lacks.map(|words| html("small").text(words))),
-        qr(link),
-        snippet(starts(page, &title)),
-        field("share-text", "The same as text", text, 7),
-        exporting(page),
-    ];
-    if let Some(exercise) = exercise.filter(|_| !is_solution) {
-        body.insert(1, field("students-link", super::text::STUDENTS, exercise, 0));
+    let for_students = exercise.filter(|_| !is_solution).map(|exercise| {
+        view! { <CopyField id="students-link" name=super::text::STUDENTS text=move || exercise.clone() /> }
+    });
+    let notes = move || {
+        view! {
+            {is_too_long
+                .then(|| {
+                    view! {
+                        <p class="warm" role="alert">
+                            {t(super::text::TOO_LONG_LINK)}
+                        </p>
+                    }
+                })}
+            {lacks.map(|words| view! { <small>{t(words)}</small> })}
+        }
+    };
+    let copied = link.clone();
+    view! {
+        <Modal title="Share this run" has_fields=true>
+            <p>{t(says)}</p>
+            {for_students}
+            <div class="with">
+                <DialogButton dialog=Dialog::SavedRuns words=super::text::KEEP />
+            </div>
+            <CopyField id="share-link" name text=move || copied.clone() notes />
+            <QrCodeField link />
+            <EmbedCodeField />
+            <CopyField id="share-text" name="The same as text" rows=7 text=move || text.clone() />
+            <ExportForm />
+        </Modal>
     }
-    DialogContent { title: "Share this run", fields: true, body }
 }
 
 /// Returns the moments at which a figure can start: the present one, the start of the run, and its marks.
-fn starts(page: Page, title: &str) -> Vec<(Text, Run)> {
+fn starts(page: Page) -> Vec<(Text, Run)> {
+    let title = untrack(|| page.title_or(common::NAME));
     page.read(|playback| {
         let (scenario, now) = (playback.scenario(), playback.now());
         // The pictures of the scenarios lie beside the reference pages, which only a release has.
@@ -74,55 +94,80 @@ fn starts(page: Page, title: &str) -> Vec<(Text, Run)> {
             let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
             let view = View { at: (at > Time::ZERO).then_some(at), ..View::default() };
             let shipped = shipped.map(|shipped| (shipped.name, view.to_string()));
-            (name, Run { page: browser::published(), fragment, title: title.to_owned(), shipped })
+            (name, Run { page: browser::published(), fragment, title: title.clone(), shipped })
         };
         [present, start].into_iter().chain(marks).map(run).collect()
     })
 }
 
-/// Returns the button that shows the link as a QR code.
-fn qr(link: String) -> El {
+/// The button that shows the link as a QR code.
+#[component]
+fn QrCodeField(link: String) -> impl IntoView {
     let open = RwSignal::new(false);
-    let press = expander("QR code", open);
-    let shown = move || match qr_code::outline(&link) {
-        Some((size, d)) => html("div").class("qr").child(
-            svg("svg")
-                .attr("viewBox", format!("-4 -4 {0} {0}", size + 8))
-                .attr("role", "img")
-                .attr("aria-label", "QR code of the link")
-                .attr("shape-rendering", "crispEdges")
-                .child(svg("path").attr("d", &d)),
-        ),
-        None => html("p").class("empty").text("This link is too long for a QR code. Share it as text."),
+    view! {
+        <div class="field">
+            <div class="with">
+                <Expander name="QR code" open />
+            </div>
+            <When holds=move || open.get()>
+                <QrCodePicture link=link.clone() />
+            </When>
+        </div>
+    }
+}
+
+/// The QR code of a link, or the reason why it has none.
+#[component]
+fn QrCodePicture(link: String) -> impl IntoView {
+    let Some((size, d)) = qr_code::outline(&link) else {
+        return view! { <p class="empty">{t("This link is too long for a QR code. Share it as text.")}</p> }.into_any();
     };
-    html("div").class("field").child(html("div").class("with").child(press)).when(move || open.get(), shown)
+    view! {
+        <div class="qr">
+            <svg
+                viewBox=format!("-4 -4 {0} {0}", size + 8)
+                role="img"
+                aria-label=t("QR code of the link")
+                shape-rendering="crispEdges"
+            >
+                <path d=d />
+            </svg>
+        </div>
+    }
+    .into_any()
 }
 
 /// The snippet for the selected kind of page and the selected start.
-fn snippet(starts: Vec<(Text, Run)>) -> El {
+#[component]
+fn EmbedCodeField() -> impl IntoView {
     let (place, start) = (RwSignal::new(0_u64), RwSignal::new(0_u64));
-    let moments = starts.iter().enumerate().map(|(n, (name, _))| option(n, name, false));
-    let moment = html("select").on_number("change", move |n| start.set(n)).children(moments);
-    let moment = html("label").child(html("span").text(super::text::STARTS)).text(" ").child(moment);
-    let runs: Rc<[Run]> = starts.iter().map(|(_, run)| run.clone()).collect();
-    let options = SNIPPETS.iter().enumerate().map(|(number, snippet)| {
-        let option = html("option").attr("value", number.to_string());
-        if snippet.name { option.verbatim(snippet.place) } else { option.text(snippet.place) }
+    let (names, runs): (Vec<Text>, Vec<Run>) = starts(use_page()).into_iter().unzip();
+    let runs = StoredValue::new(runs);
+    let moments =
+        names.into_iter().enumerate().map(|(n, name)| view! { <Choice value=n.to_string() name is_chosen=false /> });
+    let places = SNIPPETS.iter().enumerate().map(|(n, snippet)| {
+        view! { <option value=n.to_string()>{if snippet.name { verbatim(snippet.place) } else { t(snippet.place) }}</option> }
     });
-    let choice =
-        html("select").attr("aria-label", "Kind of page").on_number("change", move |n| place.set(n)).children(options);
-    let choice = html("div").class("with").child(choice).child(moment);
-    let chosen = move || SNIPPETS.get(place.get() as usize);
-    let other = Rc::clone(&runs);
+    let chosen =
+        move || Some((SNIPPETS.get(place.get() as usize)?, runs.with_value(|runs| runs[start.get() as usize].clone())));
+    let text = move || chosen().map(|(snippet, run)| snippet.of(&run)).unwrap_or_default();
     let needs = move || {
-        let snippet = chosen()?;
-        Some(
-            snippet
-                .lacks(&other[start.get() as usize])
-                .map_or_else(|| snippet.setting.into(), crate::share::text::lay_beside),
-        )
+        chosen()
+            .map(|(snippet, run)| snippet.lacks(&run).map_or_else(|| snippet.setting.into(), super::text::lay_beside))
     };
-    let text = move || chosen().map(|snippet| snippet.of(&runs[start.get() as usize])).unwrap_or_default();
-    let note = html("small").attr("role", "status").say(move || needs().unwrap_or_default());
-    changing_field("share-embed", "Embed code", 3, Some(choice), text).child(note)
+    let notes = move || view! { <small role="status">{move || t(needs().unwrap_or_default())}</small> };
+    view! {
+        <CopyField id="share-embed" name="Embed code" rows=3 text notes>
+            <div class="with">
+                <select aria-label=t("Kind of page") on:change=on_number(move |n| place.set(n))>
+                    {places.collect_view()}
+                </select>
+                <label>
+                    <span>{t(super::text::STARTS)}</span>
+                    " "
+                    <select on:change=on_number(move |n| start.set(n))>{moments.collect_view()}</select>
+                </label>
+            </div>
+        </CopyField>
+    }
 }

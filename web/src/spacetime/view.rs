@@ -6,8 +6,10 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use std::cell::Cell;
 
+use leptos::html;
+use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, Event, MouseEvent};
+use leptos::web_sys::{Element, MouseEvent};
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::kv_store::ClientId;
 
@@ -15,53 +17,66 @@ use super::event_marks;
 use super::event_marks::Kind;
 use super::zoom::Zoom;
 use super::zoom_view;
-use crate::dom::element::{El, html, svg};
+use crate::dom::flow::Anew;
 use crate::dom::resize::watch_box;
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::text_button;
 use crate::dom::{browser, scheduler};
 use crate::scene::geometry::{Point, draw, scrub, tenths};
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{Painter, point_in};
 use crate::scene::spacetime;
 use crate::scene::spacetime::{Caption, Drawing, ENDS, Frame, WORDS};
-use crate::state::app_state::{Chosen, Page, Tab};
+use crate::state::app_state::{Chosen, Page, Tab, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
+use crate::text::language::t;
 
-thread_local! {
-    static SIZE: Cell<(f64, f64)> = const { Cell::new((0.0, 0.0)) };
+/// The state of the diagram.
+#[derive(Default)]
+pub(super) struct DiagramState {
+    size: Cell<(f64, f64)>,
+    /// The number of lines that fit. Its readers also hear of each other change of the size.
+    room: RwSignal<usize>,
     /// The first client with a line.
-    static FIRST: Cell<usize> = const { Cell::new(0) };
+    first: Cell<usize>,
     /// A bit for each path with the colour of a term that is not empty.
-    static DRAWN: Cell<u64> = const { Cell::new(0) };
+    drawn: Cell<u64>,
     /// The visible part of the run.
-    pub(crate) static ZOOM: Cell<Zoom> = const { Cell::new(Zoom::WHOLE) };
+    pub zoom: Cell<Zoom>,
 }
 
 /// The number of time labels below the window.
 const TICKS: usize = 14;
 
-/// Returns the diagram if it is open. A low window hides it, and so does the tab of a narrow page.
-pub fn space_time(page: Page, hidden: RwSignal<bool>) -> El {
-    let room = RwSignal::new(0);
-    let box_of_it = html("div").class("space-time").child(drawing(page, room)).child(buttons(page));
-    let itself: Element = box_of_it.as_node();
-    // This is different if the whole section is hidden.
-    let is_hidden = move || itself.parent_element().is_some_and(|section| section.client_height() > 0);
-    // On a narrow page the element can be invisible. It then has no size and is not painted.
-    watch_box(&box_of_it.as_node(), move |width, height| {
-        SIZE.set((width, height));
-        hidden.set(width == 0.0 && is_hidden());
-        room.set(spacetime::room(height - BELOW));
-        scheduler::soon(move || page.repaint());
+/// The diagram with its buttons.
+#[component]
+pub fn SpaceTimeDiagram(
+    /// Becomes true if a low window hides the diagram, or the tab of a narrow page.
+    hidden: RwSignal<bool>,
+) -> impl IntoView {
+    let (page, around) = (use_page(), NodeRef::<html::Div>::new());
+    let DiagramState { size, room, .. } = page.state();
+    around.on_load(move |around| {
+        // On a narrow page the element can be invisible. It then has no size and is not painted.
+        watch_box(&around.clone(), move |width, height| {
+            size.set((width, height));
+            // This is different if the whole section is hidden.
+            let has_section = || around.parent_element().is_some_and(|section| section.client_height() > 0);
+            hidden.try_set(width == 0.0 && has_section());
+            room.set(spacetime::room(height - BELOW));
+            scheduler::soon(move || page.repaint());
+        });
     });
-    box_of_it
+    view! {
+        <div class="space-time" node_ref=around>
+            <DiagramDrawing />
+            <ZoomButtons />
+        </div>
+    }
 }
 
 /// Shows or hides the diagram. It can also be shown in a low window, which hides it by default.
 pub fn toggle(page: Page) {
-    let shows = page.diagram.get_untracked() && is_shown();
+    let shows = page.diagram.get_untracked() && is_shown(page);
     if !shows {
         browser::set(&browser::root(), "data-diagram", "asked");
         page.tab.set(Tab::Time);
@@ -70,150 +85,188 @@ pub fn toggle(page: Page) {
 }
 
 /// The button that replaces the hidden diagram.
-pub fn opener(page: Page) -> El {
-    text_button("Show the space-time diagram", move || toggle(page)).class("small show-diagram")
+#[component]
+pub fn ShowDiagramButton() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button class="small show-diagram" on:click=move |_| toggle(page)>
+            {t("Show the space-time diagram")}
+        </button>
+    }
 }
 
-fn buttons(page: Page) -> El {
-    let button = |name: &str, sign: &str| html("button").class("quiet").attr("aria-label", name).text(sign);
-    html("div")
-        .class("zoom")
-        .child(button("Show earlier times", "‹").click(move || zoom_view::turn(page, -250)))
-        .child(button("Show later times", "›").click(move || zoom_view::turn(page, 250)))
-        .child(button("Show less time", "+").click(move || zoom_view::zoom(page, -1, None)))
-        .child(button("Show more time", "−").click(move || zoom_view::zoom(page, 1, None)))
-        .child(button("Hide the space-time diagram", "×").click(move || page.show_diagram(false)))
+/// The buttons that scroll, zoom and hide the diagram.
+#[component]
+fn ZoomButtons() -> impl IntoView {
+    let page = use_page();
+    let button = |name: &str, sign: &'static str, act: fn(Page)| {
+        view! {
+            <button class="quiet" aria-label=t(name) on:click=move |_| act(page)>
+                {sign}
+            </button>
+        }
+    };
+    view! {
+        <div class="zoom">
+            {button("Show earlier times", "‹", |page| zoom_view::turn(page, -250))}
+            {button("Show later times", "›", |page| zoom_view::turn(page, 250))}
+            {button("Show less time", "+", |page| zoom_view::zoom(page, -1, None))}
+            {button("Show more time", "−", |page| zoom_view::zoom(page, 1, None))}
+            {button("Hide the space-time diagram", "×", |page| page.show_diagram(false))}
+        </div>
+    }
 }
 
-fn drawing(page: Page, room: RwSignal<usize>) -> El {
-    let path = |class: &str, id: &str| svg("path").class(class).attr("id", id);
-    let caption = |class: &'static str, id: &'static str| {
-        (0..WORDS).map(move |n| svg("text").class(class).attr("id", format!("{id}-{n}")))
+/// The empty paths and texts that [`paint`] fills, and the names of the lines.
+#[component]
+fn DiagramDrawing() -> impl IntoView {
+    let page = use_page();
+    let path = |class: String, id: String| view! { <path class=class id=id /> };
+    let texts = |class: &'static str, id: &str, count: usize| {
+        (0..count).map(|n| view! { <text class=class id=format!("{id}-{n}") /> }).collect_view()
     };
     let empty = Drawing::default();
     let tinted = empty.tinted().enumerate();
-    let tinted = tinted.map(|(n, (class, tint, _))| path(&format!("{class} hue{tint}"), &format!("st-path-{n}")));
-    let go = move |event: Event| {
-        if zoom_view::dragged() {
-            return;
-        }
-        let svg: Element = event.current_target().map(JsCast::unchecked_into).expect("a listener has a target");
-        let mouse: &MouseEvent = event.unchecked_ref();
-        let at = point_in(&svg, mouse.client_x(), mouse.client_y());
-        let frame = page.read(now_in);
-        // This part of the diagram contains names and no times.
-        if at.x < frame.across.start {
-            return;
-        }
-        page.pause();
-        let to = frame.time(at.x);
-        page.seek(to.min(page.read(Playback::end)));
+    let tinted = tinted.map(|(n, (class, tint, _))| path(format!("{class} hue{tint}"), format!("st-path-{n}")));
+    let names = move || {
+        let (room, (servers, clients)) = (page.state::<DiagramState>().room.get(), page.roster.get());
+        let left_out = choose_lines(page, &servers, &clients, room);
+        view! { <LineNames servers clients left_out /> }
     };
-    let drawing = svg("svg");
-    zoom_view::listen(page, drawing)
-        .attr("role", "img")
-        .attr("id", "st")
-        .attr("aria-label", "Space-time diagram")
-        .on("click", go)
-        .child(path("empty-time", "st-empty"))
-        .child(path("parted-time", "st-parted"))
-        .child(path("line", "st-lines"))
-        .child(path("silent", "st-silent"))
-        .child(path("stands-line", "st-stands"))
-        .children(ENDS.map(|end| path(&format!("call {end}"), &format!("st-call-{end}"))))
-        .children(tinted)
-        .child(path("lost", "st-lost"))
-        .child(path("crashed", "st-crashes"))
-        .children(caption("gap-words", "st-gap"))
-        .children(caption("gap-words", "st-apart"))
-        .children(caption("asked", "st-asked"))
-        .children((0..TICKS).map(|n| svg("text").class("tick").attr("id", format!("st-tick-{n}"))))
-        .child(path("hand", "st-hand"))
-        .slot(move || Some(names(page, room.get())))
+    view! {
+        <svg
+            role="img"
+            id="st"
+            aria-label=t("Space-time diagram")
+            on:pointerdown=move |event| zoom_view::hear(page, &event)
+            on:pointermove=move |event| zoom_view::hear(page, &event)
+            on:pointerup=move |event| zoom_view::hear(page, &event)
+            on:pointercancel=move |event| zoom_view::hear(page, &event)
+            on:wheel=move |event| zoom_view::hear(page, &event)
+            on:click=move |event| go_to_click(page, &event)
+        >
+            <path class="empty-time" id="st-empty" />
+            <path class="parted-time" id="st-parted" />
+            <path class="line" id="st-lines" />
+            <path class="silent" id="st-silent" />
+            <path class="stands-line" id="st-stands" />
+            {ENDS.map(|end| path(format!("call {end}"), format!("st-call-{end}"))).collect_view()}
+            {tinted.collect_view()}
+            <path class="lost" id="st-lost" />
+            <path class="crashed" id="st-crashes" />
+            {texts("gap-words", "st-gap", WORDS)}
+            {texts("gap-words", "st-apart", WORDS)}
+            {texts("asked", "st-asked", WORDS)}
+            {texts("tick", "st-tick", TICKS)}
+            <path class="hand" id="st-hand" />
+            <Anew view=names />
+        </svg>
+    }
 }
 
-/// Returns the names of the lines.
-fn names(page: Page, room: usize) -> El {
-    let (servers, clients) = page.roster.get();
-    let (width, height) = SIZE.get();
-    if clients.len() <= spacetime::CLIENTS {
-        FIRST.set(0);
+/// Goes to the time under the pointer.
+fn go_to_click(page: Page, event: &MouseEvent) {
+    if zoom_view::dragged(page) {
+        return;
     }
-    let more = (clients.len() > spacetime::CLIENTS).then(|| choose_lines(page, &servers, &clients, room)).flatten();
-    let clients = clients.get(FIRST.get()..).unwrap_or_default();
+    let svg: Element = event.current_target().map(JsCast::unchecked_into).expect("a listener has a target");
+    let at = point_in(&svg, event.client_x(), event.client_y());
+    let frame = page.read(|playback| now_in(page, playback));
+    // This part of the diagram contains names and no times.
+    if at.x < frame.across.start {
+        return;
+    }
+    page.pause();
+    let to = frame.time(at.x);
+    page.seek(to.min(page.read(Playback::end)));
+}
+
+/// The names of the lines. A text below them gives the number of the clients that are left out.
+#[component]
+fn LineNames(servers: Vec<ServerId>, clients: Vec<ClientId>, left_out: usize) -> impl IntoView {
+    let page = use_page();
+    let DiagramState { size, first, .. } = page.state();
+    let (width, height) = size.get();
+    let clients = clients.get(first.get()..).unwrap_or_default();
     let frame = Frame::new(Time::ZERO..Time(1), &servers, clients, width, (height - BELOW).max(1.0));
-    let all = svg("g").children(frame.lines.into_iter().enumerate().map(|(n, (line, _))| {
+    let name = |(n, (line, _)): (usize, (Place, f64))| {
         let fact = match line {
             Place::Server(id) => Fact::Server(id),
             Place::Client(id) => Fact::Client(id),
         };
-        let text = svg("text")
-            .class("line-name")
-            .attr("data-fact", fact.to_string())
-            .attr("id", format!("st-name-{n}"))
-            .attr("x", "16")
-            .text(line.to_string());
-        match line {
-            Place::Server(id) => text.click(move || page.choose(Chosen::Server(id), false)),
-            Place::Client(_) => text,
+        let choose = move |_| {
+            if let Place::Server(id) = line {
+                page.choose(Chosen::Server(id), false);
+            }
+        };
+        view! {
+            <text class="line-name" data-fact=fact.to_string() id=format!("st-name-{n}") x="16" on:click=choose>
+                {t(line.to_string())}
+            </text>
         }
-    }));
-    all.maybe(more)
+    };
+    let more = || {
+        view! {
+            <text class="more-lines" x="16" y="100%" dy="-3">
+                <title>{t(common::clients_left_out(left_out))}</title>
+                {t(format!("+{left_out}"))}
+            </text>
+        }
+    };
+    view! { <g>{frame.lines.into_iter().enumerate().map(name).collect_view()} {(left_out > 0).then(more)}</g> }
 }
 
-/// Chooses the clients with a line if there are too many. The selected client always has one. A text below the names
-/// gives the number of the others.
-fn choose_lines(page: Page, servers: &[ServerId], clients: &[ClientId], room: usize) -> Option<El> {
+/// Chooses the clients with a line, and returns the number of the others. The selected client always has one, so this
+/// subscribes to the selection if there are too many.
+fn choose_lines(page: Page, servers: &[ServerId], clients: &[ClientId], room: usize) -> usize {
+    let DiagramState { first, .. } = page.state();
+    if clients.len() <= spacetime::CLIENTS {
+        first.set(0);
+        return 0;
+    }
     let chosen = page.chosen.get();
     let wanted = clients.iter().position(|id| chosen == Some(Chosen::Client(*id)));
     let room = room.saturating_sub(servers.len()).max(spacetime::CLIENTS);
-    FIRST.set(spacetime::first(FIRST.get(), wanted, clients.len(), room));
-    let left_out = clients.len().saturating_sub(room);
-    if left_out == 0 {
-        return None;
-    }
-    let count = svg("text").class("more-lines").attr("x", "16").attr("y", "100%").attr("dy", "-3");
-    let title = svg("title").text(common::clients_left_out(left_out));
-    Some(count.child(title).text(format!("+{left_out}")))
+    first.set(spacetime::first(first.get(), wanted, clients.len(), room));
+    clients.len().saturating_sub(room)
 }
 
 /// The height of the times below the lines.
 const BELOW: f64 = 16.0;
 
 /// Returns the frame around the current moment.
-pub fn now_in(playback: &Playback) -> Frame {
+pub fn now_in(page: Page, playback: &Playback) -> Frame {
+    let DiagramState { size, first, zoom, .. } = page.state();
     let world = playback.world();
-    let (width, height) = SIZE.get();
+    let (width, height) = size.get();
     let servers: Vec<_> = world.ids().collect();
     let clients: Vec<_> = world.clients().iter().map(|client| client.id).collect();
-    let shown = ZOOM.get().window(playback.now(), scrub::span(playback.end()));
-    let clients = clients.get(FIRST.get()..).unwrap_or_default();
+    let shown = zoom.get().window(playback.now(), scrub::span(playback.end()));
+    let clients = clients.get(first.get()..).unwrap_or_default();
     Frame::new(shown, &servers, clients, width, (height - BELOW).max(1.0))
 }
 
 /// Returns the frame around the current moment if the diagram is visible.
-pub fn shown_frame(playback: &Playback) -> Option<Frame> {
-    is_shown().then(|| now_in(playback))
+pub fn shown_frame(page: Page, playback: &Playback) -> Option<Frame> {
+    is_shown(page).then(|| now_in(page, playback))
 }
 
 /// Returns true if the diagram is visible.
-pub fn is_shown() -> bool {
-    SIZE.get().0 > 0.0
+pub fn is_shown(page: Page) -> bool {
+    page.state::<DiagramState>().size.get().0 > 0.0
 }
 
 /// Draws the current moment; `aloud` also updates the description for screen readers.
-pub fn paint(painter: &mut Painter, playback: &Playback, aloud: bool) {
-    if !is_shown() {
-        return;
-    }
-    let frame = now_in(playback);
+pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, aloud: bool) {
+    let Some(frame) = shown_frame(page, playback) else { return };
+    let DiagramState { size, drawn, .. } = page.state();
     let seen = playback.records();
     let history = &playback.history;
     let all = Drawing::of(&frame, playback.world(), seen, &history.lanes, &history.leaders);
     // Most colours do not occur in a window.
-    let before = DRAWN.take();
+    let before = drawn.take();
     for (n, (.., d)) in all.tinted().enumerate().filter(|(n, (.., d))| !d.is_empty() || before >> n & 1 == 1) {
-        DRAWN.set(DRAWN.get() | u64::from(!d.is_empty()) << n);
+        drawn.set(drawn.get() | u64::from(!d.is_empty()) << n);
         painter.write(&format!("st-path-{n}"), "d", d);
     }
     let paths = [
@@ -243,8 +296,8 @@ pub fn paint(painter: &mut Painter, playback: &Playback, aloud: bool) {
     let zoomed = frame.window != whole.window;
     painter.draw_above("#scrub svg", "scrub-window", if zoomed { outline(&frame, &whole) } else { String::new() });
     let now = frame.x(playback.now());
-    painter.write("st-hand", "d", format!("M{} 0V{}", tenths(now), tenths(SIZE.get().1)));
-    ticks(painter, &frame, zoomed);
+    painter.write("st-hand", "d", format!("M{} 0V{}", tenths(now), tenths(size.get().1)));
+    ticks(painter, &frame, size.get(), zoomed);
     if aloud {
         painter.write("st", "aria-label", said(playback, &frame));
     }
@@ -281,8 +334,7 @@ fn caption(painter: &mut Painter, id: &str, caption: Option<&Caption>) {
 }
 
 /// Draws the times of a zoomed window. Otherwise the scrub bar has the same times.
-fn ticks(painter: &mut Painter, frame: &Frame, zoomed: bool) {
-    let (width, height) = SIZE.get();
+fn ticks(painter: &mut Painter, frame: &Frame, (width, height): (f64, f64), zoomed: bool) {
     let (start, end) = (frame.window.start.0, frame.window.end.0);
     let step = scrub::tick(end - start, width);
     let all = (start.div_ceil(step)..).map(|n| Time(n * step)).take_while(|at| at.0 <= end && zoomed);

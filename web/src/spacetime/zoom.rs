@@ -10,7 +10,7 @@ use crate::scene::spacetime::window;
 const WIDTHS: [u64; 11] = [20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 
 /// The visible part. It follows the present moment until the reader scrolls.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Zoom {
     /// The width of the window; `None` for the whole run.
     width: Option<Time>,

@@ -1,5 +1,6 @@
 //! Keyboard access to the entries of the logs.
 
+use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 use raft_core::{Index, Position};
 use raft_sim_engine::world::World;

@@ -3,29 +3,31 @@
 use leptos::prelude::*;
 
 use super::log_keys;
-use crate::dom::element::El;
+use crate::dom::flow::When;
 use crate::scene::highlight::Fact;
-use crate::state::app_state::Page;
+use crate::state::app_state::use_page;
 use crate::text::common;
-use crate::text::language::Say;
+use crate::text::language::t;
 
 /// The controls that the logs need now. `ask` creates the button with the question about the selected entry.
 #[component]
-pub fn LogTools(page: Page, ask: fn(Page) -> El) -> impl IntoView {
+pub fn LogTools(#[prop(into)] ask: ViewFn) -> impl IntoView {
+    let page = use_page();
     let is_long = move || page.columns.with(|columns| columns.count > 0 && columns.count < columns.last);
     view! {
         <div class="log-tools">
-            <Show when=is_long>
-                <Paging page />
-            </Show>
-            <Show when=move || matches!(page.focus.get().pinned, Some(Fact::Entry(_)))>{untrack(|| ask(page)).view()}</Show>
+            <When holds=is_long>
+                <LogPaging />
+            </When>
+            <When holds=move || matches!(page.focus.get().pinned, Some(Fact::Entry(_)))>{ask.run()}</When>
         </div>
     }
 }
 
 /// The field for the index of an entry, and the buttons for the earlier and the later entries.
 #[component]
-fn Paging(page: Page) -> impl IntoView {
+fn LogPaging() -> impl IntoView {
+    let page = use_page();
     let go = move |event| {
         let Ok(index) = event_target_value(&event).trim().parse::<u64>() else { return };
         let there = log_keys::go_to(page, index.max(1));
@@ -44,7 +46,7 @@ fn Paging(page: Page) -> impl IntoView {
         view! {
             <button
                 class="quiet turn"
-                aria-label=name.said()
+                aria-label=t(name)
                 disabled=move || turned(step).is_none()
                 on:click=move |_| turned(step).into_iter().for_each(|to| page.show_logs_from(to))
             >
@@ -56,7 +58,7 @@ fn Paging(page: Page) -> impl IntoView {
     let last = move || (!page.playing.get()).then(|| page.columns.get().last.to_string());
     view! {
         <label class="go-to">
-            <span>{common::GO_TO_ENTRY.said()}</span>
+            <span>{t(common::GO_TO_ENTRY)}</span>
             <input type="number" min="1" step="1" inputmode="numeric" max=last on:change=go />
         </label>
         {turn(common::EARLIER_ENTRIES, "‹", -1)}

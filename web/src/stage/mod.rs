@@ -9,7 +9,9 @@ pub(crate) mod paint;
 #[cfg(target_arch = "wasm32")]
 mod names;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod menu;
+mod menu;
+#[cfg(target_arch = "wasm32")]
+mod menu_items;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod wall_gesture;
 #[cfg(target_arch = "wasm32")]

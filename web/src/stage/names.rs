@@ -1,5 +1,6 @@
 //! The attributes that make the things in the picture controls: their names for screen readers, and their states.
 
+use leptos::prelude::*;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_picture::marks::{Columns, Mark, Subject};
 use raft_sim_picture::{Layer, Moment, Picture};

@@ -1,6 +1,6 @@
 //! The drawing of the present moment: the page's choices become a view, and its screens show the result.
 
-use leptos::prelude::untrack;
+use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::{Arrangement, Moment, Picture, View};
@@ -8,6 +8,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::{names, text as words};
+use crate::dom::signal::SetIfNew as _;
 use crate::scene::highlight::{Fact, Highlight};
 use crate::scene::screen::Pass;
 use crate::scene::translated;

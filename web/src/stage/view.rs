@@ -8,43 +8,43 @@ use raft_sim_picture::geometry::tenths;
 use raft_sim_scenario::text;
 
 use super::log_tools::LogTools;
-use super::{menu, text as words, wall_gesture};
+use super::menu::ActionMenu;
+use super::{text as words, wall_gesture};
 use crate::dom::browser;
-use crate::dom::element::{El, react};
-use crate::dom::icons::play_icon;
+use crate::dom::flow::Anew;
+use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
+use crate::dom::signal::react;
 use crate::scene::canvas::Access;
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{fact_of, point_in};
 use crate::scene::screen::Screen;
-use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target};
+use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target, use_page};
 use crate::text::common;
-use crate::text::language::Say;
+use crate::text::language::t;
 
 /// The greatest distance between a click and the edge of its message.
 pub const NEAR_MESSAGE: f64 = 10.0;
 
-/// Returns the picture, with the menu of the selected server or message.
-pub fn picture_box(page: Page) -> El {
-    El::of(view! { <ClusterPicture page /> }).slot(move || if page.menu.get() { menu::menu(page) } else { None })
-}
-
+/// The picture, with the menu of the selected server or message. Its children follow these in the same box.
 #[component]
-fn ClusterPicture(page: Page) -> impl IntoView {
+pub fn ClusterPicture(children: Children) -> impl IntoView {
+    let page = use_page();
     let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
     attach(page, frame, group, Access::Everything, |model| &mut model.stage);
     // The picture shows these without a change of the run.
-    react(Box::new(move || {
+    react(move || {
         page.arrangement();
         page.chosen.track();
         page.menu.track();
         page.sentences.track();
         page.waits.track();
         page.redraw_soon();
-    }));
+    });
     let label = move || {
-        page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))).said()
+        t(page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))))
     };
+    let menu = move || page.menu.get().then(|| page.chosen.get())?.map(|chosen| view! { <ActionMenu chosen /> });
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
             <div class="picture-frame" node_ref=frame>
@@ -58,20 +58,23 @@ fn ClusterPicture(page: Page) -> impl IntoView {
                     on:keydown=move |event| key(page, &event)
                 >
                     <g node_ref=group />
-                    <MessageTargets page />
+                    <MessageTargets />
                 </svg>
             </div>
+            <Anew view=menu />
+            {children()}
         </div>
     }
 }
 
 /// The rows without messages. `ask` creates the button with the question about the selected entry.
 #[component]
-pub fn LogsPicture(page: Page, ask: fn(Page) -> El) -> impl IntoView {
+pub fn LogsPicture(#[prop(into)] ask: ViewFn) -> impl IntoView {
+    let page = use_page();
     let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
     attach(page, frame, group, Access::Logs, |model| &mut model.logs);
     view! {
-        <section class="logs" aria-label=words::LOGS.said()>
+        <section class="logs" aria-label=t(words::LOGS)>
             <div class="logs-box" style=("--servers", move || server_count(page))>
                 <div class="picture-frame" node_ref=frame>
                     <svg class="logs-picture">
@@ -79,7 +82,7 @@ pub fn LogsPicture(page: Page, ask: fn(Page) -> El) -> impl IntoView {
                     </svg>
                 </div>
             </div>
-            <LogTools page ask />
+            <LogTools ask />
         </section>
     }
 }
@@ -97,7 +100,7 @@ fn attach(
     access: Access,
     screen: fn(&mut Model) -> &mut Screen,
 ) {
-    react(Box::new(move || {
+    react(move || {
         let (Some(frame), Some(group)) = (frame.get(), group.get()) else { return };
         page.try_update(|model| *screen(model) = Screen::new(group.into(), access));
         let watched = frame.clone();
@@ -108,7 +111,7 @@ fn attach(
                 page.repaint();
             }
         });
-    }));
+    });
 }
 
 /// Returns the server that an event happened on.
@@ -125,7 +128,7 @@ fn press(page: Page, event: &MouseEvent) {
     let at = point_in(&svg, event.client_x(), event.client_y());
     let message = || page.with(|model| model.stage.picture.message_at(at, NEAR_MESSAGE)).map(Chosen::Message);
     match server_of(event).or_else(message) {
-        _ if wall_gesture::drawn() => {}
+        _ if wall_gesture::drawn(page) => {}
         Some(chosen) => open_menu(page, chosen, event),
         None if event.type_() == "click" && !is_on_logs(event) => page.choose_nothing(),
         None => {}
@@ -168,7 +171,9 @@ fn walk(page: Page, here: Chosen, all: &[Chosen], event: &Event) {
 
 /// A control for each message while time is paused. The shapes of messages have no elements of their own.
 #[component]
-fn MessageTargets(page: Page) -> impl IntoView {
+fn MessageTargets() -> impl IntoView {
+    let page = use_page();
+    // The elements stay and get new attributes, so that a message keeps the focus when it is selected.
     let targets = move || {
         let (all, chosen) = (page.targets.get(), page.chosen.get().and_then(Chosen::message));
         // Tab reaches one message, and the arrow keys reach the others.
@@ -183,7 +188,7 @@ fn MessageTargets(page: Page) -> impl IntoView {
                     role="button"
                     tabindex=if reached == Some(id) { "0" } else { "-1" }.to_owned()
                     aria-haspopup="dialog"
-                    aria-label=name.said()
+                    aria-label=t(name)
                     x=tenths(area.left)
                     y=tenths(area.top)
                     width=tenths(area.width())
@@ -212,16 +217,19 @@ fn MessageTargets(page: Page) -> impl IntoView {
 
 /// The button over a figure that has not started yet.
 #[component]
-pub fn Poster(page: Page) -> impl IntoView {
+pub fn Poster() -> impl IntoView {
+    let page = use_page();
     let title = move || page.title_or(common::NAME);
     view! {
         <button
             class="poster"
-            aria-label=move || text!("Play: {title}", title = title()).said()
+            aria-label=move || t(text!("Play: {title}", title = title()))
             on:click=move |_| page.play()
         >
-            <span class="disc">{play_icon().view()}</span>
-            <b>{move || title().said()}</b>
+            <span class="disc">
+                <PlayIcon />
+            </span>
+            <b>{move || t(title())}</b>
         </button>
     }
 }

@@ -3,6 +3,7 @@
 
 use std::cell::{Cell, RefCell};
 
+use leptos::prelude::*;
 use leptos::web_sys::{Element, PointerEvent};
 use raft_core::ServerId;
 use raft_sim_picture::Arrangement;
@@ -10,17 +11,20 @@ use raft_sim_scenario::{Action, Who};
 
 use super::text as say;
 use crate::dom::browser;
+use crate::dom::signal::SetIfNew as _;
 use crate::scene::geometry::{Point, draw, tenths};
 use crate::scene::links::{Cutting, cutting, levelled, places};
 use crate::scene::painter::{Painter, Place, overlay};
 use crate::scene::partition;
 use crate::state::app_state::Page;
 
-thread_local! {
+/// The state of the gesture.
+#[derive(Default)]
+struct WallGesture {
     /// The current line.
-    static LINE: RefCell<Option<DrawnLine>> = const { RefCell::new(None) };
+    line: RefCell<Option<DrawnLine>>,
     /// True if the last press was a line and not a click.
-    static DRAWN: Cell<bool> = const { Cell::new(false) };
+    is_drawn: Cell<bool>,
 }
 
 /// A line, its pointer, and the position of the picture at its start.
@@ -43,18 +47,19 @@ pub fn ask(page: Page, asked: bool) {
 }
 
 /// Returns true if the last press was a line.
-pub fn drawn() -> bool {
-    DRAWN.get()
+pub fn drawn(page: Page) -> bool {
+    page.state::<WallGesture>().is_drawn.get()
 }
 
 /// Returns true if the last press was a line, and resets this state.
-pub fn take_drawn() -> bool {
-    DRAWN.take()
+pub fn take_drawn(page: Page) -> bool {
+    page.state::<WallGesture>().is_drawn.take()
 }
 
 /// Starts a line at a free place.
 pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
-    DRAWN.set(false);
+    let WallGesture { line, is_drawn } = page.state();
+    is_drawn.set(false);
     let finger = event.pointer_type() == "touch";
     if event.button() != 0 || page.embed || (finger && !page.is_drawing.get_untracked()) {
         return;
@@ -64,42 +69,41 @@ pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
     if !finger && page.with(|model| model.stage.picture.message_at(at, 0.0).is_some()) {
         return;
     }
-    LINE.set(Some(DrawnLine { pointer: event.pointer_id(), picture: place, points: vec![at] }));
+    line.replace(Some(DrawnLine { pointer: event.pointer_id(), picture: place, points: vec![at] }));
 }
 
 /// Continues the line. Returns false if there is none.
 pub fn go_on(page: Page, event: &PointerEvent) -> bool {
-    let drawing = LINE.with_borrow_mut(|line| {
-        let ours = line.as_mut().filter(|line| line.pointer == event.pointer_id());
-        let Some(DrawnLine { pointer, picture, points }) = ours else { return false };
-        let at = picture.point(event.client_x(), event.client_y());
-        // The button was released outside the window.
-        if event.buttons() == 0 {
-            *line = None;
-            return false;
-        }
-        let far = points.first().is_some_and(|first| first.distance(at) > STILL);
-        if far
-            && !DRAWN.replace(true)
-            && let Some(picture) = browser::find(".picture")
-        {
-            let _ = picture.set_pointer_capture(*pointer);
-        }
-        if points.last().is_none_or(|last| last.distance(at) > 2.0) && points.len() < LONGEST {
-            points.push(at);
-        }
-        true
-    });
-    if drawing {
-        paint(page);
+    let WallGesture { line, is_drawn } = page.state();
+    let mut line = line.borrow_mut();
+    let ours = line.as_mut().filter(|line| line.pointer == event.pointer_id());
+    let Some(DrawnLine { pointer, picture, points }) = ours else { return false };
+    let at = picture.point(event.client_x(), event.client_y());
+    // The button was released outside the window.
+    if event.buttons() == 0 {
+        *line = None;
+        return false;
     }
-    drawing
+    let far = points.first().is_some_and(|first| first.distance(at) > STILL);
+    if far
+        && !is_drawn.replace(true)
+        && let Some(picture) = browser::find(".picture")
+    {
+        let _ = picture.set_pointer_capture(*pointer);
+    }
+    if points.last().is_none_or(|last| last.distance(at) > 2.0) && points.len() < LONGEST {
+        points.push(at);
+    }
+    drop(line);
+    paint(page);
+    true
 }
 
 /// Ends the line and cuts the links.
 pub fn end(page: Page, event: &PointerEvent) {
-    let Some(DrawnLine { points, .. }) = LINE.take().filter(|line| line.pointer == event.pointer_id()) else { return };
-    if event.type_() == "pointerup" && drawn() {
+    let WallGesture { line, is_drawn } = page.state();
+    let Some(DrawnLine { points, .. }) = line.take().filter(|line| line.pointer == event.pointer_id()) else { return };
+    if event.type_() == "pointerup" && is_drawn.get() {
         ask(page, false);
         cut(page, &effect(page, &points));
     }
@@ -108,7 +112,7 @@ pub fn end(page: Page, event: &PointerEvent) {
 
 /// Cancels the line. Returns false if there is none.
 pub fn forget(page: Page) -> bool {
-    let was = LINE.take().is_some() | page.is_drawing.get_untracked();
+    let was = page.state::<WallGesture>().line.take().is_some() | page.is_drawing.get_untracked();
     if was {
         ask(page, false);
         paint(page);
@@ -153,7 +157,8 @@ fn cut_link(page: Page, a: ServerId, b: ServerId) {
 
 /// Draws the line, and shows the links that it would cut.
 fn paint(page: Page) {
-    let points = LINE.with_borrow(|line| line.as_ref().filter(|_| drawn()).map(|line| line.points.clone()));
+    let WallGesture { line, is_drawn } = page.state();
+    let points = line.borrow().as_ref().filter(|_| is_drawn.get()).map(|line| line.points.clone());
     let points = points.unwrap_or_default();
     let mut d = String::new();
     for (n, point) in points.iter().enumerate() {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use leptos::prelude::*;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::broken_rules::Bug;

@@ -3,10 +3,11 @@
 //! Values that change with every frame are not signals: `refresh` computes a new scene, paints the moving parts, and
 //! updates only the signals that differ. The other modules of this folder contain the methods of [`Page`].
 
-use leptos::prelude::{LocalStorage, StoredValue, UpdateValue as _, WithValue as _};
+use leptos::prelude::*;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::text::Text;
-use std::rc::Rc;
+use std::any::Any;
+use std::ops::Deref;
 use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
@@ -32,9 +33,7 @@ use super::scenarios;
 use super::side_panel;
 use super::side_panel::PanelId;
 use super::tasks::{Hooks, Task};
-use crate::dom::element::El;
-use crate::dom::signal::{RwSignal, assert_unsealed};
-use crate::dom::widgets::text_button;
+use crate::dom::signal::{SetIfNew as _, assert_unsealed};
 use crate::dom::{browser, scheduler};
 use crate::scene::ClusterState;
 use crate::scene::highlight::{Focus, Highlight};
@@ -169,7 +168,7 @@ pub struct StoryLine {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Story {
     /// The lines.
-    pub lines: Vec<Rc<StoryLine>>,
+    pub lines: Vec<Arc<StoryLine>>,
     /// The number of lines before the present moment.
     pub past: usize,
     /// True if there are earlier lines.
@@ -183,7 +182,7 @@ pub struct Story {
 impl Story {
     /// Returns the latest important line up to the present moment.
     pub fn last_news(&self) -> Option<&StoryLine> {
-        self.lines.iter().take(self.past).map(Rc::as_ref).rfind(|line| line.big || line.note)
+        self.lines.iter().take(self.past).map(Arc::as_ref).rfind(|line| line.big || line.note)
     }
 }
 
@@ -240,6 +239,8 @@ pub struct Model {
     pub(crate) then: Option<Time>,
     /// True for the first scenario before any action of the reader.
     pub(crate) untouched: bool,
+    /// True while an embedded figure is not visible. It is then paused.
+    pub(crate) is_away: bool,
     pub(crate) announced: usize,
     pub(crate) announce_due: u64,
 }
@@ -247,9 +248,29 @@ pub struct Model {
 /// The servers and clients of the run.
 pub type Roster = (Vec<ServerId>, Vec<ClientId>);
 
-/// The page: all signals, and access to the model.
+/// The page: all signals, and access to the model. A component gets it from [`use_page`].
 #[derive(Clone, Copy)]
-pub struct Page {
+pub struct Page(&'static PageState);
+
+/// Returns the page from the context.
+pub fn use_page() -> Page {
+    expect_context()
+}
+
+impl Deref for Page {
+    type Target = PageState;
+
+    fn deref(&self) -> &PageState {
+        self.0
+    }
+}
+
+/// The state behind [`Page`].
+pub struct PageState {
+    /// The owner of everything that lives as long as the page.
+    owner: Owner,
+    /// The state of each feature that has asked for it.
+    features: StoredValue<Vec<&'static dyn Any>, LocalStorage>,
     pub(crate) hooks: Hooks,
     pub(crate) model: StoredValue<Model, LocalStorage>,
     /// The servers, clients and links, as far as they change with an event.
@@ -342,7 +363,9 @@ impl Page {
         let embed = browser::query("embed").as_deref() == Some("1");
         let figure = if embed { Figure::read(browser::query) } else { Figure::WHOLE };
         let model = Model { reduced_motion: browser::reduced_motion(), untouched: true, ..Model::default() };
-        Page {
+        let state = PageState {
+            owner: Owner::current().expect("the page is created by a component"),
+            features: StoredValue::new_local(Vec::new()),
             hooks,
             model: StoredValue::new_local(model),
             cluster: RwSignal::default(),
@@ -386,7 +409,23 @@ impl Page {
             embed,
             figure,
             poster: RwSignal::new(figure.poster),
-        }
+        };
+        Page(Box::leak(Box::new(state)))
+    }
+
+    /// Returns the state of a feature, which outlives its views. The first call creates it, and its signals belong to
+    /// the page.
+    pub fn state<T: Default + 'static>(self) -> &'static T {
+        let state = self.feature(|state| state.is::<T>(), || Box::new(T::default()));
+        state.downcast_ref().expect("the state was found by its type")
+    }
+
+    fn feature(self, is_it: fn(&dyn Any) -> bool, create: fn() -> Box<dyn Any>) -> &'static dyn Any {
+        self.features.with_value(|all| all.iter().copied().find(|state| is_it(*state))).unwrap_or_else(|| {
+            let state: &'static dyn Any = Box::leak(self.owner.with(|| untrack(create)));
+            self.features.update_value(|all| all.push(state));
+            state
+        })
     }
 
     /// Reads the model.
@@ -536,13 +575,6 @@ impl Page {
             page.dialog.set(None);
             then();
         });
-    }
-
-    /// Returns a button that opens a dialog, also from another dialog.
-    pub fn dialog_button(&self, dialog: Dialog, words: &str) -> El {
-        let page = *self;
-        let open = move || page.dialog.set(Some(dialog));
-        text_button(words, move || scheduler::soon(open)).attr("aria-haspopup", "dialog")
     }
 
     /// Opens the scenario of a first visit, shortly before the first election. The calm start has a value from the

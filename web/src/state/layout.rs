@@ -1,10 +1,12 @@
 //! The layouts of the page: how much of it a reader sees at once.
 
+use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
 
 use super::app_state::Page;
 use super::embed_options::Part;
 use crate::dom::browser;
+use crate::dom::signal::SetIfNew as _;
 
 /// The name under which the browser stores the choice of the reader; `boot.js` reads it.
 const STORED: &str = "layout";

@@ -1,11 +1,13 @@
 //! The cards of the control bar, and the buttons that open them.
 
-use leptos::web_sys::Event;
+use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
+use raft_sim_scenario::text::Text;
 
-use super::app_state::Page;
+use super::app_state::{Page, use_page};
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::widgets::{close_button, text_button};
+use crate::dom::widgets::CloseButton;
+use crate::text::language::t;
 
 /// The cards of the control bar.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -40,20 +42,37 @@ impl Popover {
     }
 }
 
-/// Returns a button that opens a card, or closes it.
-pub fn opener(page: Page, popover: Popover, words: &str) -> El {
-    let press = move || {
+/// A button that opens a card, or closes it.
+#[component]
+pub fn PopoverButton(
+    popover: Popover,
+    /// Its name for screen readers, if that differs from its text.
+    #[prop(optional)]
+    name: Option<Memo<Text>>,
+    #[prop(optional)] title: Option<&'static str>,
+    children: Children,
+) -> impl IntoView {
+    let page = use_page();
+    let press = move |_| {
         page.sheet.set(false);
         page.popover.update(|now| *now = if *now == Some(popover) { None } else { Some(popover) });
         if page.popover.get_untracked().is_some() {
             browser::enter(".pop");
         }
     };
-    text_button(words, press)
-        .class("fault")
-        .attr("id", popover.button())
-        .attr("aria-haspopup", "dialog")
-        .truth("aria-expanded", move || page.popover.get() == Some(popover))
+    view! {
+        <button
+            class="fault"
+            id=popover.button()
+            title=title.map(t)
+            aria-label=move || name.map(|name| t(name.get()))
+            aria-haspopup="dialog"
+            aria-expanded=move || (page.popover.get() == Some(popover)).to_string()
+            on:click=press
+        >
+            {children()}
+        </button>
+    }
 }
 
 /// Closes a card, and returns the focus to its button.
@@ -62,21 +81,29 @@ pub fn close(page: Page, popover: Popover) {
     browser::focus(popover.button());
 }
 
-/// Returns an empty card with a title.
-pub fn card(page: Page, title: &str, popover: Popover) -> El {
+/// A card with a title.
+#[component]
+pub fn PopoverCard(
+    popover: Popover,
+    #[prop(into)] title: Text,
+    /// All its classes.
+    #[prop(default = "pop")]
+    class: &'static str,
+    children: Children,
+) -> impl IntoView {
+    let page = use_page();
     let close = move || close(page, popover);
-    let escape = move |event: Event| {
-        if browser::key(&event) == "Escape" {
+    let escape = move |event: KeyboardEvent| {
+        if event.key() == "Escape" {
             event.stop_propagation();
             close();
         }
     };
     browser::enter(".pop");
-    let button = close_button("Close", close);
-    html("div")
-        .class("pop")
-        .attr("role", "dialog")
-        .attr("aria-label", title)
-        .on("keydown", escape)
-        .child(html("h3").text(title).child(button))
+    view! {
+        <div class=class role="dialog" aria-label=t(&title) on:keydown=escape>
+            <h3>{t(&title)} <CloseButton name="Close" close /></h3>
+            {children()}
+        </div>
+    }
 }

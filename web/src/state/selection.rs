@@ -8,6 +8,7 @@ use super::tasks::Task;
 use crate::dom::scheduler;
 use crate::scene::highlight::Fact;
 use crate::scene::links::next_link;
+use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_picture::Picture;
 use raft_sim_picture::geometry::Rect;

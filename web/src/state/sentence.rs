@@ -8,33 +8,36 @@ use raft_sim_picture::Moment;
 use raft_sim_picture::marks::hue;
 use raft_sim_picture::mentions::{Look, Mention, mentions};
 
-use crate::dom::element::{El, react};
-use crate::dom::signal::Memo;
+use crate::dom::signal::react;
 use crate::scene::highlight::Fact;
-use crate::state::app_state::Page;
+use crate::state::app_state::{Page, use_page};
 use crate::text::common;
-use crate::text::language::Say;
+use crate::text::language::{Say, t};
 
-/// Returns a sentence that leads the picture: the things that it names keep their colour, and the rest turns pale.
+/// A sentence whose words look like their things, and which leaves the picture as it is.
+#[component]
+pub fn Sentence<T: Say>(text: impl Fn() -> T + Send + Sync + 'static) -> impl IntoView {
+    let said = Memo::new(move |_| t(text()));
+    view! { <Words said /> }
+}
+
+/// A sentence that also leads the picture: the things that it names keep their colour, and the rest turns pale.
 ///
 /// Of several such sentences, the one that began to lead last and names something leads. Roles alone, such as
 /// "leader", name too little.
-pub fn pointing<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
-    pointing_while(page, || true, text)
-}
-
-/// Returns a sentence whose words look like their things, and which leads the picture while a condition holds.
-pub fn pointing_while<T: Say>(page: Page, leads: impl Fn() -> bool + 'static, text: impl Fn() -> T + 'static) -> El {
-    let said = Memo::new(move || text().said());
-    lead_while(page, Memo::new(leads), said);
-    sentence(page, said)
-}
-
-/// Returns the same for a sentence that leads only if no other one does.
-pub fn pointing_modestly<T: Say>(page: Page, leads: impl Fn() -> bool + 'static, text: impl Fn() -> T + 'static) -> El {
-    let said = Memo::new(move || text().said());
-    lead_as(page, Memo::new(leads), said, Rank::Last);
-    sentence(page, said)
+#[component]
+pub fn PointingSentence<T: Say>(
+    text: impl Fn() -> T + Send + Sync + 'static,
+    /// The condition under which it leads; without one, it always does.
+    #[prop(optional)]
+    leads: Option<Memo<bool>>,
+    /// True if it leads only while no other sentence does.
+    #[prop(optional)]
+    is_modest: bool,
+) -> impl IntoView {
+    let said = Memo::new(move |_| t(text()));
+    lead_as(use_page(), leads, said, if is_modest { Rank::Last } else { Rank::First });
+    view! { <Words said /> }
 }
 
 /// The place of a sentence that begins to lead, among those that lead already.
@@ -44,33 +47,24 @@ enum Rank {
     Last,
 }
 
-/// Returns a sentence whose words look like their things, and which leaves the picture as it is.
-pub fn with_words<T: Say>(page: Page, text: impl Fn() -> T + 'static) -> El {
-    sentence(page, Memo::new(move || text().said()))
-}
-
-fn sentence(page: Page, said: Memo<String>) -> El {
-    El::of(view! { <Sentence page said /> })
-}
-
 /// Lets a text lead the picture while a condition holds.
 pub fn lead_while(page: Page, leads: Memo<bool>, said: Memo<String>) {
-    lead_as(page, leads, said, Rank::First);
+    lead_as(page, Some(leads), said, Rank::First);
 }
 
-fn lead_as(page: Page, leads: Memo<bool>, said: Memo<String>, rank: Rank) {
-    react(Box::new(move || {
-        if leads.get() {
+fn lead_as(page: Page, leads: Option<Memo<bool>>, said: Memo<String>, rank: Rank) {
+    react(move || {
+        if leads.is_none_or(|leads| leads.get()) {
             lead(page, said, rank);
         }
-    }));
+    });
 }
 
 /// Keeps the things of a sentence in the page's list while the current owner exists.
 fn lead(page: Page, said: Memo<String>, rank: Rank) {
     static NUMBER: AtomicU32 = AtomicU32::new(0);
     let number = NUMBER.fetch_add(1, Ordering::Relaxed);
-    react(Box::new(move || {
+    react(move || {
         let mut named: Vec<_> = said.with(|said| mentions(said).into_iter().map(|(_, mention)| mention).collect());
         // "A leader counts copies of an entry" is about entries, too, which would all turn pale.
         if named.iter().all(|mention| matches!(mention, Mention::Role(_) | Mention::Clients)) {
@@ -84,7 +78,7 @@ fn lead(page: Page, said: Memo<String>, rank: Rank) {
             Some((_, known)) => *known = named,
             None => all.insert(if rank == Rank::First { all.len() } else { 0 }, (number, named)),
         });
-    }));
+    });
     on_cleanup(move || page.sentences.update(|all| all.retain(|(other, _)| *other != number)));
 }
 
@@ -97,10 +91,15 @@ struct Piece {
 }
 
 #[component]
-fn Sentence(page: Page, said: Memo<String>) -> impl IntoView {
-    let pieces = Memo::new(move || said.with(|said| pieces(page, said)));
+fn Words(said: Memo<String>) -> impl IntoView {
+    let page = use_page();
+    let pieces = Memo::new(move |_| said.with(|said| pieces(page, said)));
     let piece = |Piece { words, class, fact }| {
-        view! { <span class=class.unwrap_or_default() data-fact=fact.map(|fact| fact.to_string())>{words}</span> }
+        view! {
+            <span class=class.unwrap_or_default() data-fact=fact.map(|fact| fact.to_string())>
+                {words}
+            </span>
+        }
     };
     view! { <span class="sentence">{move || pieces.get().into_iter().map(piece).collect_view()}</span> }
 }

@@ -3,45 +3,55 @@
 
 use std::ops::Range;
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario::Scoped;
 use raft_sim_scenario::text::Text;
 
 use super::actions::whole_milliseconds;
 use super::app_state::Page;
-use crate::dom::element::{El, react};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::number;
+use crate::dom::fields::NumberField;
+use crate::dom::signal::react;
 
 impl Page {
     /// Returns a setting of the present moment.
-    pub fn setting<T: PartialEq + 'static>(self, read: impl Fn(&Scoped) -> T + 'static) -> Memo<T> {
-        Memo::new(move || self.watch(|playback| read(playback.world().settings())))
+    pub fn setting<T: PartialEq + Send + Sync + 'static>(
+        self,
+        read: impl Fn(&Scoped) -> T + Send + Sync + 'static,
+    ) -> Memo<T> {
+        Memo::new(move |_| self.watch(|playback| read(playback.world().settings())))
     }
 }
 
 /// Returns the fields for the two ends of a range, in milliseconds. The reader may type the ends in any order.
-pub fn range_fields(range: Memo<Range<Time>>, names: [Text; 2], set: impl Fn(Range<Time>) + Copy + 'static) -> [El; 2] {
+pub fn range_fields(
+    range: Memo<Range<Time>>,
+    names: [Text; 2],
+    first_class: Option<&'static str>,
+    set: impl Fn(Range<Time>) + Copy + 'static,
+) -> [AnyView; 2] {
     let ends = RwSignal::new([u64::MAX; 2]);
     let sorted = move || {
         let [a, b] = ends.get_untracked();
         [a.min(b), a.max(b)]
     };
-    react(Box::new(move || {
+    react(move || {
         let Range { start, end } = range.get();
         let low = start.0 / 1_000;
         let now = [low, end.0.saturating_sub(1).div_ceil(1_000).max(low)];
         if sorted() != now {
             ends.set(now);
         }
-    }));
+    });
     let field = |name: Text, end: usize| {
         let change = move |n: u64| {
             ends.update(|ends| ends[end] = n.min(10_000));
             let [low, high] = sorted();
             set(whole_milliseconds(low, high));
         };
-        number("10000", name, change).prop("value", move || ends.get()[end].to_string().into())
+        let class = first_class.filter(|_| end == 0);
+        view! { <NumberField name nostrip:class=class most=10_000 value=move || ends.get()[end] set=change /> }
+            .into_any()
     };
     let [least, most] = names;
     [field(least, 0), field(most, 1)]

@@ -1,8 +1,9 @@
 //! The side panel: its tabs, and the selection of a panel.
 
+use leptos::prelude::*;
+
 use super::app_state::{Page, Tab};
 use super::keymap::Command;
-use crate::dom::element::El;
 use crate::dom::{browser, scheduler};
 
 /// The name of a panel. The id of its tab is `tab-` and this name.
@@ -20,10 +21,11 @@ pub const PROGRAM: PanelId = PanelId("program");
 ///
 /// ```ignore
 /// pub const PANEL: Panel =
-///     Panel { id: PanelId("about"), title: "About", view: panel, open: |_| (), needs: None };
+///     Panel { id: PanelId("about"), title: "About", view: || view! { <About /> }.into_any(), open: |_| (), needs: None };
 ///
-/// fn panel(_: Page) -> El {
-///     html("p").text("This cluster runs in your browser.")
+/// #[component]
+/// fn About() -> impl IntoView {
+///     view! { <p>{t("This cluster runs in your browser.")}</p> }
 /// }
 /// ```
 pub struct Panel {
@@ -32,7 +34,7 @@ pub struct Panel {
     /// The text of its tab.
     pub title: &'static str,
     /// Builds its content each time it is opened.
-    pub view: fn(Page) -> El,
+    pub view: fn() -> AnyView,
     /// Runs when its tab is pressed, before the panel appears.
     pub open: fn(Page),
     /// The command that must be allowed in a figure with this panel.

@@ -1,7 +1,6 @@
 //! Time on the page: frames, playback, jumps, steps and branches.
 
-use std::cell::Cell;
-
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::timeline::go_to::Progress;
@@ -10,19 +9,6 @@ use super::app_state::{Model, Page};
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
 use crate::dom::scheduler;
-
-thread_local! {
-    /// True while an embedded figure is not visible. It is then paused.
-    static AWAY: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Pauses an invisible figure, and continues when it is visible again.
-pub fn rest(away: bool) {
-    AWAY.set(away);
-    if !away {
-        scheduler::wake();
-    }
-}
 
 /// The real microseconds of a frame for events. The rest of the frame draws.
 const PLAY: u64 = 1_800;
@@ -97,10 +83,18 @@ impl Model {
 }
 
 impl Page {
+    /// Pauses an invisible figure, and continues when it is visible again.
+    pub fn rest(&self, is_away: bool) {
+        self.update(|model| model.is_away = is_away);
+        if !is_away {
+            scheduler::wake();
+        }
+    }
+
     /// Handles a frame. Returns true if another frame is needed: the page itself always needs one, and a figure only
     /// while something moves and is visible.
     pub fn frame(&self, real: u64) -> bool {
-        if self.embed && AWAY.get() {
+        if self.embed && self.with(|model| model.is_away) {
             return false;
         }
         let (mut found, mut has_arrived) = (None, false);

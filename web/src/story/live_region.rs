@@ -1,22 +1,31 @@
 //! The announcements for screen readers: the state of the picture, and the effect of a step.
 
+use leptos::prelude::*;
 use raft_sim_explain::narration::line_at;
 use raft_sim_scenario::text::Text;
 
 use super::description::summary;
-use crate::dom::element::{El, html};
+use crate::dom::flow::Anew;
+use crate::dom::signal::SetIfNew as _;
 use crate::scene::history::told;
-use crate::state::app_state::{Model, PICTURE_SUMMARY, Page};
+use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
+use crate::text::language::t;
 
 /// The description of the picture. It is updated while time stands still.
-pub fn described(page: Page) -> El {
+#[component]
+pub fn PictureSummary() -> impl IntoView {
+    let page = use_page();
     let says = move || {
         let sentences = page.cluster.with(|cluster| page.watch(|playback| summary(cluster, playback.world())));
-        Some(sentences.iter().fold(html("span"), |all, sentence| all.text(sentence).verbatim(" ")))
+        view! { <span>{sentences.iter().map(|sentence| t(sentence) + " ").collect::<String>()}</span> }
     };
-    html("p").class("unseen").attr("id", PICTURE_SUMMARY).slot(says)
+    view! {
+        <p class="unseen" id=PICTURE_SUMMARY>
+            <Anew view=says />
+        </p>
+    }
 }
 
 /// Announces the events of a step. In an exam, it announces only the time, because the events explain the run.

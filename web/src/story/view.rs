@@ -1,33 +1,39 @@
 //! The panel with the story. It follows the current moment.
 
-use std::cell::RefCell;
-use std::rc::Rc;
+use std::sync::Arc;
 
-use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, KeyboardEvent, Node};
+use leptos::html;
+use leptos::prelude::*;
+use leptos::tachys::view::any_view::AnyViewState;
+use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, Node};
 
-use super::visible_lines::{ROOM, more_lines};
-use crate::dom::element::{El, html, react};
-use crate::dom::signal::{Memo, RwSignal};
-use crate::dom::widgets::text_button;
+use super::visible_lines::{StoryRoom, more_lines};
+use crate::dom::flow::{Each, When};
+use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
 use crate::scene::highlight::Fact;
-use crate::state::app_state::{Page, Story, StoryLine};
-use crate::state::sentence::pointing;
+use crate::state::app_state::{Page, Story, StoryLine, use_page};
+use crate::state::sentence::PointingSentence;
 use crate::state::side_panel::{Panel, STORY};
 use crate::text::common;
+use crate::text::language::t;
 
 /// The panel, as `app/side_panel.rs` lists it.
-pub const PANEL: Panel = Panel { id: STORY, title: "Story", view: panel, open: |_| (), needs: None };
+pub const PANEL: Panel =
+    Panel { id: STORY, title: "Story", view: || view! { <StoryPanel /> }.into_any(), open: |_| (), needs: None };
 
-fn panel(page: Page) -> El {
-    let untold = move || page.story.with(|story| story.lines.is_empty());
-    html("div").when(untold, nothing_yet).child(story_panel(page))
-}
-
-/// The text before the first event.
-fn nothing_yet() -> El {
-    html("p").class("empty").text("Nothing has happened yet. Press play, or step forward.")
+/// The story, or a hint before the first event.
+#[component]
+fn StoryPanel() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <div>
+            <When holds=move || page.story.with(|story| story.lines.is_empty())>
+                <p class="empty">{t("Nothing has happened yet. Press play, or step forward.")}</p>
+            </When>
+            <StoryLines />
+        </div>
+    }
 }
 
 /// The position of a line relative to the present moment.
@@ -40,49 +46,92 @@ enum Mark {
 
 /// The visible lines with their buttons and marks. One effect marks all lines. If each line listened for the present
 /// moment, the time to build all lines would grow with the square of their number.
-type Shown = Vec<(Rc<StoryLine>, Element, Option<Mark>)>;
+type Shown = Vec<(Arc<StoryLine>, NodeRef<html::Button>, Option<Mark>)>;
 
-/// Returns the lines around the current moment.
-fn story_panel(page: Page) -> El {
-    let shown = Rc::<RefCell<Shown>>::default();
-    let (ours, added) = (shown.clone(), RwSignal::new(()));
-    let view = move |line: &Rc<StoryLine>| {
-        let button = line_view(page, line);
-        ours.borrow_mut().push((line.clone(), button.node().clone(), None));
-        added.set(());
-        html("li").child(button)
+/// The lines around the current moment.
+#[component]
+fn StoryLines() -> impl IntoView {
+    let page = use_page();
+    let (shown, added) = (StoredValue::new(Shown::new()), Trigger::new());
+    let item = move |line: Arc<StoryLine>| {
+        let button = NodeRef::new();
+        shown.update_value(|shown| shown.push((line.clone(), button, None)));
+        added.notify();
+        view! { <StoryItem line button /> }
     };
-    let panel = html("ol")
-        .class("story")
-        .on("keydown", |event| walk(event.unchecked_ref()))
-        .on("focusin", |event| {
-            browser::target(&event).filter(|line| line.class_list().contains("line")).iter().for_each(be_stop)
-        })
-        .when(move || page.story.with(|story| story.earlier), move || more(page, "Earlier lines"))
-        .each(move || page.story.with(|story| story.lines.clone()), view)
-        .when(move || page.story.with(|story| story.later), move || more(page, "Later lines"));
-    point_at_selected(page, shown.clone(), added);
-    // The current line stays visible, and the page does not scroll.
+    let focused = |event: FocusEvent| {
+        browser::target(&event).filter(|line| line.class_list().contains("line")).iter().for_each(be_stop);
+    };
+    let list = view! {
+        <ol class="story" on:keydown=|event| walk(&event) on:focusin=focused>
+            <When holds=move || page.story.with(|story| story.earlier)>
+                <MoreLinesButton words="Earlier lines" />
+            </When>
+            <Each items=move || page.story.with(|story| story.lines.clone()) children=item />
+            <When holds=move || page.story.with(|story| story.later)>
+                <MoreLinesButton words="Later lines" />
+            </When>
+        </ol>
+    };
+    // These effects start after that of the list, so that they run once for each change, and find the new lines.
+    point_at_selected(page, shown, added);
+    follow_moment(page, shown, added);
+    list
+}
+
+/// A line of the story. It follows no signal: the effects of the list mark its button.
+#[component]
+fn StoryItem(line: Arc<StoryLine>, button: NodeRef<html::Button>) -> impl IntoView {
+    let (page, event) = (use_page(), line.event);
+    let fact = Fact::Event(event).to_string();
+    view! {
+        <li>
+            <button data-fact=fact node_ref=button on:click=move |_| page.seek_event(event)>
+                <time>{t(&line.at)}</time>
+                <span>
+                    <b>{t(&line.title)}</b>
+                    {line.section.map(|section| view! { <span class="ref">{t(common::section(section))}</span> })}
+                    {(!line.detail.is_empty()).then(|| view! { <small>{t(&line.detail)}</small> })}
+                </span>
+            </button>
+        </li>
+    }
+}
+
+/// A button that shows more lines.
+#[component]
+fn MoreLinesButton(words: &'static str) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <li class="more">
+            <button class="small" on:click=move |_| more_lines(page)>
+                {t(words)}
+            </button>
+        </li>
+    }
+}
+
+/// Keeps the lines marked. The current line stays visible, and the page does not scroll.
+fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     let mut before: Option<(_, _, usize)> = None;
-    react(Box::new(move || {
+    react(move || {
         added.track();
         let now = page.story.with(|story| {
-            mark_all(story, &mut shown.borrow_mut());
+            shown.update_value(|shown| mark_all(story, shown));
             let current = story.past.checked_sub(1).and_then(|n| story.lines.get(n));
             (story.lines.first().cloned(), current.cloned(), story.pages)
         });
         // After a click on "more", the reader is reading the new lines.
         if before.as_ref() != Some(&now) && before.as_ref().is_none_or(|before| before.2 >= now.2) {
-            scheduler::soon(keep_in_sight);
+            scheduler::soon(move || keep_in_sight(page));
         }
         before = Some(now);
-    }));
-    panel
+    });
 }
 
 /// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
 /// scenario that waits for the reader leads by itself.
-fn selected(page: Page) -> Option<Rc<StoryLine>> {
+fn selected(page: Page) -> Option<Arc<StoryLine>> {
     let event = match page.focus.get().pinned {
         Some(Fact::Event(event)) => event,
         _ if page.playing.get() || page.waits.with(Option::is_some) => return None,
@@ -92,25 +141,29 @@ fn selected(page: Page) -> Option<Rc<StoryLine>> {
 }
 
 /// Replaces the title of the selected line by a sentence that points. One effect serves all lines, as for their marks.
-fn point_at_selected(page: Page, shown: Rc<RefCell<Shown>>, added: RwSignal<()>) {
-    let selected = Memo::new(move || selected(page));
-    let title = Memo::new(move || {
+fn point_at_selected(page: Page, shown: StoredValue<Shown>, added: Trigger) {
+    let button = move |line: &Arc<StoryLine>| {
+        shown.with_value(|shown| shown.iter().rfind(|(other, ..)| other == line)?.1.try_get_untracked()?)
+    };
+    let selected = Memo::new(move |_| selected(page));
+    let built = Memo::new(move |_| {
         added.track();
-        let line = selected.get()?;
-        let title = shown.borrow().iter().rfind(|(other, ..)| *other == line)?.1.query_selector("b").ok()??;
-        Some((line, title))
+        selected.get().filter(|line| button(line).is_some())
     });
-    let mut replaced: Option<(Node, El)> = None;
-    react(Box::new(move || {
-        if let Some((plain, sentence)) = replaced.take() {
-            let _ = sentence.node().replace_with_with_node_1(&plain);
+    let mut replaced: Option<(Element, Node, AnyViewState)> = None;
+    react(move || {
+        if let Some((title, plain, mut sentence)) = replaced.take() {
+            sentence.unmount();
+            let _ = title.append_child(&plain);
         }
-        let Some((line, title)) = title.get() else { return };
-        let Some(plain) = title.first_child() else { return };
-        let sentence = pointing(page, move || line.title.clone());
-        let _ = title.replace_child(sentence.node(), &plain);
-        replaced = Some((plain, sentence));
-    }));
+        replaced = built.get().and_then(|line| {
+            let title = button(&line)?.query_selector("b").ok()??;
+            let plain = title.remove_child(&title.first_child()?).ok()?;
+            let mut sentence = view! { <PointingSentence text=move || line.title.clone() /> }.into_any().build();
+            sentence.mount(&title, None);
+            Some((title, plain, sentence))
+        });
+    });
 }
 
 /// Makes a line the only one that Tab reaches: the current line, or the last one that had the focus. The arrow keys reach
@@ -137,11 +190,6 @@ fn walk(event: &KeyboardEvent) {
     }
 }
 
-/// A button that shows more lines.
-fn more(page: Page, words: &str) -> El {
-    html("li").class("more").child(text_button(words, move || more_lines(page)).class("small"))
-}
-
 fn mark_of(n: usize, past: usize) -> Mark {
     match n + 1 {
         next if next < past => Mark::Past,
@@ -156,8 +204,10 @@ fn mark_all(story: &Story, shown: &mut Shown) {
         let found = story.lines.iter().position(|line| line == shown);
         if let Some(n) = found {
             let mark = mark_of(n, story.past);
-            if old.replace(mark) != Some(mark) {
-                mark_as(button, story, n, mark);
+            if old.replace(mark) != Some(mark)
+                && let Some(button) = button.try_get_untracked().flatten()
+            {
+                mark_as(&button, story, n, mark);
             }
         }
         found.is_some()
@@ -180,20 +230,8 @@ fn mark_as(button: &Element, story: &Story, n: usize, mark: Mark) {
     browser::set_or_remove(button, "aria-current", (mark == Mark::Now).then_some("step"));
 }
 
-fn line_view(page: Page, line: &StoryLine) -> El {
-    let event = line.event;
-    let words = html("span")
-        .child(html("b").text(&line.title))
-        .maybe(line.section.map(|section| html("span").class("ref").text(common::section(section))))
-        .maybe((!line.detail.is_empty()).then(|| html("small").text(&line.detail)));
-    html("button")
-        .attr("data-fact", Fact::Event(event).to_string())
-        .click(move || page.seek_event(event))
-        .child(html("time").text(&line.at))
-        .child(words)
-}
-
-fn keep_in_sight() {
+fn keep_in_sight(page: Page) {
+    let StoryRoom(room) = page.state();
     let Some(pane) = browser::by_id("pane") else { return };
     let Ok(Some(now)) = pane.query_selector(".line.now") else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), now.get_bounding_client_rect());
@@ -201,9 +239,9 @@ fn keep_in_sight() {
     let above = outer.top() + 8.0 - inner.top();
     // If the pane does not scroll itself, the reader scrolls the page.
     if pane.scroll_height() <= pane.client_height() {
-        return ROOM.set((outer.width(), f64::from(u16::MAX)));
+        return room.set((outer.width(), f64::from(u16::MAX)));
     }
-    ROOM.set((outer.width(), outer.height()));
+    room.set((outer.width(), outer.height()));
     if below > 0.0 {
         pane.set_scroll_top(pane.scroll_top() + below as i32);
     } else if above > 0.0 {

@@ -2,13 +2,15 @@
 
 use std::borrow::Borrow;
 use std::cell::Cell;
-use std::rc::Rc;
+use std::sync::Arc;
 
+use leptos::prelude::*;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{Weight, line_at, own_rule};
 use raft_sim_scenario::Scenario;
 
 use crate::dom::scheduler;
+use crate::dom::signal::SetIfNew as _;
 use crate::scene::history::{StoryRecord, told};
 use crate::state::app_state::{Model, Page, Story, StoryLine};
 use crate::state::playback::Playback;
@@ -23,9 +25,13 @@ const GLANCE: usize = 24;
 /// The height of a line with one row of text, in pixels.
 const LOWEST_LINE: f64 = 28.0;
 
-thread_local! {
-    /// The width and height of the panel, in pixels.
-    pub(super) static ROOM: Cell<(f64, f64)> = const { Cell::new((600.0, 600.0)) };
+/// The width and height of the panel, in pixels.
+pub(super) struct StoryRoom(pub Cell<(f64, f64)>);
+
+impl Default for StoryRoom {
+    fn default() -> Self {
+        StoryRoom(Cell::new((600.0, 600.0)))
+    }
 }
 
 /// The shortest real time between two updates of the story, in microseconds.
@@ -48,7 +54,7 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     if playback.playing {
         model.story_pages = 0;
     }
-    page.story.set_if_new(tell(playback, every, model.story_pages, model.story_brief));
+    page.story.set_if_new(tell(page, playback, every, model.story_pages, model.story_brief));
     if model.story_brief {
         scheduler::later(2 * STORY / 1_000, move || tell_whole(page));
     }
@@ -56,9 +62,9 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
 
 /// Returns the lines around the present moment. `pages` is the number of additional pages; `brief` is true while the
 /// reader drags through time.
-fn tell(playback: &Playback, every: bool, pages: usize, brief: bool) -> Story {
+fn tell(page: Page, playback: &Playback, every: bool, pages: usize, brief: bool) -> Story {
     let times = 2 * pages + 1;
-    let (width, height) = ROOM.get();
+    let (width, height) = page.state::<StoryRoom>().0.get();
     let glance = ((height / LOWEST_LINE) as usize + 1).min(GLANCE);
     let most = if brief { (glance, glance / 3) } else { (BEFORE * times, AFTER * times) };
     let mut lines = if every { every_step(playback, most) } else { lines(playback, most) };
@@ -72,7 +78,7 @@ fn tell(playback: &Playback, every: bool, pages: usize, brief: bool) -> Story {
 fn keep_filling(story: &mut Story, width: f64, mut height: f64) {
     // No font has narrower letters on average.
     let per_row = ((width - 110.0) / 5.5).max(10.0) as usize;
-    let is_visible = |line: &&Rc<StoryLine>| {
+    let is_visible = |line: &&Arc<StoryLine>| {
         let (rows, has_room) = (line.title.len() / per_row + line.detail.len().div_ceil(per_row), height > 0.0);
         height -= LOWEST_LINE + 17.0 * rows as f64;
         has_room
@@ -112,12 +118,12 @@ fn around(
     after: impl Iterator<Item = StoryLine>,
     (most, least): (usize, usize),
 ) -> Story {
-    let mut lines: Vec<_> = before.take(most + 1).map(Rc::new).collect();
+    let mut lines: Vec<_> = before.take(most + 1).map(Arc::new).collect();
     let earlier = lines.len() > most;
     lines.truncate(most);
     lines.reverse();
     let past = lines.len();
-    lines.extend(after.take(least + 1).map(Rc::new));
+    lines.extend(after.take(least + 1).map(Arc::new));
     let later = lines.len() > past + least;
     lines.truncate(past + least);
     Story { lines, past, earlier, later, pages: 0 }

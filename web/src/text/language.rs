@@ -91,6 +91,17 @@ impl Say for &str {
     }
 }
 
+/// Returns a text in the language of the page. Each word of a view passes through this function or [`verbatim`]:
+/// `tests/it/views.rs` refuses others.
+pub fn t(text: impl Say) -> String {
+    text.said()
+}
+
+/// Returns a text that is the same in each language: a name, or code.
+pub fn verbatim(text: impl Into<String>) -> String {
+    text.into()
+}
+
 /// Returns true if readers see or hear the value of this attribute.
 pub fn is_read(attribute: &str) -> bool {
     matches!(

@@ -4,25 +4,25 @@ use raft_sim_engine::world::World;
 use raft_sim_scenario::text::Text;
 use std::cell::{Cell, RefCell};
 
+use leptos::html;
 use leptos::prelude::*;
-use leptos::web_sys::{Event, HtmlInputElement};
 use raft_core::Time;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
 use raft_sim_scenario::{parse_time, read_condition};
 
 use super::text as says;
 use crate::dom::browser;
-use crate::dom::element::{El, html};
-use crate::dom::signal::RwSignal;
-use crate::dom::widgets::{code_field, option, row, text_button};
-use crate::state::app_state::{Model, Page};
+use crate::dom::events::{on_enter, on_number};
+use crate::dom::fields::{Choice, for_code};
+use crate::dom::flow::When;
+use crate::state::app_state::{Model, Page, use_page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
-use crate::state::popover;
-use crate::state::popover::Popover;
+use crate::state::popover::{Popover, PopoverCard};
 use crate::state::tasks::Task;
 use crate::text::common;
+use crate::text::language::t;
 
 /// The state of a search for a moment.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -43,16 +43,29 @@ pub enum Find {
     Said(Text),
 }
 
+/// The state of the card, which the keys use while it is closed.
+struct GoToState {
+    find: RefCell<Find>,
+    /// The last selected kind of event.
+    kind: Cell<Stop>,
+}
+
+impl Default for GoToState {
+    fn default() -> Self {
+        GoToState { find: RefCell::default(), kind: Cell::new(Stop::Election) }
+    }
+}
+
 /// Shows the state of the search.
 fn tell(page: Page, find: Find) {
-    FIND.set(find);
+    page.state::<GoToState>().find.replace(find);
     // The elements listen to this signal.
     page.moment.update(|_| ());
 }
 
 /// Shows the result of a search.
 pub fn ended(page: Page, progress: Progress) {
-    let Find::Looks { what, failing, back } = FIND.take() else { return };
+    let Find::Looks { what, failing, back } = page.state::<GoToState>().find.take() else { return };
     let said = match progress {
         Progress::Open => return,
         Progress::Found => says::found(what, common::moment(page.now())),
@@ -71,12 +84,6 @@ pub fn look_for(page: Page, goal: Goal, within: Time, find: Find) {
     tell(page, find);
 }
 
-thread_local! {
-    static FIND: RefCell<Find> = const { RefCell::new(Find::Idle) };
-    /// The last selected kind of event.
-    static KIND: Cell<Stop> = const { Cell::new(Stop::Election) };
-}
-
 /// The simulated time in which an event must occur.
 const FAR: Time = Time::seconds(600);
 
@@ -85,7 +92,7 @@ const WITHIN: [u64; 4] = [10, 60, 600, 3_600];
 
 /// Goes to the next or previous event of the selected kind.
 pub fn go(page: Page, forward: bool) {
-    let kind = KIND.get();
+    let kind = page.state::<GoToState>().kind.get();
     let goal = if forward { Goal::Next(kind) } else { Goal::Previous(kind) };
     let what = Text::from(says::kind(kind));
     let failing = if forward {
@@ -98,58 +105,98 @@ pub fn go(page: Page, forward: bool) {
 }
 
 /// The card that starts a search.
-pub fn go_to_card(page: Page) -> El {
-    let choice = |(kind, name): &(Stop, &str)| option(name, says::kind(*kind), *kind == KIND.get());
-    let pick = |event: Event| {
+#[component]
+pub fn GoToCard() -> impl IntoView {
+    let page = use_page();
+    let chosen = &page.state::<GoToState>().kind;
+    let kinds = Stop::ALL
+        .map(|(kind, name)| view! { <Choice value=name name=says::kind(kind) is_chosen=kind == chosen.get() /> });
+    let pick = move |event| {
         if let Some(kind) = Stop::find(&event_target_value(&event)) {
-            KIND.set(kind);
+            page.state::<GoToState>().kind.set(kind);
         }
     };
-    let kinds = html("select").class("wide first full").attr("aria-label", says::KIND).on("change", pick);
-    let button = |words: &str, forward, key| {
-        let key = html("kbd").attr("aria-hidden", "true").text(keymap::shown(key));
-        text_button(words, move || go(page, forward)).child(key)
-    };
-    popover::card(page, says::TITLE, Popover::GoTo)
-        .child(row().child(kinds.children(Stop::ALL.iter().map(choice))))
-        .child(row().child(button(says::PREVIOUS, false, Command::FindPrevious)).child(button(
-            says::NEXT,
-            true,
-            Command::FindNext,
-        )))
-        .child(to_moment(page))
-        .child(until(page))
-        .child(status(page))
-        .child(row().child(text_button(says::COMPARE, move || _ = page.dispatch(Task::CompareBranch(None)))))
+    view! {
+        <PopoverCard popover=Popover::GoTo title=says::TITLE>
+            <div class="row">
+                <select class="wide first full" aria-label=t(says::KIND) on:change=pick>
+                    {kinds.collect_view()}
+                </select>
+            </div>
+            <div class="row">
+                <FindButton words=says::PREVIOUS command=Command::FindPrevious />
+                <FindButton words=says::NEXT command=Command::FindNext />
+            </div>
+            <MomentForm />
+            <ConditionForm />
+            <SearchStatus />
+            <div class="row">
+                <button on:click=move |_| _ = page.dispatch(Task::CompareBranch(None))>{t(says::COMPARE)}</button>
+            </div>
+        </PopoverCard>
+    }
 }
 
-/// A text field with its label and its error.
-struct CheckedField {
+/// The button that goes to the next or the previous event, with its key.
+#[component]
+fn FindButton(words: &'static str, command: Command) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button on:click=move |_| go(
+            page,
+            command == Command::FindNext,
+        )>{t(words)} <kbd aria-hidden="true">{t(keymap::shown(command))}</kbd></button>
+    }
+}
+
+/// A field for a line of text that can be wrong. Typing clears its error.
+#[component]
+fn CheckedField(
+    id: &'static str,
+    example: &'static str,
     text: RwSignal<String>,
     wrong: RwSignal<Text>,
-    field: El,
-    alert: El,
+    /// Runs when Enter is pressed.
+    enter: impl Fn() + 'static,
+    /// The id of its suggestions.
+    #[prop(optional)]
+    list: Option<&'static str>,
+    #[prop(optional)] node_ref: NodeRef<html::Input>,
+) -> impl IntoView {
+    let typed = move |event| {
+        text.set(event_target_value(&event));
+        wrong.set(Text::default());
+    };
+    view! {
+        <input
+            use:for_code
+            class="wide mono"
+            id=id
+            list=list
+            aria-describedby=format!("{id}-wrong")
+            placeholder=t(example)
+            aria-invalid=move || wrong.with(|wrong| !wrong.is_empty()).to_string()
+            node_ref=node_ref
+            on:input=typed
+            on:keydown=on_enter(enter)
+        />
+    }
 }
 
-fn line(id: &str, placeholder: &str) -> CheckedField {
-    let (text, wrong) = (RwSignal::new(String::new()), RwSignal::new(Text::default()));
-    let described = format!("{id}-wrong");
-    let field = code_field()
-        .class("wide mono")
-        .attr("id", id)
-        .attr("aria-describedby", &described)
-        .attr("placeholder", placeholder)
-        .truth("aria-invalid", move || !wrong.with(|wrong| wrong.is_empty()))
-        .on("input", move |event| {
-            text.set(event_target_value(&event));
-            wrong.set(Text::default());
-        });
-    let alert = html("p").class("warm").attr("id", &described).attr("role", "alert").say(move || wrong.get());
-    CheckedField { text, wrong, field, alert }
+/// The error of the [`CheckedField`] with an id.
+#[component]
+fn FieldError(of: &'static str, wrong: RwSignal<Text>) -> impl IntoView {
+    view! {
+        <p class="warm" id=format!("{of}-wrong") role="alert">
+            {move || t(wrong.get())}
+        </p>
+    }
 }
 
-fn to_moment(page: Page) -> El {
-    let CheckedField { text, wrong, field, alert } = line("to-moment", "1.5s");
+/// The field for a time, and the button that goes there.
+#[component]
+fn MomentForm() -> impl IntoView {
+    let (page, text, wrong) = (use_page(), RwSignal::new(String::new()), RwSignal::new(Text::default()));
     let go = move || {
         // The field also accepts the format of the clock: `820.0 ms`.
         let plain: String = text.get_untracked().split_whitespace().collect();
@@ -161,21 +208,25 @@ fn to_moment(page: Page) -> El {
             None => wrong.set(says::no_moment(&plain)),
         }
     };
-    html("div")
-        .child(html("label").attr("for", "to-moment").text(says::MOMENT))
-        .child(row().child(field.on_enter(go)).child(text_button(says::GO, go)))
-        .child(alert)
+    view! {
+        <div>
+            <label for="to-moment">{t(says::MOMENT)}</label>
+            <div class="row">
+                <CheckedField id="to-moment" example="1.5s" text wrong enter=go />
+                <button on:click=move |_| go()>{t(says::GO)}</button>
+            </div>
+            <FieldError of="to-moment" wrong />
+        </div>
+    }
 }
 
-fn until(page: Page) -> El {
-    let CheckedField { text, wrong, field, alert } = line("until", "S1 is leader");
-    let field = field.attr("list", "until-some");
-    let within = RwSignal::new(WITHIN[1]);
+/// The fields for a condition and a time limit, and the button that runs until the condition holds.
+#[component]
+fn ConditionForm() -> impl IntoView {
+    let (page, text, wrong) = (use_page(), RwSignal::new(String::new()), RwSignal::new(Text::default()));
+    let (input, within) = (NodeRef::<html::Input>::new(), RwSignal::new(WITHIN[1]));
     let some = ["leader", "no leader", "joint", "quiet", "not safe", "commit >= 2 on all", "C1 got ok"];
-    let list = html("datalist").attr("id", "until-some");
-    let list = list.children(some.map(|condition| html("option").attr("value", condition)));
     // The card does not submit a form, because a sandboxed frame refuses that.
-    let input: HtmlInputElement = field.as_node();
     let run = move || {
         let condition = text.get_untracked();
         match page.read(|playback| read_condition(&condition, playback.scenario())) {
@@ -191,25 +242,43 @@ fn until(page: Page) -> El {
             }
             Err(error) => {
                 let start = error.column.saturating_sub(1);
-                let _ = input.focus();
-                let _ = input.set_selection_range(start, start + error.found.chars().count() as u32);
+                if let Some(input) = input.get_untracked() {
+                    let _ = input.focus();
+                    let _ = input.set_selection_range(start, start + error.found.chars().count() as u32);
+                }
                 // The text has only one line, so the error needs no line number. The wrong word is selected.
                 wrong.set(common::mistake(&error));
             }
         }
     };
-    let time = |seconds: u64| option(seconds, says::limit(seconds), seconds == WITHIN[1]);
-    let pick = move |seconds| within.set(seconds);
-    let limit = html("select").attr("aria-label", says::WITHIN).on_number("change", pick).children(WITHIN.map(time));
-    let go = text_button(says::RUN, run.clone());
-    html("div")
-        .child(html("label").attr("for", "until").text(says::CONDITION))
-        .child(row().child(field.on_enter(run)).child(list))
-        .child(alert)
-        .child(row().child(html("label").text(says::AT_MOST).child(limit)).child(go))
+    let limit = |seconds: u64| view! { <Choice value=seconds.to_string() name=says::limit(seconds) is_chosen=seconds == WITHIN[1] /> };
+    view! {
+        <div>
+            <label for="until">{t(says::CONDITION)}</label>
+            <div class="row">
+                <CheckedField id="until" example="S1 is leader" list="until-some" node_ref=input text wrong enter=run />
+                <datalist id="until-some">
+                    {some.map(|condition| view! { <option value=condition /> }).collect_view()}
+                </datalist>
+            </div>
+            <FieldError of="until" wrong />
+            <div class="row">
+                <label>
+                    {t(says::AT_MOST)}
+                    <select aria-label=t(says::WITHIN) on:change=on_number(move |seconds| within.set(seconds))>
+                        {WITHIN.map(limit).collect_view()}
+                    </select>
+                </label>
+                <button on:click=move |_| run()>{t(says::RUN)}</button>
+            </div>
+        </div>
+    }
 }
 
-fn status(page: Page) -> El {
+/// The progress or the result of the search, and the button that cancels it.
+#[component]
+fn SearchStatus() -> impl IntoView {
+    let page = use_page();
     // Any action of the reader ends the search.
     let under_way = move || page.with(Model::under_way);
     let said = move || {
@@ -217,23 +286,29 @@ fn status(page: Page) -> El {
         if let Some(to) = page.with(|model| model.jump) {
             return says::looks(Text::verbatim(common::moment(to)), common::moment(now));
         }
-        FIND.with_borrow(|find| match find {
+        match &*page.state::<GoToState>().find.borrow() {
             Find::Looks { what, .. } if under_way() => says::looks(what.clone(), common::moment(now)),
             Find::Said(words) => words.clone(),
             _ => Text::default(),
-        })
+        }
     };
     let looks = move || {
         page.moment.track();
         under_way()
     };
-    let cancel = move || {
-        let press = move || {
-            page.change(Playback::give_up);
-            tell(page, Find::Idle);
-            browser::focus("until");
-        };
-        text_button(says::CANCEL, press)
+    let cancel = move |_| {
+        page.change(Playback::give_up);
+        tell(page, Find::Idle);
+        browser::focus("until");
     };
-    row().child(html("p").class("wide").attr("role", "status").say(said)).when(looks, cancel)
+    view! {
+        <div class="row">
+            <p class="wide" role="status">
+                {move || t(said())}
+            </p>
+            <When holds=looks>
+                <button on:click=cancel>{t(says::CANCEL)}</button>
+            </When>
+        </div>
+    }
 }

@@ -2,17 +2,21 @@
 //!
 //! While time runs, the span of the bar grows with nearly each frame. So the elements stay and move.
 
+use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::dom::element::{El, svg};
-use crate::dom::signal::Memo;
+use crate::dom::flow::Repeat;
 use crate::scene::geometry::scrub::{NUMBERS, TRACK, tick};
 use crate::scene::geometry::{Point, circle, draw, tenths, translate, whole};
 use crate::scene::history::{History, LeaderInterval, Sign};
 use crate::scene::tint;
 use crate::text::common;
+use crate::text::language::t;
+
+/// The baseline of the name of a leader.
+pub const NAME_Y: f64 = TRACK.0 + 13.0;
 
 /// The classes of the paths with marks, in drawing order.
 const MARKS: [&str; 7] = ["mark-commit", "stands", "mark-cut", "mark-stop", "mark-pause", "mark-back", "mark-crash"];
@@ -83,46 +87,52 @@ impl Landmarks {
     }
 }
 
-/// Returns the elements of the landmarks.
-pub fn view(all: Memo<Landmarks>) -> El {
-    let tick = move |n: usize| {
-        let of = move |read: fn(&(f64, String)) -> String| move || all.with(|all| all.ticks.get(n).map(read));
-        let words = of(|(_, words)| words.clone());
-        let number = svg("text").class("tick").attr("y", whole(NUMBERS));
-        let number = number.bind("transform", of(|(x, _)| moved(*x)));
-        number.say(move || words().unwrap_or_default())
-    };
-    let band = move |n: usize| {
-        let of = move |read: fn(&Band) -> String| move || all.with(|all| all.bands.get(n).map(read));
-        let name = move || all.with(|all| all.bands.get(n).map(|band| band.name.clone())).unwrap_or_default();
-        let plate = rect(TRACK.0, TRACK.1);
-        svg("g")
-            .bind("class", of(|band| band.class.clone()))
-            .bind("transform", of(|band| moved(band.from)))
-            .child(plate.bind("width", of(|band| tenths(band.wide))))
-            .child(band_name().attr("x", "8").say(name))
-    };
-    let marks = MARKS.into_iter().enumerate();
-    let marks =
-        marks.map(|(n, class)| svg("path").class(class).follow("d", move || all.with(|all| all.marks[n].clone())));
-    svg("g")
-        .repeat(move || all.with(|all| all.ticks.len()), tick)
-        .repeat(move || all.with(|all| all.bands.len()), band)
-        .children(marks)
+/// The elements of the landmarks.
+#[component]
+pub fn LandmarkSigns(all: Memo<Landmarks>) -> impl IntoView {
+    let marks = move |(n, class): (usize, &'static str)| view! { <path class=class d=move || all.with(|all| all.marks[n].clone()) /> };
+    view! {
+        <g>
+            <Repeat count=move || all.with(|all| all.ticks.len()) let:place>
+                <TimeTick all place />
+            </Repeat>
+            <Repeat count=move || all.with(|all| all.bands.len()) let:place>
+                <LeaderBand all place />
+            </Repeat>
+            {MARKS.into_iter().enumerate().map(marks).collect_view()}
+        </g>
+    }
+}
+
+/// A number on the axis.
+#[component]
+fn TimeTick(all: Memo<Landmarks>, place: usize) -> impl IntoView {
+    let of = move |read: fn(&(f64, String)) -> String| move || all.with(|all| all.ticks.get(place).map(read));
+    let words = of(|(_, words)| words.clone());
+    view! {
+        <text class="tick" y=whole(NUMBERS) transform=of(|(x, _)| moved(*x))>
+            {move || t(words().unwrap_or_default())}
+        </text>
+    }
+}
+
+/// The time of an earlier leader, with its name.
+#[component]
+fn LeaderBand(all: Memo<Landmarks>, place: usize) -> impl IntoView {
+    let of = move |read: fn(&Band) -> String| move || all.with(|all| all.bands.get(place).map(read));
+    let name = of(|band| t(&band.name));
+    view! {
+        <g class=of(|band| band.class.clone()) transform=of(|band| moved(band.from))>
+            <rect y=whole(TRACK.0) width=of(|band| tenths(band.wide)) height=whole(TRACK.1) />
+            <text class="band-name" x="8" y=whole(NAME_Y)>
+                {move || name().unwrap_or_default()}
+            </text>
+        </g>
+    }
 }
 
 fn moved(x: f64) -> String {
     translate(Point { x, y: 0.0 })
-}
-
-/// Returns a rectangle on the bar, without its horizontal place.
-pub fn rect(y: f64, height: f64) -> El {
-    svg("rect").attr("y", whole(y)).attr("height", whole(height))
-}
-
-/// Returns the element for the name of a leader.
-pub fn band_name() -> El {
-    svg("text").class("band-name").attr("y", whole(TRACK.0 + 13.0))
 }
 
 /// Returns the name of a leader, shortened to the available width.

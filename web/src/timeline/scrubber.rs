@@ -2,54 +2,67 @@
 
 use std::cell::Cell;
 
-use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Element, Event, KeyboardEvent, PointerEvent};
+use leptos::html;
+use leptos::prelude::*;
+use leptos::web_sys::{FocusEvent, KeyboardEvent, PointerEvent};
 use raft_core::Time;
 
-use super::landmarks::{self, Landmarks, band_name, leader_name, rect};
+use super::landmarks::{LandmarkSigns, Landmarks, NAME_Y, leader_name};
 use super::preview::Preview;
-use super::preview_view;
-use super::preview_view::Spot;
-use crate::dom::element::{El, html, path, svg};
+use super::preview_view::{PreviewCard, Spot};
+use crate::dom::flow::When;
 use crate::dom::resize::watch_size;
-use crate::dom::signal::{Memo, RwSignal};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 use crate::scene::geometry::scrub::{PAD, SLIM, TRACK};
 use crate::scene::geometry::{Point, draw, tenths, whole};
 use crate::scene::painter::{Painter, Place};
 use crate::scene::tint;
-use crate::state::app_state::Page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::Part;
 use crate::state::playback::Playback;
 use crate::text::common;
+use crate::text::language::t;
 
-/// Returns the horizontal position of a time.
-fn x_of(at: Time, span: Time, width: f64) -> f64 {
-    let pad = ROOM.get();
-    pad + (width - 2.0 * pad).max(1.0) * (at.0 as f64 / span.0.max(1) as f64)
+/// The facts about the bar that the painter needs.
+#[derive(Default)]
+struct ScrubState {
+    width: Cell<f64>,
+    has_focus: Cell<bool>,
 }
 
-thread_local! {
-    static WIDTH: Cell<f64> = const { Cell::new(0.0) };
-    /// The free space at both ends.
-    static ROOM: Cell<f64> = const { Cell::new(PAD) };
+/// Returns true in a figure without the diagram above the bar. It has no names that need space.
+fn is_slim(page: Page) -> bool {
+    !page.figure.shows(Part::Time)
+}
+
+/// Returns the free space at both ends.
+fn room(page: Page) -> f64 {
+    if is_slim(page) { SLIM } else { PAD }
+}
+
+/// Returns the function for the horizontal position of a time.
+fn axis(page: Page, span: Time, width: f64) -> impl Fn(Time) -> f64 + Copy {
+    let pad = room(page);
+    move |at| pad + (width - 2.0 * pad).max(1.0) * (at.0 as f64 / span.0.max(1) as f64)
 }
 
 /// Moves the knob. With a signal, each frame would redraw the whole bar. `aloud` also updates the value for screen
 /// readers.
-pub fn paint(painter: &mut Painter, playback: &Playback, span: Time, aloud: bool) {
-    let width = WIDTH.get();
-    if width == 0.0 {
+pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, span: Time, aloud: bool) {
+    let ScrubState { width, has_focus } = page.state();
+    if width.get() == 0.0 {
         return;
     }
-    let (now, end) = (x_of(playback.now(), span, width), x_of(playback.end(), span, width));
+    let x_of = axis(page, span, width.get());
+    let (now, end) = (x_of(playback.now()), x_of(playback.end()));
     painter.place("scrub-hand", Point { x: now, y: 0.0 });
     painter.write("scrub-later", "x", tenths(now));
     painter.write("scrub-later", "width", tenths((end - now).max(0.0)));
     // The bar of the current leader grows with time.
     match playback.history.leaders.last().filter(|interval| interval.to.is_none()) {
         Some(interval) => {
-            let from = x_of(interval.from, span, width);
+            let from = x_of(interval.from);
             let wide = (end - from).max(0.0);
             painter.write("scrub-leader", "class", format!("band hue{}", tint(interval.term)));
             painter.write("scrub-open", "x", tenths(from));
@@ -66,23 +79,23 @@ pub fn paint(painter: &mut Painter, playback: &Playback, span: Time, aloud: bool
     if aloud {
         painter.write("scrub", "aria-valuenow", (playback.now().0 / 1_000).to_string());
         // Screen readers hear the value after the bar has stopped.
-        let read = preview_view::READ.get() && !playback.playing;
+        let read = has_focus.get() && !playback.playing;
         let value =
             if read { Preview::of(playback, playback.now()).said() } else { common::moment(playback.now()).into() };
         painter.write("scrub", "aria-valuetext", value);
     }
     // A first visit has no partition, and so does not load the code that draws one.
     let is_parted = !playback.history.lanes.parted.is_empty();
-    painter.write("scrub-parted", "d", if is_parted { partitions(playback, span, width, end) } else { String::new() });
+    painter.write("scrub-parted", "d", if is_parted { partitions(playback, x_of, end) } else { String::new() });
 }
 
 /// Returns the times with cut links as dashed lines above the track. The last line grows with time.
-fn partitions(playback: &Playback, span: Time, width: f64, end: f64) -> String {
+fn partitions(playback: &Playback, x_of: impl Fn(Time) -> f64, end: f64) -> String {
     let mut d = String::new();
     let mut free = f64::MIN;
     for stretch in playback.history.lanes.parted.iter().rev().take(400).rev() {
-        let to = stretch.to.map_or(end, |to| x_of(to, span, width));
-        let from = x_of(stretch.from, span, width).max(free);
+        let to = stretch.to.map_or(end, &x_of);
+        let from = x_of(stretch.from).max(free);
         if to > from {
             draw(&mut d, &[("M", from), (" ", 1.5), ("H", to)], "");
             free = to;
@@ -91,81 +104,84 @@ fn partitions(playback: &Playback, span: Time, width: f64, end: f64) -> String {
     d
 }
 
-/// Returns the scrub bar.
-pub fn scrub(page: Page) -> El {
-    // In a figure without the diagram above the bar, there are no names that need space.
-    let slim = !page.figure.shows(Part::Time);
-    ROOM.set(if slim { SLIM } else { PAD });
-    let width = RwSignal::new(0.0);
+/// The scrub bar.
+#[component]
+pub fn ScrubBar() -> impl IntoView {
+    let (page, bar, width) = (use_page(), NodeRef::<html::Div>::new(), RwSignal::new(0.0));
+    let state: &ScrubState = page.state();
+    let previewed = RwSignal::new(None);
     // The position of the bar at the start of a drag.
-    let dragged = RwSignal::new(None::<Place>);
-    let drop = move |event: Event| {
-        dragged.set(None);
-        if event.unchecked_ref::<PointerEvent>().pointer_type() == "touch" {
-            preview_view::hide();
-        }
-    };
-    let bar = html("div");
-    let area: Element = bar.as_node();
-    watch_size(&bar.as_node(), move |wide, _| {
-        WIDTH.set(wide);
-        width.set(wide);
-        scheduler::soon(move || page.repaint());
+    let dragged = StoredValue::new(None::<Place>);
+    bar.on_load(move |bar| {
+        watch_size(&bar, move |wide, _| {
+            state.width.set(wide);
+            width.set(wide);
+            scheduler::soon(move || page.repaint());
+        });
     });
-    let down = {
-        let area = area.clone();
-        move |event: Event| {
-            let event: &PointerEvent = event.unchecked_ref();
-            if event.button() == 0 {
-                let _ = area.set_pointer_capture(event.pointer_id());
-                let place = Place::of(&area);
-                dragged.set(Some(place));
-                page.pause();
-                seek(page, pointed(page, place, event).at);
-            }
-        }
+    let down = move |event: PointerEvent| {
+        let Some(bar) = bar.get_untracked().filter(|_| event.button() == 0) else { return };
+        let _ = bar.set_pointer_capture(event.pointer_id());
+        let place = Place::of(&bar);
+        dragged.set_value(Some(place));
+        page.pause();
+        seek(page, pointed(page, place, &event).at);
     };
-    let drag = move |event: Event| {
-        let event: &PointerEvent = event.unchecked_ref();
-        let dragged = dragged.get_untracked();
-        let spot = pointed(page, dragged.unwrap_or_else(|| Place::of(&area)), event);
+    let drag = move |event: PointerEvent| {
+        let (Some(bar), dragged) = (bar.get_untracked(), dragged.get_value()) else { return };
+        let spot = pointed(page, dragged.unwrap_or_else(|| Place::of(&bar)), &event);
         if dragged.is_some() {
             seek(page, spot.at);
         }
-        // The preview is loaded with the rest of the page.
+        // The preview is loaded with the rest of the page. A finger shows it only during a drag.
         if browser::whole() {
-            preview_view::point(page, &area, event, dragged.is_some(), spot);
+            previewed.set((dragged.is_some() || event.pointer_type() != "touch").then_some(spot));
         }
     };
-    let read = move |event: Event| {
-        preview_view::READ.set(event.type_() == "focus");
-        preview_view::hide();
+    let drop = move |event: PointerEvent| {
+        dragged.set_value(None);
+        if event.pointer_type() == "touch" {
+            previewed.set_if_new(None);
+        }
+    };
+    let read = move |event: FocusEvent| {
+        state.has_focus.set(event.type_() == "focus");
+        previewed.set_if_new(None);
         scheduler::soon(move || page.refresh(true));
     };
-    bar.class(if slim { "scrub scrub-slim" } else { "scrub" })
-        .attr("id", "scrub")
-        .attr("role", "slider")
-        .attr("tabindex", "0")
-        .attr("aria-label", "Time")
-        .attr("aria-orientation", "horizontal")
-        .attr("aria-valuemin", "0")
-        .follow("aria-valuemax", move || (page.paint.get().1.0 / 1_000).to_string())
-        .on("pointerdown", down)
-        .on("pointermove", drag)
-        .on("pointerup", drop)
-        .on("pointercancel", drop)
-        .on("pointerleave", |_| _ = browser::whole() && preview_view::hide())
-        .on("focus", read)
-        .on("blur", read)
-        .on("keydown", move |event| key(page, event.unchecked_ref()))
-        .child(drawing(page, width))
+    view! {
+        <div
+            class=if is_slim(page) { "scrub scrub-slim" } else { "scrub" }
+            id="scrub"
+            role="slider"
+            tabindex="0"
+            aria-label=t("Time")
+            aria-orientation="horizontal"
+            aria-valuemin="0"
+            aria-valuemax=move || (page.paint.get().1.0 / 1_000).to_string()
+            node_ref=bar
+            on:pointerdown=down
+            on:pointermove=drag
+            on:pointerup=drop
+            on:pointercancel=drop
+            on:pointerleave=move |_| previewed.set_if_new(None)
+            on:focus=read
+            on:blur=read
+            on:keydown=move |event| key(page, previewed, &event)
+        >
+            <ScrubDrawing width />
+            <When holds=move || previewed.with(Option::is_some)>
+                <PreviewCard spot=previewed />
+            </When>
+        </div>
+    }
 }
 
 /// Returns the time or mark under the pointer.
 fn pointed(page: Page, place: Place, event: &PointerEvent) -> Spot {
-    let pad = ROOM.get();
+    let pad = room(page);
     let x = place.point(event.client_x(), event.client_y()).x;
-    let wide = WIDTH.get();
+    let wide = page.state::<ScrubState>().width.get();
     let share = (x - pad) / (wide - 2.0 * pad).max(1.0);
     let span = page.paint.get_untracked().1;
     Spot { at: Time((span.0 as f64 * share.clamp(0.0, 1.0)) as u64), x, wide }
@@ -178,7 +194,7 @@ fn seek(page: Page, to: Time) {
 }
 
 /// Handles the keys of a slider.
-fn key(page: Page, event: &KeyboardEvent) {
+fn key(page: Page, previewed: RwSignal<Option<Spot>>, event: &KeyboardEvent) {
     let span = page.paint.get_untracked().1.0;
     let now = page.now().0;
     let to = match event.key().as_str() {
@@ -190,42 +206,53 @@ fn key(page: Page, event: &KeyboardEvent) {
         "PageDown" => now.saturating_sub(span / 20),
         "Home" => 0,
         "End" => page.read(|playback| playback.end().0),
-        "Escape" if preview_view::hide() => return event.stop_propagation(),
+        "Escape" if previewed.with_untracked(Option::is_some) => {
+            previewed.set(None);
+            return event.stop_propagation();
+        }
         _ => return,
     };
     event.prevent_default();
     event.stop_propagation();
     page.pause();
     page.seek(Time(to));
-    if let Some(bar) = browser::by_id("scrub") {
-        let (at, wide, span) = (Time(to), WIDTH.get(), page.paint.get_untracked().1);
-        preview_view::show(page, &bar, Spot { at, x: x_of(at, span, wide), wide });
-    }
+    let (at, wide, span) = (Time(to), page.state::<ScrubState>().width.get(), page.paint.get_untracked().1);
+    previewed.set(Some(Spot { at, x: axis(page, span, wide)(at), wide }));
 }
 
-fn drawing(page: Page, width: RwSignal<f64>) -> El {
-    let (top, high) = TRACK;
-    let track = rect(top, high).class("rail").attr("x", whole(ROOM.get() - 5.0)).attr("rx", whole(high / 2.0));
-    let track = track.follow("width", move || whole((width.get() - 2.0 * ROOM.get() + 10.0).max(0.0)));
-    let landmarks = Memo::new(move || {
+/// The picture of the bar. [`paint`] writes to the parts that have an id.
+#[component]
+fn ScrubDrawing(width: RwSignal<f64>) -> impl IntoView {
+    let page = use_page();
+    let ((top, high), pad) = (TRACK, room(page));
+    let landmarks = Memo::new(move |_| {
         let ((_, span), width) = (page.paint.get(), width.get());
-        let of = |playback: &Playback| Landmarks::of(&playback.history, span, width, |time| x_of(time, span, width));
+        let of = |playback: &Playback| Landmarks::of(&playback.history, span, width, axis(page, span, width));
         if width > 0.0 { page.read(of) } else { Landmarks::default() }
     });
-    let leader = svg("g")
-        .attr("id", "scrub-leader")
-        .child(rect(top, high).attr("id", "scrub-open").attr("width", "0"))
-        .child(band_name().attr("id", "scrub-open-name"));
-    let hand = svg("g")
-        .attr("id", "scrub-hand")
-        .child(path("hand", &format!("M0 0V{}", whole(top + high + 4.0))))
-        .child(svg("circle").class("knob").attr("cy", whole(top + high / 2.0)).attr("r", "8"));
-    svg("svg")
-        .attr("aria-hidden", "true")
-        .child(svg("g").child(track))
-        .child(leader)
-        .child(landmarks::view(landmarks))
-        .child(rect(top - 1.0, high + 2.0).class("later").attr("id", "scrub-later").attr("width", "0"))
-        .child(svg("path").class("scrub-parted").attr("id", "scrub-parted"))
-        .child(hand)
+    view! {
+        <svg aria-hidden="true">
+            <g>
+                <rect
+                    class="rail"
+                    x=whole(pad - 5.0)
+                    y=whole(top)
+                    width=move || whole((width.get() - 2.0 * pad + 10.0).max(0.0))
+                    height=whole(high)
+                    rx=whole(high / 2.0)
+                />
+            </g>
+            <g id="scrub-leader">
+                <rect id="scrub-open" y=whole(top) width="0" height=whole(high) />
+                <text class="band-name" id="scrub-open-name" y=whole(NAME_Y) />
+            </g>
+            <LandmarkSigns all=landmarks />
+            <rect class="later" id="scrub-later" y=whole(top - 1.0) width="0" height=whole(high + 2.0) />
+            <path class="scrub-parted" id="scrub-parted" />
+            <g id="scrub-hand">
+                <path class="hand" d=format!("M0 0V{}", whole(top + high + 4.0)) />
+                <circle class="knob" cy=whole(top + high / 2.0) r="8" />
+            </g>
+        </svg>
+    }
 }

@@ -3,6 +3,12 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
+#[cfg(target_arch = "wasm32")]
+mod desk;
+#[cfg(target_arch = "wasm32")]
+mod report_view;
+#[cfg(target_arch = "wasm32")]
+mod replay_view;
 pub mod text;
 
 use std::collections::BTreeMap;

@@ -1,6 +1,8 @@
 //! The questions about a moment, and their answers. Plain data; `raft_sim_explain::why` searches for the steps.
 
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod inquiry;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;
 

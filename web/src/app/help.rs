@@ -1,0 +1,122 @@
+//! The dialog with the legend and the keys.
+
+use leptos::prelude::*;
+
+use super::key_settings::ShortcutSwitch;
+use super::presentation::PresentationButtons;
+use super::tastes::Tastes;
+use crate::dom::browser;
+use crate::dom::widgets::OuterLink;
+use crate::learn::about_simulation_text;
+use crate::scene::spacetime::Stroke;
+use crate::scene::still::SampleSign;
+use crate::spacetime::event_marks::Kind;
+use crate::state::app_state::{Dialog, use_page};
+use crate::state::keymap::keys;
+use crate::state::modal::{DialogButton, Modal};
+use crate::text::language::t;
+
+/// The dialog.
+#[component]
+pub fn HelpDialog() -> impl IntoView {
+    let sample = |(marks, meaning)| {
+        view! {
+            <li>
+                <SampleSign marks />
+                {t(meaning)}
+            </li>
+        }
+    };
+    view! {
+        <Modal title="Legend and keys">
+            <Tastes />
+            <div class="with">
+                <DialogButton dialog=Dialog::Model words=about_simulation_text::TITLE />
+                <ReleaseLink attribute="data-docs" words="Reference pages" />
+                <ReleaseLink attribute="data-licences" words="Licences" />
+                <PresentationButtons />
+            </div>
+            <h3>{t("Legend")}</h3>
+            <ul class="signs">{raft_sim_picture::samples().into_iter().map(sample).collect_view()}</ul>
+            <h3>{t("Marks in the space-time diagram")}</h3>
+            <DiagramSigns />
+            <h3>{t("Keys")}</h3>
+            <ShortcutSwitch />
+            <KeyList />
+            <p>
+                {t(
+                    "The picture shows simulated time: you can pause it and step back. An action in the past starts a new branch.",
+                )}
+            </p>
+        </Modal>
+    }
+}
+
+/// A link to files that a release has, and a development build does not. An attribute of the root has its address.
+#[component]
+fn ReleaseLink(attribute: &'static str, words: &'static str) -> impl IntoView {
+    browser::root().get_attribute(attribute).map(|href| {
+        view! {
+            <OuterLink href class="button">
+                {t(words)}
+            </OuterLink>
+        }
+    })
+}
+
+/// The arrows and marks of the space-time diagram.
+#[component]
+fn DiagramSigns() -> impl IntoView {
+    let arrow = |stroke: Stroke| {
+        view! {
+            <li>
+                <svg viewBox="0 0 30 30" aria-hidden="true">
+                    <path class=stroke.class() d="M4 26L26 4" />
+                </svg>
+                {t(stroke.words())}
+            </li>
+        }
+    };
+    let mark = |kind: Kind| {
+        let mut d = String::new();
+        kind.press(&mut d, 15.0, 15.0);
+        view! {
+            <li>
+                <svg viewBox="0 0 30 30" aria-hidden="true">
+                    <path class="line" d="M1 15h28" />
+                    <path class=kind.class() d=d />
+                </svg>
+                {t(kind.words())}
+            </li>
+        }
+    };
+    view! {
+        <ul class="signs space-time-signs">
+            {Stroke::ALL.map(arrow).collect_view()} {Kind::ALL.map(mark).collect_view()}
+        </ul>
+    }
+}
+
+/// The keys with their effects.
+#[component]
+fn KeyList() -> impl IntoView {
+    let rows = keys(use_page().figure.raftscope).map(|key| {
+        let shown = key
+            .shown
+            .iter()
+            .map(|shown| {
+                view! {
+                    <kbd>{t(shown)}</kbd>
+                    " "
+                }
+            })
+            .collect_view();
+        view! {
+            <div>
+                <dt>{shown}</dt>
+                <dd>{t(key.words)}</dd>
+            </div>
+        }
+    });
+    view! { <dl class="keys">{rows.collect_view()}</dl> }
+}

@@ -1,0 +1,50 @@
+//! The notices of the page.
+
+use leptos::prelude::*;
+
+use super::tastes::LanguageNotice;
+use crate::dom::flow::Anew;
+use crate::dom::widgets::CloseButton;
+use crate::learn::answer_view::AnswerNotice;
+use crate::saved::offer_view::OfferNotice;
+use crate::state::app_state::{Notice, use_page};
+use crate::text::language::{self, t};
+
+/// The notices in their own landmark, because every part of a page must be in one.
+#[component]
+pub fn Notices() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <section class="notices" aria-label=t("Notices")>
+            <OfferNotice />
+            <Anew view=move || page.notice.get().map(|notice| view! { <NoticeCard notice /> }) />
+            <AnswerNotice />
+            {language::missing().map(|_| view! { <LanguageNotice /> })}
+            <p class="unseen" role="status" aria-live="polite">
+                {move || t(page.live.get())}
+            </p>
+        </section>
+    }
+}
+
+/// An error, or a calm message.
+#[component]
+fn NoticeCard(notice: Notice) -> impl IntoView {
+    let (page, Notice { head, text, quote, calm }) = (use_page(), notice);
+    view! {
+        <div class=if calm { "notice calm" } else { "notice" } role=if calm { "status" } else { "alert" }>
+            <b>{t(head)}</b>
+            <CloseButton name="Dismiss" close=move || page.notice.set(None) />
+            <p>
+                {t(text)}
+                {(!quote.is_empty())
+                    .then(|| {
+                        view! {
+                            " "
+                            <code>{t(quote)}</code>
+                        }
+                    })}
+            </p>
+        </div>
+    }
+}

@@ -1,0 +1,113 @@
+//! The reader's choice of the language and the theme.
+
+use leptos::prelude::*;
+
+use super::presentation;
+use crate::dom::fields::{Choice, Labelled};
+use crate::dom::widgets::{CloseButton, NotLoaded};
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Page, use_page};
+use crate::text::language::{self, LANGUAGES};
+
+/// Both choices.
+#[component]
+pub fn Tastes() -> impl IntoView {
+    view! {
+        <div class="tastes">
+            <LanguageChoice />
+            <ThemeChoice />
+            <MissingTable />
+        </div>
+    }
+}
+
+/// The choice of the page's language. Each language has its own name for itself, so that a reader finds it on a page
+/// in a foreign language.
+#[component]
+fn LanguageChoice() -> impl IntoView {
+    let (page, spoken) = (use_page(), language::tag());
+    let options = LANGUAGES.map(|(tag, name)| {
+        view! {
+            <option value=tag lang=tag selected=tag == spoken>
+                {name}
+            </option>
+        }
+    });
+    let pick = move |event| {
+        speak(page, event_target_value(&event));
+        scheduler::later(300, || browser::focus("language"));
+    };
+    view! {
+        <Labelled name="Language">
+            <select id="language" on:change=pick>
+                {options.collect_view()}
+            </select>
+        </Labelled>
+    }
+}
+
+/// Changes the language of the page. The typed text and the run stay.
+fn speak(page: Page, tag: String) {
+    leptos::task::spawn_local(async move {
+        language::choose(&tag).await;
+        write_again(page);
+    });
+}
+
+fn write_again(page: Page) {
+    page.language.update(|count| *count += 1);
+    scheduler::soon(move || page.repaint());
+}
+
+/// The message about a table of the wanted language that did not load, if there is one.
+#[component]
+fn MissingTable() -> impl IntoView {
+    let page = use_page();
+    language::missing().map(|(tag, file)| view! { <NotLoaded file again=move || speak(page, tag.clone()) /> })
+}
+
+/// The same as a notice.
+#[component]
+pub fn LanguageNotice() -> impl IntoView {
+    let page = use_page();
+    let close = move || {
+        language::forget_missing();
+        write_again(page);
+    };
+    view! {
+        <div class="notice">
+            <MissingTable />
+            <CloseButton name="Dismiss" close />
+        </div>
+    }
+}
+
+/// The colour themes and sizes; `boot.js` and `later.css` use the same names.
+const THEMES: [(&str, &str); 4] = [
+    (SYSTEM, "same as the system"),
+    ("light", "light"),
+    ("dark", "dark"),
+    ("projector", "projector: thick lines, large text"),
+];
+const SYSTEM: &str = "system";
+
+/// The choice of the theme.
+#[component]
+fn ThemeChoice() -> impl IntoView {
+    let (page, now) = (use_page(), browser::root().get_attribute("data-theme").unwrap_or(SYSTEM.into()));
+    let options = THEMES.map(|(value, name)| view! { <Choice value name is_chosen=value == now /> });
+    let pick = move |event| {
+        let name = event_target_value(&event);
+        browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
+        browser::store("theme", &name);
+        presentation::forget(page);
+        scheduler::soon(move || page.repaint());
+    };
+    view! {
+        <Labelled name="Theme">
+            <select id="theme" on:change=pick>
+                {options.collect_view()}
+            </select>
+        </Labelled>
+    }
+}

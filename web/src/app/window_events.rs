@@ -1,0 +1,56 @@
+//! The keys and clicks that count anywhere on the page.
+
+use leptos::prelude::*;
+use leptos::web_sys::{Element, KeyboardEvent};
+
+use super::key_settings;
+use crate::dom::browser;
+use crate::dom::signal::SetIfNew as _;
+use crate::saved::offer_view;
+use crate::state::app_state::Page;
+use crate::state::keymap;
+
+/// Handles a key that is pressed anywhere.
+pub fn key(page: Page, event: &KeyboardEvent) {
+    offer_view::follow(page);
+    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.default_prevented() {
+        return;
+    }
+    let pressed = event.key();
+    let Some(command) = keymap::command(&pressed, page.figure.raftscope) else { return };
+    // A dialog closes itself, and keys in a field are text.
+    if browser::find("dialog[open]").is_some() {
+        return;
+    }
+    // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
+    page.dialog.set_if_new(None);
+    let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
+    let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
+    let typing = matches!(tag.as_str(), "input" | "textarea" | "select");
+    let leaves = pressed == "Escape";
+    if typing && !leaves {
+        return;
+    }
+    if key_settings::is_off(page, &pressed) {
+        return;
+    }
+    if pressed == " " && matches!(tag.as_str(), "button" | "a" | "summary" | "g" | "circle") {
+        return;
+    }
+    if page.command(command) {
+        event.prevent_default();
+    }
+}
+
+/// Closes an open card after a click outside it.
+pub fn close_outside(page: Page, target: Option<Element>) {
+    offer_view::follow(page);
+    let Some(element) = target else { return };
+    let inside = |selector: &str| browser::closest(&element, selector).is_some();
+    if page.popover.get_untracked().is_some() && !inside(".pops") {
+        page.popover.set(None);
+    }
+    if page.sheet.get_untracked() && !inside(".pops") && !inside(".faults-button") {
+        page.sheet.set(false);
+    }
+}

@@ -1,0 +1,234 @@
+//! The state of the comparison: two runs on one clock, which continue between the frames.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::timeline::compare::{Contrast, Pair};
+use raft_sim_engine::world::World;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::text::Text;
+
+use super::text as says;
+use super::with_raft::{States, for_raft};
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::Page;
+use crate::state::playback::Pace;
+
+/// The number of events of each run between two frames.
+const SLICE: usize = 1_500;
+
+/// The simulated time for which two clusters run at first.
+const FIRST_LOOK: Time = Time::seconds(5);
+
+/// The shortest time between two updates of the view while time runs, in microseconds.
+const REDRAWN: u64 = 100_000;
+/// The same with reduced motion.
+const REDRAWN_CALMLY: u64 = 500_000;
+
+/// The longest time between two frames that counts. After a longer one, the tab was inactive.
+const LONGEST_FRAME: u64 = 100_000;
+
+/// The two runs to compare.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Pairing {
+    /// This run and another branch of it.
+    Branch(usize),
+    /// Two clusters that differ in one setting.
+    Contrast(Contrast),
+    /// The reader's program, and the Raft of this project.
+    Raft,
+}
+
+/// Two runs with the current moment of the reader.
+pub(crate) struct Compared {
+    pub(crate) names: [Text; 2],
+    pub(crate) sides: [Timeline; 2],
+    /// The two runs at a later moment, for the search for their first difference.
+    pub(crate) pair: Pair,
+    pub(crate) at: Time,
+    pub(crate) end: Time,
+    /// The remainder of the last frame in fractions of a microsecond.
+    pub(crate) carry: u64,
+    /// The first moment at which the servers differ, if this counts and not the first event. Two implementations never
+    /// have the same events.
+    pub(crate) states: Option<States>,
+}
+
+impl Compared {
+    /// Creates the comparison of the selected runs, or returns the reason why it is impossible.
+    fn new(page: Page, choice: Pairing) -> Result<Compared, Text> {
+        page.read(|playback| {
+            let here = playback.scenario();
+            let (names, scenarios, end) = match choice {
+                Pairing::Branch(n) => {
+                    let other = playback.branches().get(n).ok_or(says::GONE)?;
+                    let names = [says::THIS.into(), branch_name(page, n)];
+                    (names, [here.clone(), other.scenario.clone()], other.end.max(playback.end()))
+                }
+                Pairing::Raft if !here.programs.are_needed() => return Err(says::NO_PROGRAM.into()),
+                Pairing::Raft => {
+                    let raft = for_raft(here, playback.end());
+                    (says::PROGRAM.map(Text::from), [here.clone(), Arc::new(raft)], playback.end())
+                }
+                Pairing::Contrast(contrast) => {
+                    let both = contrast.scenarios(here).map_err(|error| says::no_sense(error.text()))?;
+                    let names = [0, 1].map(|side| says::side(contrast, side));
+                    (names, both.map(Arc::new), playback.end().max(FIRST_LOOK))
+                }
+            };
+            let [first, second] = scenarios.each_ref().map(|scenario| Timeline::new(Scenario::clone(scenario)));
+            let at = playback.now().min(end);
+            let states = (choice == Pairing::Raft).then(States::default);
+            Ok(Compared { names, sides: [first, second], pair: Pair::new(scenarios), at, end, carry: 0, states })
+        })
+    }
+
+    /// Continues for a short time. Returns true if nothing is left to do.
+    fn go_on(&mut self) -> bool {
+        let there = self.catch_up();
+        if let Some(states) = &mut self.states {
+            return states.go_on(&mut self.pair, self.end, SLICE) && there;
+        }
+        let parted = self.pair.divergence().is_some() || self.pair.approach(self.end, SLICE);
+        there && parted
+    }
+
+    /// Returns true if both runs have reached the reader's moment.
+    fn catch_up(&mut self) -> bool {
+        let [first, second] = self.sides.each_mut().map(|side| side.approach(self.at, SLICE));
+        first && second
+    }
+
+    /// Advances the common time after both runs have reached it.
+    fn play(&mut self, real: u64, pace: Pace) {
+        if !self.catch_up() {
+            return;
+        }
+        self.carry += real.min(LONGEST_FRAME) * pace.of;
+        self.at = self.at + Time(self.carry / pace.in_);
+        self.carry %= pace.in_;
+        self.end = self.end.max(self.at);
+    }
+
+    pub(crate) fn worlds(&self) -> [&World; 2] {
+        self.sides.each_ref().map(|side| side.run().world())
+    }
+}
+
+/// Returns the name of another branch of the run.
+pub fn branch_name(page: Page, n: usize) -> Text {
+    page.read(|playback| {
+        let Some(branch) = playback.branches().get(n) else { return Text::default() };
+        let name = if branch.name.is_empty() { playback.first_difference(branch) } else { branch.name.clone() };
+        says::branch(&name)
+    })
+}
+
+/// The state and the signals of the dialog.
+#[derive(Clone, Copy)]
+pub struct Desk {
+    page: Page,
+    compared: StoredValue<Option<Compared>, LocalStorage>,
+    /// The number of started comparisons. Only the last one continues.
+    round: StoredValue<u32>,
+    pub(super) choice: RwSignal<Pairing>,
+    /// Changes when the view must be updated.
+    changed: RwSignal<u32>,
+    pub(super) playing: RwSignal<bool>,
+    pub(super) pace: RwSignal<Pace>,
+    /// The reason why there is no comparison.
+    pub(super) wrong: RwSignal<Text>,
+}
+
+impl Desk {
+    /// Starts a comparison, which ends with the current owner.
+    pub fn new(page: Page, choice: Pairing) -> Desk {
+        let desk = Desk {
+            page,
+            compared: StoredValue::new_local(None),
+            round: StoredValue::new(0),
+            choice: RwSignal::new(choice),
+            changed: RwSignal::new(0),
+            playing: RwSignal::new(false),
+            pace: RwSignal::new(Pace::from_number(0.5).unwrap_or(Pace::DEFAULT)),
+            wrong: RwSignal::new(Text::default()),
+        };
+        desk.choose(choice);
+        desk
+    }
+
+    /// Selects other runs and keeps the current time.
+    pub fn choose(self, choice: Pairing) {
+        let before = self.peek(|before| (before.at, before.end));
+        self.choice.set(choice);
+        match Compared::new(self.page, choice) {
+            Ok(mut new) => {
+                if let Some((at, end)) = before {
+                    (new.at, new.end) = (at, end.max(new.end));
+                }
+                self.compared.set_value(Some(new));
+                self.wrong.set(Text::default());
+            }
+            Err(why) => {
+                self.compared.set_value(None);
+                self.wrong.set(why);
+            }
+        }
+        self.go();
+    }
+
+    /// Moves both runs to a time.
+    pub fn seek(self, to: Time) {
+        self.compared.update_value(|compared| compared.iter_mut().for_each(|compared| compared.at = to));
+        self.go();
+    }
+
+    /// Starts the common time, or stops it.
+    pub fn toggle(self) {
+        self.playing.update(|playing| *playing = !*playing);
+        self.go();
+    }
+
+    /// Reads the runs, and subscribes to them.
+    pub fn read<T>(self, of: impl FnOnce(&Compared) -> T) -> Option<T> {
+        self.changed.track();
+        self.peek(of)
+    }
+
+    /// Reads the runs once, and not again after a change.
+    pub fn peek<T>(self, of: impl FnOnce(&Compared) -> T) -> Option<T> {
+        self.compared.try_with_value(|compared| compared.as_ref().map(of)).flatten()
+    }
+
+    /// Continues in each frame while there is work and the dialog is open.
+    fn go(self) {
+        let round = self.round.get_value().wrapping_add(1);
+        self.round.set_value(round);
+        self.turn(round, scheduler::clock(), 0);
+    }
+
+    fn turn(self, round: u32, before: u64, shown: u64) {
+        let (now, playing) = (scheduler::clock(), self.playing.get_untracked());
+        let done = self.compared.write_value().as_mut().is_none_or(|compared| {
+            if playing {
+                compared.play(now.saturating_sub(before), self.pace.get_untracked());
+            }
+            compared.go_on()
+        });
+        let often = if browser::reduced_motion() { REDRAWN_CALMLY } else { REDRAWN };
+        let due = now.saturating_sub(shown) >= often || (done && !playing);
+        if due {
+            self.changed.update(|n| *n = n.wrapping_add(1));
+        }
+        if done && !playing {
+            return;
+        }
+        scheduler::later(16, move || {
+            if self.round.try_get_value() == Some(round) && browser::by_id("compare-clock").is_some() {
+                self.turn(round, now, if due { now } else { shown });
+            }
+        });
+    }
+}

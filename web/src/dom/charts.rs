@@ -1,0 +1,89 @@
+//! Tables and small charts that several features use.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+
+use super::flow::Repeat;
+use crate::text::language::{Say, t};
+
+/// A table under its name. The number of its rows can change, and its children are the row at a position.
+#[component]
+pub fn GridTable<V: IntoView + 'static>(
+    name: &'static str,
+    /// The names of the columns; a corner has none.
+    #[prop(into)]
+    heads: Vec<&'static str>,
+    rows: impl Fn() -> usize + Send + Sync + 'static,
+    children: impl Fn(usize) -> V + 'static,
+) -> impl IntoView {
+    let head = |name| match name {
+        "" => view! { <td /> }.into_any(),
+        name => view! { <th scope="col">{t(name)}</th> }.into_any(),
+    };
+    view! {
+        <div>
+            <h3>{t(name)}</h3>
+            <table class="grid-table" aria-label=t(name)>
+                <thead>
+                    <tr>{heads.into_iter().map(head).collect_view()}</tr>
+                </thead>
+                <tbody>
+                    <Repeat count=rows children=children />
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+/// The bars of a histogram, which are buttons, and its axis. Each function gets the place of a bar.
+#[component]
+pub fn Histogram<T: Say + 'static>(
+    bars: usize,
+    /// Returns the name of all bars for screen readers.
+    label: impl Fn() -> Text + Send + 'static,
+    /// Returns the height of a bar.
+    runs: impl Fn(usize) -> usize + Copy + Send + Sync + 'static,
+    /// Returns its description.
+    name: impl Fn(usize) -> Text + Copy + Send + Sync + 'static,
+    /// Returns its start on the axis.
+    from: impl Fn(usize) -> T + Copy + Send + Sync + 'static,
+    open: impl Fn(usize) + Copy + 'static,
+) -> impl IntoView {
+    let most = Memo::new(move |_| (0..bars).map(runs).fold(1, usize::max));
+    let bar = move |place: usize| {
+        let name = move || t(name(place));
+        view! {
+            <button
+                aria-label=name
+                title=name
+                disabled=move || runs(place) == 0
+                style=("--high", move || format!("{}%", (runs(place) * 100).div_ceil(most.get())))
+                on:click=move |_| open(place)
+            >
+                <span aria-hidden="true" />
+            </button>
+        }
+    };
+    let end = move |place: usize| view! { <span>{move || t(from(place))}</span> };
+    view! {
+        <div class="runs" role="group" aria-label=move || t(label())>
+            {(0..bars).map(bar).collect_view()}
+        </div>
+        <div class="ends" aria-hidden="true">
+            {[0, bars / 2, bars - 1].map(end).collect_view()}
+        </div>
+    }
+}
+
+/// A small bar for a cell of a table.
+#[component]
+pub fn Spark(
+    /// Returns path data in a picture of 100 by 8.
+    d: impl Fn() -> String + Send + 'static,
+) -> impl IntoView {
+    view! {
+        <svg class="spark" viewBox="0 0 100 8" aria-hidden="true" preserveAspectRatio="none">
+            <path class="bars" d=d />
+        </svg>
+    }
+}

@@ -1,0 +1,112 @@
+//! The fields that several features use. They translate the words that they get.
+
+use leptos::prelude::*;
+use leptos::web_sys::{Element, Event, File, HtmlInputElement};
+use raft_sim_scenario::text::Text;
+
+use super::browser;
+use super::events::on_number;
+use crate::text::language::t;
+
+/// A field with its name before it.
+#[component]
+pub fn Labelled(
+    #[prop(into)] name: Text,
+    #[prop(optional)] class: Option<&'static str>,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <label class=class>
+            <span>{t(name)}</span>
+            {children()}
+        </label>
+    }
+}
+
+/// One choice of a `select`.
+#[component]
+pub fn Choice(#[prop(into)] value: String, #[prop(into)] name: Text, is_chosen: bool) -> impl IntoView {
+    view! {
+        <option value=value selected=is_chosen>
+            {t(name)}
+        </option>
+    }
+}
+
+/// Makes a field one for a line of code, which the browser does not correct: `<input use:for_code />`.
+pub fn for_code(field: Element) {
+    let off = [("spellcheck", "false"), ("autocapitalize", "off"), ("autocomplete", "off")];
+    for (name, value) in [("type", "text"), ("dir", "ltr")].into_iter().chain(off) {
+        browser::set(&field, name, value);
+    }
+}
+
+/// Returns the handler for `on:change` of a field that opens one file.
+pub fn on_file(open: impl Fn(File) + 'static) -> impl FnMut(Event) + 'static {
+    move |event| {
+        let input: HtmlInputElement = event_target(&event);
+        input.files().and_then(|files| files.get(0)).into_iter().for_each(&open);
+        // The same file can be selected again.
+        input.set_value("");
+    }
+}
+
+/// A field for a number.
+#[component]
+pub fn NumberField(
+    #[prop(into)] name: Text,
+    most: u64,
+    /// Returns the number that it shows.
+    value: impl Fn() -> u64 + Send + 'static,
+    /// Receives each valid number.
+    set: impl Fn(u64) + 'static,
+    #[prop(optional)] class: Option<&'static str>,
+) -> impl IntoView {
+    view! {
+        <input
+            type="number"
+            class=class
+            min="0"
+            max=most.to_string()
+            aria-label=t(name)
+            prop:value=move || value().to_string()
+            on:change=on_number(set)
+        />
+    }
+}
+
+/// A closed part in which the reader can paste a text instead of a file.
+#[component]
+pub fn PasteField(
+    id: &'static str,
+    title: &'static str,
+    /// The text of its button.
+    button: &'static str,
+    example: &'static str,
+    take: impl Fn(String) + 'static,
+) -> impl IntoView {
+    let (pasted, label) = (RwSignal::new(String::new()), format!("{id}-label"));
+    view! {
+        <details>
+            <summary id=label.clone()>{t(title)}</summary>
+            <div class="field">
+                <textarea
+                    id=id
+                    rows="3"
+                    spellcheck="false"
+                    aria-labelledby=label.clone()
+                    placeholder=t(example)
+                    on:input=move |event| pasted.set(event_target_value(&event))
+                />
+                <div class="with">
+                    <button
+                        disabled=move || pasted.with(|text| text.trim().is_empty())
+                        on:click=move |_| take(pasted.get_untracked())
+                    >
+                        {t(button)}
+                    </button>
+                </div>
+            </div>
+        </details>
+    }
+}

@@ -1,0 +1,178 @@
+//! The parts around the text: its buttons, its state, and the cards above it.
+
+use leptos::prelude::*;
+use leptos::web_sys::File;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::World;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::{MAX_BYTES, ParseError};
+
+use super::text as says;
+use super::view::Editor;
+use super::{field, fragment_with_comments, has_comments, line_and_column, mended, tidied};
+use crate::dom::browser;
+use crate::dom::fields::on_file;
+use crate::dom::flow::{Anew, When};
+use crate::dom::take_away::{copy, save_file};
+use crate::state::app_state::use_page;
+use crate::text::common;
+use crate::text::language::t;
+
+/// The maximum number of errors below the text.
+const MAX_MISTAKES: usize = 4;
+
+/// The buttons above the text.
+#[component]
+pub fn EditorBar(editor: Editor) -> impl IntoView {
+    let Editor { field, links, said, .. } = editor;
+    let is_wrong = move || editor.is_wrong();
+    let link = use_page().figure.links.then(|| {
+        let toggle = move |_| links.update(|links| *links = !*links);
+        view! {
+            <button aria-expanded=move || links.get().to_string() disabled=is_wrong on:click=toggle>
+                {t(says::LINK)}
+            </button>
+        }
+    });
+    let go_to_line = move |_| editor.seek_line(line_and_column(&field.text(), field.cursor()).0);
+    view! {
+        <div class="actions editor-bar">
+            <button on:click=go_to_line>{t(says::GO)}</button>
+            <button disabled=is_wrong on:click=move |_| in_order(editor)>
+                {t(says::FORMAT)}
+            </button>
+            <button on:click=move |_| editor.undo()>{t(says::UNDO)}</button>
+            <button on:click=move |_| copy(
+                field::ID,
+                field.text(),
+                said,
+            )>{move || t(if said.get() == says::COPIED { says::COPIED } else { says::COPY })}</button>
+            {link}
+            <button on:click=move |_| save_file("scenario.raft", &field.text())>{t(says::DOWNLOAD)}</button>
+            <label class="button">
+                <input type="file" accept=".raft,text/plain" on:change=on_file(move |file| open(editor, file)) />
+                {t(says::OPEN)}
+            </label>
+        </div>
+    }
+}
+
+fn in_order(editor: Editor) {
+    let text = editor.field.text();
+    let Some(tidy) = tidied(&text).filter(|tidy| *tidy != text) else { return };
+    let (line, _) = line_and_column(&text, editor.field.cursor());
+    editor.put_all(&tidy);
+    let lines = tidy.split_inclusive('\n').take(line.saturating_sub(1) as usize);
+    editor.field.set_cursor(lines.map(str::len).sum());
+}
+
+fn open(editor: Editor, file: File) {
+    // A character can have two bytes.
+    if file.size() > 2.0 * MAX_BYTES as f64 {
+        return editor.said.set(says::NO_FILE);
+    }
+    leptos::task::spawn_local(async move {
+        match browser::read_file(&file).await {
+            _ if editor.is_closed() => {}
+            Some(text) => {
+                editor.said.set("");
+                editor.put_all(&scenario::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
+            }
+            None => editor.said.set(says::NO_FILE),
+        }
+    });
+}
+
+/// The state of the text: it equals the run, is being written, or has errors.
+#[component]
+pub fn EditorStatus(editor: Editor) -> impl IntoView {
+    let said = move || match editor.said.get() {
+        says::COPIED => "",
+        said => said,
+    };
+    view! {
+        <div class="editor-state" id="editor-state">
+            <When holds=move || !editor.is_wrong()>
+                <p class="fine">{move || t(if editor.writes.get() { says::WRITING } else { says::SAME })}</p>
+            </When>
+            <Anew view=move || editor.is_wrong().then(|| view! { <MistakeList editor all=editor.wrong.get() /> }) />
+            <p role="status">{move || t(said())}</p>
+            // If the text has an error, the message about it uses this space.
+            <small class=move || editor.is_wrong().then_some("unseen")>{t(says::HOW)}</small>
+        </div>
+    }
+}
+
+/// The first mistakes. All of them are marked in the text.
+#[component]
+fn MistakeList(editor: Editor, all: Vec<ParseError>) -> impl IntoView {
+    let more = all.len().saturating_sub(MAX_MISTAKES);
+    let shown = all.into_iter().take(MAX_MISTAKES).map(|wrong| view! { <MistakeItem editor wrong /> });
+    view! {
+        <div>
+            <p>{t(says::WRONG)}</p>
+            <ul>{shown.collect_view()}</ul>
+            {(more > 0).then(|| view! { <p>{t(says::more(more))}</p> })}
+        </div>
+    }
+}
+
+/// A mistake with its place and its correction.
+#[component]
+fn MistakeItem(editor: Editor, wrong: ParseError) -> impl IntoView {
+    let mend = wrong.nearest.as_deref().map(|word| {
+        let wrong = wrong.clone();
+        let mend = move |_| {
+            if let Some((at, word)) = mended(&editor.field.text(), &wrong) {
+                editor.put(at.start, at.end, &word);
+            }
+        };
+        view! { <button on:click=mend>{t(says::instead(word))}</button> }
+    });
+    let (place, words) = (says::place(wrong.line, wrong.column), common::mistake(&wrong));
+    view! {
+        <li>
+            <button class="quiet" on:click=move |_| editor.field.go_to(&wrong)>
+                {t(place)}
+            </button>
+            <span>{t(words)}</span>
+            {mend}
+        </li>
+    }
+}
+
+/// The link to a text, with a note about the parts that the link leaves out.
+#[component]
+pub fn TextLinkCard(text: String) -> impl IntoView {
+    let page = use_page();
+    let view = View { at: Some(page.now()), digest: Some(page.world(World::digest)), ..View::default() };
+    let whole = fragment_with_comments(&text, &view).map(|fragment| [browser::published(), fragment].concat());
+    let carries = match &whole {
+        Some(_) => says::LINK_WITH,
+        None if has_comments(&text) => says::LINK_TOO_LONG,
+        None => says::LINK_PLAIN,
+    };
+    let link = whole.unwrap_or_else(|| page.link());
+    let (shown, said) = (link.clone(), RwSignal::new(""));
+    view! {
+        <div class="editor-card">
+            <div class="with">
+                <input type="text" id="editor-link" readonly value=shown aria-label=t(says::LINK) />
+                <button on:click=move |_| copy("editor-link", link.clone(), said)>{t(says::COPY_LINK)}</button>
+            </div>
+            <small>{t(carries)}</small>
+            <small role="status">{move || t(said.get())}</small>
+        </div>
+    }
+}
+
+/// The card about a text that could not follow the run.
+#[component]
+pub fn OutdatedCard(editor: Editor) -> impl IntoView {
+    view! {
+        <div class="editor-card" role="status">
+            <p>{t(says::OUTDATED)}</p>
+            <button on:click=move |_| editor.take_run()>{t(says::TAKE_RUN)}</button>
+        </div>
+    }
+}

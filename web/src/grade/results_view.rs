@@ -1,0 +1,140 @@
+//! The results of an exercise, and the parts that the results of an exam share with them.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_sim_classroom::class_list::Solution;
+use raft_sim_engine::share_link::View;
+use raft_sim_explain::export;
+
+use super::beside_view::{ChosenRows, ChosenTexts, CompareButton};
+use super::view::with_class;
+use super::{Assignment, text as says};
+use crate::dom::take_away::save_file;
+use crate::state::app_state::{Page, use_page};
+use crate::state::tasks::Task;
+use crate::text::language::t;
+
+/// The most events of a run with a report.
+const MOST_EVENTS: usize = 300_000;
+
+/// The table of the students, and the comparison of their texts; nothing if the class has an exam.
+#[component]
+pub fn ExerciseResults() -> impl IntoView {
+    let (heads, count) = with_class(use_page(), |class| {
+        let (Assignment::Exercise(_), results) = (&class.assignment, &class.results) else { return None };
+        let mut heads: Vec<String> = says::COLUMNS.map(String::from).into();
+        heads.extend_from_slice(results.questions());
+        heads.extend(results.has_explanations().then(|| says::EXPLANATIONS.into()));
+        heads.extend([says::COMPARE.into(), says::RUN.into()]);
+        Some((heads, results.rows().len()))
+    })?;
+    let chosen = ChosenRows::default();
+    Some(view! {
+        <div>
+            <div hidden=move || chosen.is_open()>
+                <div class="wide">
+                    <div>
+                        <ResultsTable name=says::RESULTS heads>
+                            {(0..count).map(|row| view! { <StudentRow chosen row /> }).collect_view()}
+                        </ResultsTable>
+                    </div>
+                </div>
+                <SaveResults />
+            </div>
+            <ChosenTexts chosen />
+        </div>
+    })
+}
+
+/// A heading and its table. Its children are the rows, which never change.
+#[component]
+pub fn ResultsTable(name: &'static str, heads: Vec<String>, children: Children) -> impl IntoView {
+    let head = |name| view! { <th scope="col">{t(name)}</th> };
+    view! {
+        <h3>{t(name)}</h3>
+        <table class="grid-table" aria-label=t(name)>
+            <thead>
+                <tr>{heads.into_iter().map(head).collect_view()}</tr>
+            </thead>
+            <tbody>{children()}</tbody>
+        </table>
+    }
+}
+
+/// The button that saves the results as a table.
+#[component]
+pub fn SaveResults() -> impl IntoView {
+    let page = use_page();
+    let save =
+        move |_| save_file("results.csv", &with_class(page, |class| Some(class.results.csv())).unwrap_or_default());
+    view! {
+        <div class="row">
+            <button class="small" on:click=save>
+                {t(says::SAVE)}
+            </button>
+        </div>
+    }
+}
+
+/// The row of a student.
+#[component]
+fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
+    let page = use_page();
+    with_class(page, |class| {
+        let results = &class.results;
+        let result = results.rows().get(row)?;
+        let (name, has_solution) = (class.name(row), class.solution(row).is_some());
+        let (answers, explanations) = (&result.written.answers, &result.written.explanations);
+        let written = |text: String| view! { <td class="written">{text}</td> };
+        let answer = |n: usize| written(answers.get(n).cloned().unwrap_or_default());
+        let same = results.same_run(row);
+        let same = if same.is_empty() { String::new() } else { format!("= {}", same.join(", ")) };
+        let open = has_solution.then(|| {
+            view! {
+                <button class="small" aria-label=t(says::show(&name)) on:click=move |_| show(page, row)>
+                    {t(says::SHOW)}
+                </button>
+            }
+        });
+        let report = (!explanations.is_empty()).then(|| {
+            view! {
+                <button class="small" aria-label=t(says::report(&name)) on:click=move |_| save_report(page, row)>
+                    {t(says::REPORT)}
+                </button>
+            }
+        });
+        Some(view! {
+            <tr>
+                <th scope="row">{name.clone()}</th>
+                <td class="result">{t(says::result(result.word()))}</td>
+                <td class="reason">{result.reason().to_string()}</td>
+                <td class="same">{same}</td>
+                {(0..results.questions().len()).map(answer).collect_view()}
+                {results.has_explanations().then(|| written(explanations.join("\n")))}
+                <td>{has_solution.then(|| view! { <CompareButton chosen row student=name.clone() /> })}</td>
+                <td class="opens">{open} {report}</td>
+            </tr>
+        })
+    })
+}
+
+/// Saves a web page with the explanations of a student, and with pictures of the marked moments.
+fn save_report(page: Page, n: usize) {
+    let run = with_class(page, |class| class.run(n));
+    if let Some(run) = run {
+        save_file(&format!("report-{}.html", n + 1), &export::report(Arc::new(run), None, MOST_EVENTS));
+    }
+}
+
+/// Opens the solution of a student. The results are there again when the dialog opens.
+fn show(page: Page, n: usize) {
+    let solution = with_class(page, |class| class.solution(n).cloned());
+    page.leave_dialog(move || {
+        match solution {
+            Some(Solution::Link(link)) => page.dispatch(Task::OpenLink(link)),
+            Some(Solution::Text(text)) => page.dispatch(Task::OpenText(text, View::default())),
+            None => false,
+        };
+    });
+}

@@ -1,0 +1,136 @@
+//! The notices that offer the last run of the previous visit, and a new version of the page.
+
+use std::cell::Cell;
+
+use js_sys::Function;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsValue;
+use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::Source;
+use raft_sim_scenario::text::Text;
+
+use super::text as says;
+use crate::dom::events::on_window;
+use crate::dom::flow::Anew;
+use crate::dom::widgets::CloseButton;
+use crate::dom::{browser, js};
+use crate::state::app_state::{Page, use_page};
+use crate::state::tasks::Task;
+use crate::text::common;
+use crate::text::language::t;
+
+const LAST: &str = "last";
+
+/// A notice that the page shows without a request.
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Offer {
+    /// Continue the last run of the previous visit. The value is its link.
+    Continue(String),
+    /// Load a new version of the page.
+    Reload,
+}
+
+#[derive(Default)]
+struct Offers {
+    current: RwSignal<Option<Offer>>,
+    /// True after the reader's first action.
+    follows: Cell<bool>,
+}
+
+/// The current offer of the page.
+fn offered(page: Page) -> RwSignal<Option<Offer>> {
+    page.state::<Offers>().current
+}
+
+/// After the reader's first action, stores the last moment of the visit, and announces new versions of the page.
+pub fn follow(page: Page) {
+    if page.embed || page.state::<Offers>().follows.replace(true) {
+        return;
+    }
+    // On a phone, closing the browser only hides the page.
+    for event in ["pagehide", "visibilitychange"] {
+        on_window(event, move |_| remember(page));
+    }
+    let news = move || {
+        if update().is_some() {
+            offered(page).set(Some(Offer::Reload));
+        }
+    };
+    on_window("raft-update", move |_| news());
+    news();
+}
+
+fn remember(page: Page) {
+    if page.with(|model| !model.untouched) {
+        // If this fails, the next visit starts like the first one.
+        browser::store(LAST, &fragment(page));
+    }
+}
+
+/// Returns the link to the present moment, from `#` on.
+pub(super) fn fragment(page: Page) -> String {
+    let link = page.link();
+    link.find('#').map_or_else(String::new, |at| link[at..].to_owned())
+}
+
+/// Offers a visitor without a link to continue the last run.
+pub fn begin(page: Page) {
+    let linked = browser::window().location().hash().is_ok_and(|hash| hash.len() > 1);
+    if !linked
+        && let Some(link) = browser::stored(LAST)
+        && share_link::decode(&link).is_ok()
+    {
+        offered(page).set(Some(Offer::Continue(link)));
+    }
+    follow(page);
+}
+
+/// Returns the function that loads the new version. `offline.js` has defined it.
+fn update() -> Option<Function> {
+    js::function(&browser::window(), "raftUpdate")
+}
+
+/// The notice with the current offer, if there is one.
+#[component]
+pub fn OfferNotice() -> impl IntoView {
+    let offered = offered(use_page());
+    view! { <Anew view=move || offered.get().map(|offer| view! { <OfferCard offer /> }) /> }
+}
+
+/// The card of an offer.
+#[component]
+fn OfferCard(offer: Offer) -> impl IntoView {
+    let page = use_page();
+    let close = move || offered(page).set(None);
+    let (head, text, press) = match &offer {
+        Offer::Continue(link) => (says::CONTINUE, about(link), says::GO_ON),
+        Offer::Reload => (says::NEW_VERSION, says::STAYS.into(), says::RELOAD),
+    };
+    let take = move |_| {
+        close();
+        match &offer {
+            Offer::Continue(link) => _ = page.dispatch(Task::OpenLink(link.clone())),
+            Offer::Reload => {
+                let _ = browser::window().location().set_hash(&fragment(page));
+                if let Some(update) = update() {
+                    let _ = update.call0(&JsValue::NULL);
+                }
+            }
+        }
+    };
+    view! {
+        <div class="notice calm offer" role="status">
+            <b>{t(head)}</b>
+            <CloseButton name="Dismiss" close />
+            <p>{t(text)}</p>
+            <button on:click=take>{t(press)}</button>
+        </div>
+    }
+}
+
+fn about(link: &str) -> Text {
+    let Ok(link) = share_link::decode(link) else { return Text::default() };
+    let Source::Scenario(scenario, _) = link.source else { return Text::default() };
+    let title = if scenario.title.is_empty() { common::UNTITLED } else { &scenario.title };
+    says::at(title, common::moment(link.view.at.unwrap_or_default()))
+}

@@ -1,0 +1,168 @@
+//! The results of the check of a log: known problems, the verdict, the violations and the leaders.
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_scenario::text::Text;
+use raft_sim_traces::{Finding, Gap, LeaderInterval};
+
+use super::desk::TraceDesk;
+use super::text as says;
+use crate::text::language::t;
+
+/// The maximum number of listed findings.
+const FINDINGS: usize = 8;
+/// The maximum number of listed leaders.
+const LEADERS: usize = 100;
+
+/// A part of the dialog under its heading.
+#[component]
+pub fn TitledSection(title: &'static str, children: Children) -> impl IntoView {
+    view! {
+        <section aria-label=t(title)>
+            <h3>{t(title)}</h3>
+            {children()}
+        </section>
+    }
+}
+
+/// The known problems, with the advice for the one that explains most.
+#[component]
+pub fn KnownProblems(problems: Vec<(Text, Text)>) -> impl IntoView {
+    let item = |(nth, (problem, advice)): (usize, (Text, Text))| {
+        let advice = (nth == 0 && !advice.is_empty()).then(|| {
+            view! {
+                <p>
+                    <small>{t(advice)}</small>
+                </p>
+            }
+        });
+        view! { <li>{t(problem)} {advice}</li> }
+    };
+    view! {
+        <TitledSection title=says::PROBLEMS>
+            <ul>{problems.into_iter().enumerate().map(item).collect_view()}</ul>
+        </TitledSection>
+    }
+}
+
+/// The verdict with the size of the log, the cause of a lost leadership, and the notes.
+#[component]
+pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
+    desk.peek(|walk| {
+        let (report, failure) = (&walk.report, walk.failure());
+        let is_wrong = !report.findings.is_empty() || failure.is_some();
+        let verdict = failure.map_or_else(|| says::verdict(report), |failure| Text::verbatim(&failure.text));
+        let verdict = view! {
+            <p role="status">
+                <b class=if is_wrong { "warm" } else { "" }>{t(verdict)}</b>
+                " "
+                <span>{t(says::size(report))}</span>
+            </p>
+        };
+        let cause = desk.cause.get_value().map(|(cause, line)| {
+            view! {
+                <div class="trace-cause">
+                    <p>
+                        <b class="warm">{t(cause)}</b>
+                    </p>
+                    <code>{line}</code>
+                </div>
+            }
+        });
+        let raft = failure.map(|failure| &failure.raft).filter(|raft| !raft.is_empty());
+        view! {
+            // A violation explains more than a slow disk.
+            {if is_wrong { (verdict, cause).into_any() } else { (cause, verdict).into_any() }}
+            {raft.map(|raft| view! { <p>{t(says::raft(raft))}</p> })}
+            {report
+                .notes
+                .iter()
+                .map(|note| {
+                    view! {
+                        <p>
+                            <small>{t(note)}</small>
+                        </p>
+                    }
+                })
+                .collect_view()}
+        }
+    })
+}
+
+/// The list of violations, if there are any. Each is a button that goes to its line.
+#[component]
+pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
+    let items = desk.peek(|walk| {
+        let item = |finding: &Finding| {
+            let rule = format!("{} · {}", finding.rule.name().replace('-', " "), finding.rule.section());
+            let step = walk.at_line(finding.line);
+            view! {
+                <li>
+                    <b class="warm">{t(rule)}</b>
+                    " "
+                    <button class="quiet" on:click=move |_| desk.seek(|_| Some(step))>
+                        {t(says::finding(&walk.report, finding))}
+                    </button>
+                    " "
+                    {finding.certainty.text().map(|sure| view! { <small>{t(sure)}</small> })}
+                </li>
+            }
+        };
+        walk.report.all().take(FINDINGS).map(item).collect::<Vec<_>>()
+    });
+    items.filter(|items| !items.is_empty()).map(|items| {
+        view! {
+            <TitledSection title=says::FINDINGS>
+                <ul class="trace-findings">{items}</ul>
+            </TitledSection>
+        }
+    })
+}
+
+/// The table of leaders, with the button that runs a scenario with the same faults.
+#[component]
+pub fn TraceLeaders(desk: TraceDesk) -> impl IntoView {
+    let rows = desk.peek(|walk| {
+        let row = |reign: &LeaderInterval| {
+            let step = walk.at_line(reign.line);
+            let term = reign.term.map_or(String::from("?"), |term| term.to_string());
+            let without = walk.report.ending(reign).and_then(|ending| ending.gap).map(Gap::text).unwrap_or_default();
+            view! {
+                <tr>
+                    <td>{term}</td>
+                    <td>{reign.leader.to_string()}</td>
+                    <td>
+                        <button class="quiet" on:click=move |_| desk.seek(|_| Some(step))>
+                            {reign.from.to_string()}
+                        </button>
+                    </td>
+                    <td>{t(without)}</td>
+                </tr>
+            }
+        };
+        Some(walk.report.leadership.first()?.leaders.iter().take(LEADERS).map(row).collect_view())
+    });
+    let play = move |_| {
+        if let Some(scenario) = desk.peek(|walk| walk.report.rerun()).flatten() {
+            desk.open_run(scenario, Time::ZERO);
+        }
+    };
+    let head = |name| view! { <th scope="col">{t(name)}</th> };
+    rows.flatten().map(|rows| {
+        view! {
+            <TitledSection title=says::LEADERS>
+                <div>
+                    <div class="scroll">
+                        <table class="grid-table">
+                            <thead>
+                                <tr>{says::LEADER_COLUMNS.map(head).collect_view()}</tr>
+                            </thead>
+                            <tbody>{rows}</tbody>
+                        </table>
+                    </div>
+                    <button on:click=play>{t(says::TRY)}</button>
+                </div>
+            </TitledSection>
+        }
+    })
+}

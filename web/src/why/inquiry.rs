@@ -1,0 +1,259 @@
+//! The question of the panel "Why?", and the search for the steps that would change its answer. It computes nothing
+//! before a question is asked.
+
+use std::cell::RefCell;
+
+use leptos::prelude::*;
+use raft_core::Position;
+use raft_sim_explain::narration::why::found as found_words;
+use raft_sim_explain::why::{Found, Goal, Question, Search, Step};
+use raft_sim_scenario::Action;
+use raft_sim_scenario::text::Text;
+
+use super::text as words;
+use crate::dom::scheduler::Job;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Chosen, Page};
+use crate::state::side_panel::{PanelId, from_the_top};
+use crate::text::common;
+use crate::text::common::steps;
+use crate::why::{Reply, about};
+
+/// The panel that shows the answer.
+pub(super) const WHY: PanelId = PanelId("why");
+
+/// The real time between two steps, in milliseconds.
+const STEP: u64 = 450;
+
+/// The question, its answer, and the state of the search for steps.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Why {
+    /// The answer.
+    pub reply: Reply,
+    /// The steps that would achieve the condition.
+    pub way: Solution,
+}
+
+/// The state of the search for steps.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Solution {
+    /// No search was started.
+    Unasked,
+    /// The search runs.
+    Looks,
+    /// The search ended without a result.
+    None(Text),
+    /// The steps. `done` of them are carried out; `goes` is true while they are being carried out.
+    Steps { head: Text, orders: Vec<Text>, done: usize, goes: bool },
+    /// The steps were executed and had another result.
+    Missed,
+}
+
+/// The state of the panel.
+#[derive(Default)]
+struct Inquiry {
+    why: RwSignal<Option<Why>>,
+    /// The steps that the search has found.
+    found: RefCell<Vec<Step>>,
+}
+
+/// The running search.
+static SEARCH: Job = Job::idle();
+
+/// Returns the current question and its answer.
+pub(super) fn asked(page: Page) -> RwSignal<Option<Why>> {
+    page.state::<Inquiry>().why
+}
+
+fn found_steps(page: Page) -> &'static RefCell<Vec<Step>> {
+    &page.state::<Inquiry>().found
+}
+
+// ---- The question ------------------------------------------------------------------------------------
+
+/// Explains the highlighted or selected object, or the current situation. The same key closes the panel.
+pub fn toggle(page: Page) {
+    if page.panel.get_untracked() == WHY {
+        return close(page);
+    }
+    ask_about_it(page);
+    browser::focus_soon("pane");
+}
+
+/// Explains the highlighted or selected object, or the current situation.
+pub(super) fn ask_about_it(page: Page) {
+    let highlight = page.focus.get_untracked().shown();
+    let chosen = page.chosen.get_untracked().and_then(Chosen::server);
+    let entry = page.focus.get_untracked().entry();
+    let question = page.world(|world| about(highlight, chosen, world));
+    answer(page, question, entry);
+}
+
+/// Answers a question from another part of the page.
+pub fn ask(page: Page, question: Question, entry: Option<Position>) {
+    answer(page, question, entry);
+    browser::focus_soon("pane");
+}
+
+/// Pauses, and answers a question about the current moment.
+pub(super) fn answer(page: Page, question: Question, entry: Option<Position>) {
+    page.pause();
+    page.menu.set(false);
+    forget(page);
+    let reply = page.read(|playback| Reply::to(question, entry, playback));
+    let said = first_line(&reply);
+    asked(page).set(Some(Why { reply, way: Solution::Unasked }));
+    page.show_panel(WHY);
+    page.live.set(said);
+    from_the_top();
+}
+
+pub(super) fn first_line(reply: &Reply) -> Text {
+    reply.lines.first().map(|line| line.text.clone()).unwrap_or_default()
+}
+
+/// Returns to the story and ends the search.
+pub fn close(page: Page) {
+    forget(page);
+    page.show_story();
+}
+
+/// Removes the question and ends the search.
+pub fn forget(page: Page) {
+    asked(page).set(None);
+    SEARCH.end();
+    found_steps(page).take();
+}
+
+fn reply(page: Page) -> Option<Reply> {
+    asked(page).with_untracked(|why| why.as_ref().map(|why| why.reply.clone()))
+}
+
+fn set_way(page: Page, way: Solution) {
+    asked(page).update(|why| {
+        if let Some(why) = why {
+            why.way = way;
+        }
+    });
+}
+
+/// Goes to the moment of the answer. If the run has changed since, it asks the question again.
+pub(super) fn go_back(page: Page) {
+    let Some(reply) = reply(page) else { return };
+    page.pause();
+    if page.read(|playback| playback.version()) != reply.version {
+        let reply = page.read(|playback| Reply::to(reply.question, None, playback));
+        // The steps were found in the other run.
+        forget(page);
+        return asked(page).set(Some(Why { reply, way: Solution::Unasked }));
+    }
+    if !page.read(|playback| reply.is_of(playback)) {
+        page.seek_event(reply.events);
+        if page.now() < reply.at {
+            page.seek(reply.at);
+        }
+    }
+}
+
+// ---- The steps ---------------------------------------------------------------------------------------
+
+/// Searches for steps in slices after each frame.
+pub(super) fn look(page: Page) {
+    go_back(page);
+    let Some(reply) = reply(page) else { return };
+    let mut search = page.world(|world| Search::new(Goal::of(reply.question, world), world));
+    set_way(page, Solution::Looks);
+    page.live.set(common::LOOKS.into());
+    browser::focus_soon("why-stop");
+    SEARCH.start(move || look_on(page, &reply, &mut search));
+}
+
+/// Continues the search for a slice. Returns true at its end.
+fn look_on(page: Page, of: &Reply, search: &mut Search) -> bool {
+    let goes_on = asked(page)
+        .with_untracked(|why| why.as_ref().is_some_and(|why| why.way == Solution::Looks && why.reply == *of));
+    if !goes_on {
+        return true;
+    }
+    let found = scheduler::work(|| search.advance(1).clone(), |found| *found == Found::NotYet);
+    let head = found_words(&found);
+    match found {
+        Found::NotYet => return false,
+        Found::Way(way) if !way.is_empty() => {
+            let orders = page.world(|world| steps(&way, world));
+            page.live.set(Text::sentences([head.clone()].into_iter().chain(orders.iter().cloned())));
+            found_steps(page).replace(way);
+            set_way(page, Solution::Steps { head, orders, done: 0, goes: false });
+            browser::focus_soon("why-do");
+        }
+        _ => {
+            page.live.set(head.clone());
+            set_way(page, Solution::None(head));
+        }
+    }
+    true
+}
+
+/// Cancels the search.
+pub(super) fn stop(page: Page) {
+    SEARCH.end();
+    set_way(page, Solution::Unasked);
+    browser::focus_soon("why-take");
+}
+
+/// Executes the steps one after another.
+pub(super) fn carry_out(page: Page) {
+    go_back(page);
+    let waits = found_steps(page).borrow().first().is_some_and(Step::is_wait);
+    if let Some(reply) = reply(page).filter(|_| waits) {
+        // Another action may follow in the known history. This note starts a separate branch.
+        page.act(Action::Note(reply.question.to_string()));
+    }
+    step(page, 0);
+}
+
+fn step(page: Page, n: usize) {
+    let Some(step) = found_steps(page).borrow().get(n).cloned() else { return };
+    let done = page.take(&step);
+    let all = found_steps(page).borrow().len();
+    if !done || n + 1 == all {
+        return scheduler::soon(move || finish(page, done));
+    }
+    let version = page.read(|playback| playback.version());
+    asked(page).update(|why| {
+        if let Some(Why { way: Solution::Steps { orders, done, goes, .. }, .. }) = why {
+            (*done, *goes) = (n + 1, true);
+            page.live.set(words::done(n + 1, all, orders[n].clone()));
+        }
+    });
+    scheduler::later(STEP, move || {
+        // The reader has done something else, or closed the panel.
+        let same = page.read(|playback| playback.version() == version);
+        let goes = asked(page).with_untracked(
+            |why| matches!(why, Some(Why { way: Solution::Steps { done, goes: true, .. }, .. }) if *done == n + 1),
+        );
+        match (same, goes) {
+            (true, true) => self::step(page, n + 1),
+            (false, true) => set_way(page, Solution::Missed),
+            _ => {}
+        }
+    });
+}
+
+/// Processes the remaining events of this instant, then asks the same question again.
+fn finish(page: Page, done: bool) {
+    let Some(old) = reply(page) else { return };
+    if done {
+        page.seek(page.now());
+    }
+    let reply = page.read(|playback| Reply::to(old.question, None, playback));
+    let way = if reply.so { Solution::Missed } else { Solution::Unasked };
+    let said = match way {
+        Solution::Missed => words::MISSED.into(),
+        _ => first_line(&reply),
+    };
+    forget(page);
+    asked(page).set(Some(Why { reply, way }));
+    page.live.set(said);
+    browser::focus_soon("pane");
+}
