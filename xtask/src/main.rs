@@ -36,6 +36,7 @@ mod engines;
 mod etcd;
 mod explore;
 mod files;
+mod format;
 mod licences;
 mod node;
 mod one_file;
@@ -86,6 +87,8 @@ enum Task {
         #[arg(value_name = "PART", value_parser = test::names(), hide_default_value = true)]
         parts: Vec<String>,
     },
+    /// Format the code, with its views
+    Format,
     /// Run the browser tests of one feature on the page that `serve` builds
     #[command(arg_required_else_help = true)]
     E2e {
@@ -190,6 +193,7 @@ fn main() -> ExitCode {
             };
             test::test(&parts, choice, built)
         }
+        Task::Format => format::write(),
         Task::E2e { name, title } => browser::feature(&name, title.as_deref()),
         Task::Dist { single: false } => dist::dist(),
         Task::Dist { single: true } => dist::single().map(drop),

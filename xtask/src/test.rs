@@ -8,7 +8,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 use crate::engines::{FIREFOX, WEBKIT};
 use crate::run::{Outcome, cargo, output_of, run, with_path};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
-use crate::{browser, compat, dist, etcd, node, packages, tools, workspaces};
+use crate::{browser, compat, dist, etcd, format, node, packages, tools, workspaces};
 
 /// A group of tests that can run alone.
 struct Part {
@@ -25,7 +25,7 @@ struct Part {
 
 /// The quick ones first, and among them those that find most mistakes per second.
 const PARTS: [Part; 16] = [
-    part("format", "the format of the code", format),
+    part("format", "the format of the code", format::check),
     part("lint", "warnings of clippy", lint),
     part("packages", "the crates can be packed", packages::pack),
     part("core", "the core builds without std and other crates", core),
@@ -200,13 +200,6 @@ fn summarise<'a>(reports: &[Report], not_chosen: impl Iterator<Item = &'a Part>,
         return Ok(());
     }
     Err(format!("{} failed; to run only this: `cargo xtask test {}`", failed.join(", "), failed.join(" ")))
-}
-
-fn format() -> Outcome {
-    tools::components()?;
-    let workspace = run(cargo().args(["fmt", "--all", "--check"]));
-    let other = |package| run(cargo().args(["fmt", "--manifest-path", &workspaces::manifest(package), "--check"]));
-    workspaces::ALL.into_iter().map(other).fold(workspace, Outcome::and)
 }
 
 /// Checks the workspace for this machine, and the page also for browsers.

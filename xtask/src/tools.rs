@@ -59,6 +59,17 @@ const CARGO_DENY: Tool = Tool {
     archive: |_| None,
 };
 
+/// Formats the views of the page.
+const LEPTOSFMT: Tool = Tool {
+    program: "leptosfmt",
+    package: "leptosfmt",
+    version: "0.1.33",
+    subcommand: &[],
+    options: &[],
+    on_conda: false,
+    archive: |_| None,
+};
+
 /// The targets besides this machine.
 const TARGETS: [&str; 2] = [PAGE_TARGET, BARE_TARGET];
 
@@ -100,6 +111,14 @@ pub fn cargo_mutants() -> Outcome<Command> {
 /// A cargo command that finds cargo-deny. Installs cargo-deny.
 pub fn cargo_deny() -> Outcome<Command> {
     with_tool(&CARGO_DENY)
+}
+
+/// A leptosfmt command. Installs leptosfmt.
+pub fn leptosfmt() -> Outcome<Command> {
+    let path: Vec<PathBuf> = provide(&LEPTOSFMT)?.into_iter().collect();
+    let mut leptosfmt = command(LEPTOSFMT.program);
+    with_path(&mut leptosfmt, &path);
+    Ok(leptosfmt)
 }
 
 fn with_tool(tool: &Tool) -> Outcome<Command> {
