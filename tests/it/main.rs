@@ -34,4 +34,5 @@ mod traces;
 mod rules;
 mod searches;
 mod verdicts;
+mod views;
 mod why;

@@ -96,6 +96,9 @@ fn ScenariosDialog() -> impl IntoView {
     }
 }
 
+/// The scenario that the empty field shows.
+const EXAMPLE: &str = "raft 1\nat 500ms crash leader";
+
 /// A field for a scenario or a link.
 #[component]
 fn ScenarioPasteField() -> impl IntoView {
@@ -123,7 +126,7 @@ fn ScenarioPasteField() -> impl IntoView {
                 spellcheck="false"
                 aria-labelledby="paste-label"
                 maxlength=MAX_BYTES.to_string()
-                placeholder=t("raft 1\nat 500ms crash leader")
+                placeholder=t(EXAMPLE)
                 on:input=move |event| text.set(event_target_value(&event))
             />
             <div class="with">
