@@ -39,16 +39,18 @@ const SENTENCES: [(&str, &str); 4] = [
 ];
 
 /// The code before a text of the page.
-const BEFORE: [&str; 23] = [
+const BEFORE: [&str; 25] = [
     "text!(",
-    ".text(",
+    " t(",
+    "{t(",
+    "=t(",
+    "name=",
+    "title=",
+    "words=",
     ".tell(",
-    "\"aria-label\",",
-    "\"title\",",
     "button(",
     "button_of(",
     "item(",
-    "card(page,",
     "gauge(report,",
     "title:",
     "means:",
@@ -160,7 +162,7 @@ fn literals(code: &str) -> impl Iterator<Item = (&str, &str)> {
             let before = &code[..start];
             end = start + 1;
             // The character '"' starts no text.
-            if before.ends_with(|last: char| last.is_whitespace() || "([&".contains(last)) {
+            if before.ends_with(|last: char| last.is_whitespace() || "([&=".contains(last)) {
                 let text = &code[end..][..code[end..].find('"')?];
                 end += text.len() + 1;
                 return Some((before.trim_end(), text));
@@ -194,9 +196,8 @@ mod tests {
         fn check(name: &str, source: &str, found: &[&str]) {
             assert_eq!(texts(name, source).iter().map(String::as_str).collect::<Vec<_>>(), found);
         }
-        let code =
-            "button(\"Crash\").class(\"quiet\"); text!(\n    \"{a} votes for {b}.\", a, b); text!(\"{a}, {b}\", a, b)";
-        check("web/src/ring/view.rs", code, &["Crash", "{a} votes for {b}."]);
+        let code = "<b class=\"quiet\" title=t(\"Crash\") /><Tab name=\"Story\" />; text!(\n    \"{a} votes for {b}.\", a, b); text!(\"{a}, {b}\", a, b)";
+        check("web/src/ring/view.rs", code, &["Crash", "Story", "{a} votes for {b}."]);
         check(
             "web/src/ring/text.rs",
             "const A: &str = \"a vote\"; if c == '\"' { \"no vote\" }",
