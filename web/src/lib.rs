@@ -28,7 +28,8 @@
 //!   highlighted together.
 //! - **Views** are Leptos components. `use_page()` returns the `Page` from the context, and `page.state::<T>()` the state
 //!   of a feature, which outlives its views. `dom/flow.rs` says why `<When>`, `<Each>` and `<Anew>` stand in for `<Show>`
-//!   and `<For>`.
+//!   and `<For>`. `leptos-use` would replace about 50 lines for sizes, listeners and media queries, and add 33 crates to
+//!   each first build.
 //! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`, and a view
 //!   shows it with `t(…)`. A table in `www/lang` has the same template in another language, and
 //!   `cargo xtask translations` lists the texts without a row, which stay in English. `?lang=ar-XB` is an artificial
