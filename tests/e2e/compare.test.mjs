@@ -118,7 +118,7 @@ test("on a phone, in the dark", async (t) => {
   await axe(phone);
 });
 
-test("Raft beside Paxos: six numbers for one run and for 1,000 seeds, and the run of Paxos alone", async (t) => {
+test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the run of Paxos alone", async (t) => {
   const text = "raft 1\nservers 3\nset heartbeat 140ms\nat 0ms timeout S1\nat 60ms isolate S3\nwrite x=1\nat 140ms crash S1\nheal\ntimeout S3\n";
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1s` });
   await button(page, "Protocol …").click();
@@ -127,11 +127,15 @@ test("Raft beside Paxos: six numbers for one run and for 1,000 seeds, and the ru
   const inVotes = () => measured(dialog, "Entries sent to candidates");
   await settled(page, "only votes of Paxos carry entries", inVotes, ([raft, paxos]) => Number(raft) === 0 && Number(paxos) > 0);
   assert.equal(await dialog.getByText(/^differs/).count(), 0, "other terms are no news between two protocols");
+  const untilCommit = () => measured(dialog, "Longest time until the next commit");
+  await settled(page, "both wait for a commit", untilCommit, (cells) => cells.slice(0, 2).every((cell) => parseFloat(cell) > 0));
+  assert.equal(await dialog.getByText(/some steps cannot happen/).count(), 0);
 
   await button(page, "Run both with 1,000 seeds").click();
   const failed = dialog.getByRole("region", { name: "Metrics of 1,000 seeds" }).getByRole("row", { name: /^Failed elections, median/ });
   await failed.waitFor({ timeout: 120_000 });
   assert.deepEqual((await failed.getByRole("cell").allInnerTexts()).slice(0, 2).map(Number), [1, 0]);
+  await dialog.getByRole("row", { name: /^Longest time until the next commit, median/ }).waitFor();
   await axe(page);
 
   await button(page, "Watch Multi-Paxos").click();
@@ -140,4 +144,14 @@ test("Raft beside Paxos: six numbers for one run and for 1,000 seeds, and the ru
   await page.keyboard.press("!");
   await page.getByRole("switch", { name: "Each term belongs to one server." }).click();
   await page.getByText(/This rule of Multi-Paxos is off/).waitFor();
+});
+
+test("Figure 8 runs to its end with Multi-Paxos, and the page names the changed steps", async (t) => {
+  const page = await openPage(t, { hash: "#demo=figure-8&at=0ms&compare=protocol.raft.multi-paxos" });
+  const dialog = dialogOf(page);
+  await dialog.getByText(/^With Multi-Paxos, some steps cannot happen as they are written: .*"when S\d log = /).waitFor();
+  await dialog.getByRole("button", { name: "End" }).click();
+  const now = async () => Number(await dialog.getByRole("slider", { name: "Time in both runs" }).inputValue());
+  await settled(page, "the end", now, (at) => at >= 5_000);
+  assert.equal(await dialog.getByText(/^With Raft, some steps|the later steps do not happen/).count(), 0);
 });

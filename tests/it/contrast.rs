@@ -5,8 +5,10 @@ use std::path::Path;
 use std::sync::Arc;
 
 use raft_core::Time;
+use raft_sim::metrics::seeds::{Plan, Samples};
 use raft_sim::scenario::{Scenario, parse};
 use raft_sim::timeline::compare::{Contrast, Knob, Measure, Pair};
+use raft_sim::world::run::Run;
 
 /// Both, until a time.
 fn played(scenario: &Scenario, contrast: &str, until: Time) -> Pair {
@@ -84,5 +86,34 @@ fn every_knob_is_an_honest_comparison_of_every_scenario_that_it_fits() {
             let pair = played(&scenario, &same.to_string(), Time::seconds(2));
             assert_eq!((pair.divergence(), pair.differences()), (None, vec![]), "{name}");
         }
+    }
+}
+
+#[test]
+fn the_figures_of_the_paper_run_to_their_end_with_both_protocols() {
+    for name in ["figure-6", "figure-7", "figure-8"] {
+        let scenario = shipped(name);
+        let contrast = Contrast { load: None, ..Contrast::default_for(Knob::PROTOCOL, &scenario) };
+        let both = contrast.adapted(&scenario).expect("both make sense");
+        let [raft, paxos] = both.each_ref().map(|(_, impossible)| impossible);
+        assert!(raft.is_empty() && paxos.iter().any(|words| words.starts_with("when S")), "{name}: {raft:?} {paxos:?}");
+        for (side, _) in both {
+            let (run, has_ended) = Run::played(side, 200_000);
+            assert!(has_ended && !run.is_halted(), "{name}: {:?}", run.failures());
+        }
+    }
+}
+
+#[test]
+fn one_run_and_many_seeds_have_the_same_time_until_the_next_commit() {
+    let text = "raft 1\nset latency 10ms\nat 10ms timeout S1\nat 100ms crash S1\nat 140ms timeout S2\nat 200ms";
+    let parsed = parse(text).expect("a scenario");
+    // The wait that is not over counts, too. It ends one round trip after the election.
+    for (until, expected) in [(170, 70), (200, 80)].map(|(until, wait)| (Time::millis(until), Time::millis(wait))) {
+        let pair = played(&parsed.scenario, "protocol.raft.multi-paxos", until);
+        assert_eq!(pair.runs().map(|run| run.world().metrics().longest_until_commit(until)), [expected; 2]);
+        let mut samples = Samples::new(Plan::new(parsed.clone(), Time::ZERO, Some(until)), 0..2);
+        while !samples.go(7) {}
+        assert_eq!(samples.next_commit().map(|spread| spread.p99.value), Some(expected.0));
     }
 }

@@ -45,6 +45,8 @@ pub enum Pairing {
 pub(crate) struct Compared {
     pub(crate) names: [Text; 2],
     pub(crate) sides: [Timeline; 2],
+    /// The conditions and actions of the scenario that are impossible with the protocol of each side.
+    pub(crate) impossible: [Vec<String>; 2],
     /// The two runs at a later moment, for the search for their first difference.
     pub(crate) pair: Pair,
     pub(crate) at: Time,
@@ -61,6 +63,7 @@ impl Compared {
     fn new(page: Page, choice: Pairing) -> Result<Compared, Text> {
         page.read(|playback| {
             let here = playback.scenario();
+            let mut impossible = [Vec::new(), Vec::new()];
             let (names, scenarios, end) = match choice {
                 Pairing::Branch(n) => {
                     let other = playback.branches().get(n).ok_or(says::GONE)?;
@@ -73,15 +76,16 @@ impl Compared {
                     (says::PROGRAM.map(Text::from), [here.clone(), Arc::new(raft)], playback.end())
                 }
                 Pairing::Contrast(contrast) => {
-                    let both = contrast.scenarios(here).map_err(|error| says::no_sense(error.text()))?;
+                    let mut both = contrast.adapted(here).map_err(|error| says::no_sense(error.text()))?;
+                    impossible = both.each_mut().map(|(_, words)| std::mem::take(words));
                     let names = [0, 1].map(|side| says::side(contrast, side));
-                    (names, both.map(Arc::new), playback.end().max(FIRST_LOOK))
+                    (names, both.map(|(scenario, _)| Arc::new(scenario)), playback.end().max(FIRST_LOOK))
                 }
             };
-            let [first, second] = scenarios.each_ref().map(|scenario| Timeline::new(Scenario::clone(scenario)));
+            let sides = scenarios.each_ref().map(|scenario| Timeline::new(Scenario::clone(scenario)));
             let at = playback.now().min(end);
             let states = (choice == Pairing::Raft).then(States::default);
-            Ok(Compared { names, sides: [first, second], pair: Pair::new(scenarios), at, end, carry: 0, states })
+            Ok(Compared { names, sides, impossible, pair: Pair::new(scenarios), at, end, carry: 0, states })
         })
     }
 

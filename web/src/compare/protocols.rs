@@ -35,7 +35,12 @@ impl Many {
 
     /// Returns the median and the p99 of a metric on each side.
     pub fn spread(&self, measure: &Measure) -> [Option<[u64; 2]>; 2] {
-        self.0.each_ref().map(|side| Spread::of(measure, side.found()).map(|of| [of.p50.value, of.p99.value]))
+        self.0.each_ref().map(|side| Spread::of(measure, side.found()).map(median_and_p99))
+    }
+
+    /// Returns the same for the longest time until the next commit.
+    pub fn next_commit(&self) -> [Option<[u64; 2]>; 2] {
+        self.0.each_ref().map(|side| side.next_commit().map(median_and_p99))
     }
 
     /// Returns the number of runs on each side with a step that was impossible or late, or with a violation.
@@ -44,6 +49,10 @@ impl Many {
             side.found().iter().filter(|run| !run.problems.is_empty() || !run.violations.is_empty()).count()
         })
     }
+}
+
+fn median_and_p99(spread: Spread) -> [u64; 2] {
+    [spread.p50.value, spread.p99.value]
 }
 
 #[cfg(test)]

@@ -1,12 +1,13 @@
-//! The six numbers of Raft and Multi-Paxos: for the two runs, and with many seeds.
+//! The seven numbers of Raft and Multi-Paxos: for the two runs, and with many seeds.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{self, Measure, OF_PROTOCOLS, Sample};
+use raft_sim_engine::metrics::seeds::{self, Measure, NEXT_COMMIT, OF_PROTOCOLS, Sample};
 use raft_sim_engine::timeline::compare::Unit;
+use raft_sim_engine::world::World;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
@@ -22,8 +23,8 @@ use crate::text::language::t;
 /// The events between two looks at the clock.
 const EVENTS: usize = 200;
 
-fn unit(measure: &Measure) -> Unit {
-    if measure.unit == seeds::Unit::Time { Unit::Time } else { Unit::Count }
+fn unit(of: seeds::Unit) -> Unit {
+    if of == seeds::Unit::Time { Unit::Time } else { Unit::Count }
 }
 
 /// The numbers of both runs, and the buttons for many seeds and for one run alone.
@@ -32,7 +33,14 @@ pub fn ProtocolNumbers(desk: Desk) -> impl IntoView {
     let samples = Memo::new(move |_| desk.read(|compared| compared.worlds().map(Sample::of)));
     let row = move |measure: &'static Measure| {
         let values = move || samples.with(|both| both.as_ref().map(|both| both.each_ref().map(measure.of)));
-        view! { <VersusRow title=measure.title unit=unit(measure) values=move || values().unwrap_or_default() /> }
+        view! { <VersusRow title=measure.title unit=unit(measure.unit) values=move || values().unwrap_or_default() /> }
+    };
+    let until_commit = move || {
+        let of = |world: &World| Some(world.metrics().longest_until_commit(world.now()).0);
+        desk.read(|compared| compared.worlds().map(of)).unwrap_or_default()
+    };
+    let adapted = move |side: usize| {
+        desk.read(|compared| says::adapted(&compared.names[side], &compared.impossible[side])).unwrap_or_default()
     };
     let halted = move |side: usize| {
         let said = desk.read(|compared| {
@@ -46,10 +54,13 @@ pub fn ProtocolNumbers(desk: Desk) -> impl IntoView {
         <div>
             <VersusTable desk title=says::NUMBERS>
                 {OF_PROTOCOLS.iter().map(row).collect_view()}
+                <VersusRow title=NEXT_COMMIT.1 unit=unit(NEXT_COMMIT.2) values=until_commit />
             </VersusTable>
             <p>
                 <small>{t(says::PROTOCOLS_DIFFER)}</small>
             </p>
+            <p class="warm">{move || t(adapted(0))}</p>
+            <p class="warm">{move || t(adapted(1))}</p>
             <p class="warm">{move || t(halted(0))}</p>
             <p class="warm">{move || t(halted(1))}</p>
             <ManySeeds desk />
@@ -91,13 +102,11 @@ fn ManySeeds(desk: Desk) -> impl IntoView {
     let results = move || {
         let (many, until) = runs.get().filter(|_| done.get() == SEEDS)?;
         let many = many.borrow();
-        let rows = OF_PROTOCOLS.iter().flat_map(|measure| {
-            let both = many.spread(measure);
-            [says::median(measure.title), "p99".into()].into_iter().zip(0..).map(
-                move |(title, place): (Text, usize)| {
-                    view! { <VersusRow title unit=unit(measure) values=move || both.map(|side| Some(side?[place])) /> }
-                },
-            )
+        let measures = OF_PROTOCOLS.iter().map(|measure| (measure.title, measure.unit, many.spread(measure)));
+        let rows = measures.chain([(NEXT_COMMIT.1, NEXT_COMMIT.2, many.next_commit())]).flat_map(|(name, of, both)| {
+            [says::median(name), "p99".into()].into_iter().zip(0..).map(move |(title, place): (Text, usize)| {
+                view! { <VersusRow title unit=unit(of) values=move || both.map(|side| Some(side?[place])) /> }
+            })
         });
         let rows = rows.collect_view();
         Some(view! {

@@ -54,8 +54,8 @@ pub const DIFFERENCES: &str = "Differences";
 pub const NONE: &str = "Nothing differs at this moment.";
 /// The heading of the metrics.
 pub const NUMBERS: &str = "Metrics up to this time";
-/// The explanation of the six numbers.
-pub const PROTOCOLS_DIFFER: &str = "None of these numbers is the time until the next commit: a new leader of Multi-Paxos first sends the old entries again. An entry counts each time that it arrives, also if a heartbeat repeats it.";
+/// The explanation of the numbers of both protocols.
+pub const PROTOCOLS_DIFFER: &str = "Clients wait from the loss of a leader until the next commit, and a new leader of Multi-Paxos first sends the old entries again. An entry counts each time that it arrives, also if a heartbeat repeats it.";
 /// The button that runs both protocols with many seeds.
 pub const RUN_MANY: &str = "Run both with 1,000 seeds";
 /// The heading of their metrics.
@@ -86,6 +86,18 @@ pub fn counted(until: Time, [first, second]: [usize; 2]) -> Text {
             second
         ),
     ])
+}
+
+/// Returns the steps that were changed for one protocol. It is empty if there are none.
+pub fn adapted(name: &Text, steps: &[String]) -> Text {
+    if steps.is_empty() {
+        return Text::default();
+    }
+    text!(
+        "With {name}, some steps cannot happen as they are written: {steps}. Such a step waits as long as in the original run, and an impossible timeout is left out.",
+        name,
+        steps = Text::list(steps.iter().map(|step| Text::verbatim(format!("\"{step}\""))))
+    )
 }
 
 /// Returns the reason why one protocol cannot follow the scenario.

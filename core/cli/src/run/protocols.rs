@@ -3,15 +3,12 @@
 use std::io::Write;
 
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{OF_PROTOCOLS, Plan, Ranked, Sample, Spread, Summary, Unit};
+use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Plan, Ranked, Sample, Spread, Summary, Unit};
 use raft_sim_scenario::Protocol;
 
 use super::table::{aligned, shown};
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
-
-/// The name, the title and the unit of the metric that is not part of a [`Sample`].
-const NEXT_COMMIT: (&str, &str, Unit) = ("longestUntilCommit", "Longest time until the next commit", Unit::Time);
 
 /// Runs a plan with both protocols, and prints their metrics side by side. `run` returns each run with its longest time
 /// until the next commit.

@@ -42,6 +42,8 @@ pub struct Metrics {
     /// The current state of the servers.
     servers: Vec<ServerObservations>,
     leaderless: Option<Time>,
+    /// The loss of a leader after which no leader has committed the entries that it had at its election.
+    awaits_commit: Option<Time>,
     campaign: Option<Time>,
     /// The commit index at the start of the open column.
     committed: Index,
@@ -58,6 +60,7 @@ struct MetricCounts {
     elections: Histogram,
     leaderless: Histogram,
     spans: Arc<Vec<(Time, Time)>>,
+    longest_until_commit: Time,
     commits: Histogram,
     /// These four are the fields of [`ElectionCost`].
     steady_commits: Histogram,
@@ -135,6 +138,7 @@ impl Metrics {
             series: Series::new(Time::ZERO, servers.len()),
             servers,
             leaderless: Some(Time::ZERO),
+            awaits_commit: Some(Time::ZERO),
             campaign: None,
             committed: Index(0),
             blocks: false,
@@ -201,6 +205,14 @@ impl Metrics {
         self.tally.leaderless.most().max(open)
     }
 
+    /// Returns the longest time from the loss of a leader until the next commit. It is longer than the time without a
+    /// leader, because a new leader first commits the entries that it had at its election.
+    #[doc(hidden)]
+    pub fn longest_until_commit(&self, now: Time) -> Time {
+        let open = self.awaits_commit.map_or(Time::ZERO, |from| now.since(from));
+        self.tally.longest_until_commit.max(open)
+    }
+
     /// Returns the number of writes of the load that no leader accepted.
     pub fn refused_load(&self) -> u64 {
         self.tally.load[1]
@@ -218,6 +230,7 @@ impl Metrics {
         self.series = Series::new(now, self.servers.len());
         self.committed = committed;
         self.leaderless = self.leaderless.map(|_| now);
+        self.awaits_commit = self.awaits_commit.map(|_| now);
         for server in &mut self.servers {
             (server.entries, server.bytes, server.missed, server.most_lag) = (0, 0, 0, 0);
         }
@@ -347,7 +360,10 @@ impl Metrics {
                     Arc::make_mut(&mut self.tally.spans).push((from, now));
                 }
             }
-            (false, None) => self.leaderless = Some(now),
+            (false, None) => {
+                self.leaderless = Some(now);
+                self.awaits_commit.get_or_insert(now);
+            }
             _ => {}
         }
     }

@@ -6,7 +6,6 @@
 mod adapt;
 mod csv;
 mod measure;
-mod next_commit;
 mod sentences;
 mod summary;
 #[cfg(test)]
@@ -23,7 +22,10 @@ use raft_sim_scenario::{Action, Lines, ParseError, Parsed, Protocol, Scenario, f
 #[cfg(feature = "serde")]
 use serde::Serialize;
 
+pub(crate) use adapt::adapt;
 pub use csv::csv;
+#[doc(hidden)]
+pub use measure::NEXT_COMMIT;
 pub use measure::{MEASURES, Measure, OF_PROTOCOLS, Unit};
 pub use summary::{Ranked, Spread, Summary, SummedProblem, SummedViolation};
 
@@ -161,10 +163,16 @@ impl Plan {
 
     /// Returns the metrics of one run.
     pub fn sample(&self, seed: u64) -> Sample {
+        self.sample_with_next_commit(seed).0
+    }
+
+    /// Returns the metrics of one run, and its longest time until the next commit.
+    #[doc(hidden)]
+    pub fn sample_with_next_commit(&self, seed: u64) -> (Sample, Time) {
         let mut run = SeedRun::new(self, seed);
         loop {
             if let Some(sample) = run.go(self, usize::MAX) {
-                return sample;
+                return (sample, run.longest_until_commit());
             }
         }
     }
@@ -177,12 +185,14 @@ pub struct Samples {
     seeds: Range<u64>,
     present: Option<SeedRun>,
     found: Vec<Sample>,
+    /// The longest time until the next commit in each of these runs.
+    waits: Vec<Ranked>,
 }
 
 impl Samples {
     /// Creates the runs. None of them has started.
     pub fn new(plan: Plan, seeds: Range<u64>) -> Samples {
-        Samples { plan, seeds, present: None, found: Vec::new() }
+        Samples { plan, seeds, present: None, found: Vec::new(), waits: Vec::new() }
     }
 
     /// Returns the plan.
@@ -195,12 +205,19 @@ impl Samples {
         &self.found
     }
 
+    /// Returns the distribution of [`NEXT_COMMIT`] in the finished runs.
+    #[doc(hidden)]
+    pub fn next_commit(&self) -> Option<Spread> {
+        Spread::of_values(NEXT_COMMIT.0, self.waits.clone())
+    }
+
     /// Continues for about this many events, at most to the end of the present run. Returns true after the last run.
     pub fn go(&mut self, events: usize) -> bool {
         let Some(seed) = self.seeds.clone().next() else { return true };
         let run = self.present.get_or_insert_with(|| SeedRun::new(&self.plan, seed));
         if let Some(sample) = run.go(&self.plan, events) {
             self.found.push(sample);
+            self.waits.push(Ranked { value: run.longest_until_commit().0, seed });
             self.present = None;
             self.seeds.next();
         }
@@ -279,6 +296,11 @@ impl SeedRun {
             problems: self.problems(plan),
             ..Sample::of(world)
         }
+    }
+
+    fn longest_until_commit(&self) -> Time {
+        let world = self.run.world();
+        world.metrics().longest_until_commit(world.now())
     }
 
     fn problems(&self, plan: &Plan) -> Vec<Problem> {

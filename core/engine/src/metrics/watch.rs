@@ -121,6 +121,20 @@ impl World {
         }
         if changed || before.members != after.members {
             self.look_around();
+        } else if after.commit > before.commit {
+            self.measure_next_commit();
+        }
+    }
+
+    /// Ends the wait for a commit if a leader reaches a majority, and has committed the entries of its election.
+    fn measure_next_commit(&mut self) {
+        if self.metrics.awaits_commit.is_none() || self.metrics.leaderless.is_some() {
+            return;
+        }
+        let leader = self.leader().and_then(|leader| self.metrics.server_mut(leader));
+        if leader.is_some_and(|leader| leader.steady_after.is_some()) {
+            self.metrics.tally.longest_until_commit = self.metrics.longest_until_commit(self.now);
+            self.metrics.awaits_commit = None;
         }
     }
 
@@ -131,6 +145,7 @@ impl World {
         }
         let led = self.servers.iter().any(|server| self.is_in_charge(server));
         self.metrics.led(self.now, led);
+        self.measure_next_commit();
         self.progress.led(self.now, led);
         let stands = |server: &Server| {
             let role = server.view().map(|view| view.role);

@@ -1,12 +1,14 @@
 //! Two clusters that differ in one setting, with the same seed, the same actions and the same load.
 
 use alloc::boxed::Box;
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 
 use raft_sim_scenario::settings::{Setting, TABLE};
 use raft_sim_scenario::{Action, Change, ParseError, Protocol, Scenario, Scope, Set, format, parse, units};
+
+use crate::metrics::seeds::adapt;
 
 /// A setting in which two clusters can differ: a protocol setting, or the number of servers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -129,6 +131,13 @@ impl Contrast {
     /// Returns the two scenarios, or an error if an action of the run is impossible in one of them. For example, three
     /// servers have no S5 that can crash.
     pub fn scenarios(&self, here: &Scenario) -> Result<[Scenario; 2], Box<ParseError>> {
+        Ok(self.adapted(here)?.map(|(scenario, _)| scenario))
+    }
+
+    /// Returns the two scenarios, each with the conditions and actions that it has lost: a step that was written for one
+    /// protocol can be impossible with the other one.
+    #[doc(hidden)]
+    pub fn adapted(&self, here: &Scenario) -> Result<[(Scenario, Vec<String>); 2], Box<ParseError>> {
         let side = |value: usize| {
             let mut there = here.clone();
             self.knob.turn(&mut there, value);
@@ -138,7 +147,10 @@ impl Contrast {
             parse(&format(&there)).map(|parsed| parsed.scenario).map_err(Box::new)
         };
         let [first, second] = self.sides;
-        Ok([side(first)?, side(second)?])
+        Ok([side(first)?, side(second)?].map(|mut there| {
+            let changed = if self.knob == Knob::PROTOCOL { adapt(&mut there, here) } else { Vec::new() };
+            (there, changed.into_iter().map(|(_, words)| words).collect())
+        }))
     }
 
     /// Parses the form in a link: `replication.stop-and-wait.streaming.20`.
