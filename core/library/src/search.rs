@@ -30,6 +30,19 @@ const SERVERS: [&str; 6] = ["etcd", "k3s", "consul", "nomad", "vault", "nats"];
 /// The words with which an operator reports a failure.
 const FAILURES: [&str; 7] = ["error", "fails", "failed", "unable", "cannot", "can't", "won't"];
 
+/// The words with which a statement says that something does not happen. The index leaves most of them out.
+const DENIALS: [&str; 3] = [" not ", "n't ", " never "];
+
+/// The first words of a question.
+const ASKING: &str = "why what when how who which where can could do does is are must may should will if";
+
+/// The most words of a text that only names a subject.
+const SUBJECT_WORDS: usize = 4;
+
+/// The least [sameness](Ranked::sameness) of a scenario that fits a statement, and a statement about a real failure.
+const SAME_STATEMENT: f32 = 0.75;
+const SAME_REPORT: f32 = 0.92;
+
 /// All scenarios and answers, ready for questions.
 pub struct Library {
     /// The scenarios.
@@ -80,11 +93,12 @@ impl Library {
         if problems.is_empty() && text.trim().lines().count() <= QUESTION_LINES {
             // A scenario shows one cause of a failure, and shared words do not show that it is the reader's cause.
             let small = text.to_lowercase();
-            let has = |words: &[&str]| words.iter().any(|word| small.contains(word));
+            let has = |words: &[&str]| has_any(&small, words);
             let (is_log, is_report) = (has(&LOG_MARKS), has(&FAILURES) && has(&SERVERS));
-            let hit = |Ranked { place, answer, fits }| {
-                let answer = answer.filter(|_| !is_log);
-                let fits = fits && (answer.is_some() || !is_log && !is_report);
+            let least = least_sameness(&small);
+            let hit = |Ranked { place, answer, fits, sameness }| {
+                let answer = answer.filter(|_| !is_log && sameness >= least);
+                let fits = fits && sameness >= least && (answer.is_some() || !is_log && !is_report);
                 Hit { problem: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
             };
             return self.index.hits(text.trim(), |_| true).into_iter().map(hit).collect();
@@ -99,6 +113,25 @@ impl Library {
         let entry = self.entries.iter().find(|entry| answer.shown_by(entry.shipped.name))?;
         Some(Found { entry, answer: Some(answer) })
     }
+}
+
+/// Returns how nearly a scenario must say the same as a text in small letters. A question or a subject needs only its
+/// words. A statement, such as the title of a bug report, often has the words of a scenario and means something else.
+fn least_sameness(small: &str) -> f32 {
+    let first = small.split_whitespace().next().unwrap_or_default();
+    let asks = small.trim_end().ends_with('?') || ASKING.split(' ').any(|word| word == first);
+    let is_subject = small.split_whitespace().count() <= SUBJECT_WORDS;
+    let is_real = has_any(small, &SERVERS);
+    let fails = has_any(small, &FAILURES) || has_any(small, &DENIALS);
+    match (asks || is_subject, is_real, fails) {
+        (true, true, true) | (false, false, false) => SAME_STATEMENT,
+        (true, ..) => 0.0,
+        (false, ..) => SAME_REPORT,
+    }
+}
+
+fn has_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| text.contains(word))
 }
 
 impl Default for Library {

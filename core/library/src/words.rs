@@ -12,7 +12,8 @@ const STOP_WORDS: &str = " a about after all also am an and any are as at be bec
     they thing this those though to too try trying ts use used using want was way we well were what when where \
     whether which while who whom why will with without would wrong yes yet you your caller don doesn didn isn \
     won aren wasn hasn haven couldn raft explain explained explanation ever whole already again good work works \
-    difference between right everyone during me someone somebody everybody cause causes caused vs versus ";
+    difference between right everyone during me someone somebody everybody cause causes caused vs versus \
+    due supposedly sometimes unexpectedly suddenly randomly setup ";
 
 /// Each group is one word for the search.
 const SYNONYMS: [&str; 35] = [
@@ -24,7 +25,7 @@ const SYNONYMS: [&str; 35] = [
     "consistent consistency",
     "site datacenter datacentre region zone dc az room country continent",
     "failure fail outage down dead die offline unhealthy kill crash gone broken",
-    "lost lose loss",
+    "lost lose loss loose",
     "old stale outdated obsolete",
     "start boot begin launch",
     "restart reboot",

@@ -30,8 +30,8 @@ const LINE: f32 = 2.0;
 const OTHER_KIND: f32 = 0.8;
 
 /// Names of products, without their endings. They say where a problem is, and not what it is.
-const PRODUCTS: [&str; 10] =
-    ["etcd", "etcdserver", "etcdctl", "consul", "kubernet", "nomad", "vault", "nat", "k3s", "k8s"];
+const PRODUCTS: [&str; 11] =
+    ["etcd", "etcdserver", "etcdctl", "consul", "kubernet", "kubectl", "nomad", "vault", "nat", "k3s", "k8s"];
 
 /// The weight of the name of a product.
 const PRODUCT: f32 = 0.4;
@@ -63,9 +63,11 @@ const ANSWERS: f32 = 0.55;
 const SAME_QUESTION: f32 = 0.15;
 
 /// Answers whose advice can destroy data. Each needs a question with one of the words that state its condition.
-const CONDITIONS: [(&str, &[&str]); 2] = [
+/// An answer with two rows needs a word of each.
+const CONDITIONS: [(&str, &[&str]); 3] = [
     ("majority-is-gone", &["for good", "forever", "permanent", "destroy", "gone", "force", "disaster", "永久"]),
     ("removed-server", &["remov", "decommission", "移除"]),
+    ("removed-server", &["elect", "vot", "term", "disturb", "disrupt", "off", "选举", "投票", "关"]),
 ];
 
 /// A line of a scenario's texts.
@@ -104,6 +106,8 @@ struct QueryTerm {
     value: f32,
     /// True for neighbours that are one word somewhere. A text that lacks this word can still have the whole question.
     is_joined: bool,
+    /// True for the name of a product. A line need not have it to say the same as the question.
+    is_product: bool,
 }
 
 /// A scenario among the results.
@@ -114,6 +118,8 @@ pub(super) struct Ranked<'a> {
     pub answer: Option<&'a Answer>,
     /// False if it is only near the question.
     pub fits: bool,
+    /// How nearly one of its lines says the same as the question: 1 if neither has a further word.
+    pub sameness: f32,
 }
 
 /// A question.
@@ -123,6 +129,8 @@ struct Query {
     known: f32,
     /// The value of the words that it has itself, also of the unknown ones.
     all: f32,
+    /// The same without the names of products.
+    subject: f32,
     /// The share of these words that a scenario needs.
     least: f32,
     /// Its question words.
@@ -138,19 +146,22 @@ struct Overlap {
     similar: f32,
     /// The highest value of the words in one line.
     in_one_line: f32,
+    /// The similarity of the best line if unknown words count, and products do not.
+    sameness: f32,
 }
 
 impl Overlap {
     fn new(query: &Query) -> Overlap {
-        Overlap { weights: vec![0.0; query.terms.len()], similar: 0.0, in_one_line: 0.0 }
+        Overlap { weights: vec![0.0; query.terms.len()], similar: 0.0, in_one_line: 0.0, sameness: 0.0 }
     }
 
     fn add(&mut self, query: &Query, line: &IndexedLine) {
-        let (mut shared, mut own) = (0.0, 0.0);
+        let (mut shared, mut own, mut subject) = (0.0, 0.0, 0.0);
         for (term, weight) in query.terms.iter().zip(&mut self.weights) {
             if term.words.iter().any(|word| line.words.contains(word)) {
                 shared += term.value;
                 own += if term.is_joined { 0.0 } else { term.value };
+                subject += if term.is_joined || term.is_product { 0.0 } else { term.value };
                 *weight = weight.max(line.weight);
             }
         }
@@ -158,6 +169,8 @@ impl Overlap {
         let similar = shared / (query.known.sqrt() * line.length).max(f32::MIN_POSITIVE);
         self.similar = self.similar.max(similar * line.weight * (1.0 + SAME_QUESTION * same));
         self.in_one_line = self.in_one_line.max(own * (line.weight / ABOUT).min(1.0));
+        let sameness = subject / (query.subject.sqrt() * line.length).max(f32::MIN_POSITIVE);
+        self.sameness = self.sameness.max(sameness * line.weight);
     }
 
     /// Returns the value of the question's own words that the lines have, each with a share that depends on the weight of its line.
@@ -186,8 +199,8 @@ impl Overlap {
 
 /// Returns false if an answer has advice that can destroy data, and the question does not state its condition.
 fn may_advise(answer: &Answer, question: &str) -> bool {
-    let condition = CONDITIONS.iter().find(|(name, _)| *name == answer.name);
-    condition.is_none_or(|(_, words)| words.iter().any(|word| question.to_lowercase().contains(word)))
+    let mut conditions = CONDITIONS.iter().filter(|(name, _)| *name == answer.name);
+    conditions.all(|(_, words)| words.iter().any(|word| question.to_lowercase().contains(word)))
 }
 
 impl Index {
@@ -292,7 +305,8 @@ impl Index {
         let shown = found.into_iter().take_while(|(score, _)| *score >= best * SHARE);
         let ranked = |(_, place): (f32, usize)| {
             let fits = scenarios[place].share(&query) >= FITS;
-            Ranked { place, answer: answer(place).map(|(answer, _)| answer).filter(|_| fits), fits }
+            let answer = answer(place).map(|(answer, _)| answer).filter(|_| fits);
+            Ranked { place, answer, fits, sameness: scenarios[place].sameness }
         };
         shown.map(ranked).collect()
     }
@@ -321,15 +335,17 @@ impl Index {
             return self.query("what is consensus");
         }
         let all = terms.iter().map(|term| term.value).sum::<f32>() + UNKNOWN * unknown.len() as f32;
+        let subject = all - terms.iter().filter(|term| term.is_product).map(|term| term.value).sum::<f32>();
         // `next index` is also `nextIndex`.
         for place in neighbours(question).iter().filter_map(|word| self.place(word)) {
             if terms.iter().all(|term| term.words != [place]) {
-                terms.push(QueryTerm { words: vec![place], value: self.vocabulary[place].1, is_joined: true });
+                let value = self.vocabulary[place].1;
+                terms.push(QueryTerm { words: vec![place], value, is_joined: true, is_product: false });
             }
         }
         let is_about_raft = names_raft || own.iter().any(|word| self.of_raft.contains(word));
         let (known, least) = (terms.iter().map(|term| term.value).sum(), if is_about_raft { NEAR_RAFT } else { NEAR });
-        Query { terms, known, all, least, asks: question_words(question) }
+        Query { terms, known, all, subject, least, asks: question_words(question) }
     }
 
     fn place(&self, word: &str) -> Option<usize> {
@@ -345,7 +361,7 @@ impl Index {
             if words.is_empty() {
                 Vec::new()
             } else {
-                vec![QueryTerm { words, value: rarest * times, is_joined: false }]
+                vec![QueryTerm { words, value: rarest * times, is_joined: false, is_product: PRODUCTS.contains(&word) }]
             }
         };
         if let Some(place) = self.place(word) {
