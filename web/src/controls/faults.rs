@@ -91,7 +91,7 @@ pub fn WriteCard() -> impl IntoView {
                 <button type="button" on:click=move |_| _ = page.act(Action::Retry(ClientId(1)))>
                     {t("Retry")}
                 </button>
-                <label>
+                <label class="with-box">
                     <input
                         type="checkbox"
                         prop:checked=move || sessions.get()
@@ -238,7 +238,7 @@ pub fn NetworkCard() -> impl IntoView {
             </div>
             <p>{t(say::ONE_LINK)}</p>
             <div class="row">
-                <label>
+                <label class="with-box">
                     <input type="checkbox" prop:checked=move || manual.get() on:change=by_hand />
                     {t("Manual delivery: each message waits until you deliver it")}
                 </label>

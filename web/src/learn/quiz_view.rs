@@ -52,7 +52,7 @@ pub fn QuizCard() -> impl IntoView {
             <span class="verdict" role="status">
                 {move || t(verdict.get().unwrap_or_default())}
             </span>
-            <span class="reason" role="status">
+            <span class=move || if reason().is_empty() { "reason" } else { "reason given" } role="status">
                 <When holds=move || !reason().is_empty()>
                     <PointingSentence text=reason />
                 </When>
@@ -105,6 +105,7 @@ fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
             data-wrong=move || (mark() == Mark::Wrong).to_string()
             aria-pressed=move || asked.with_some(|asked| asked.picked.contains(&place)).to_string()
             disabled=move || mark() != Mark::Open
+            class=move || if mark() == Mark::Open { "" } else { "spent" }
             on:click=move |_| page.answer(place)
         >
             {move || t(turn().map(words::turn).unwrap_or_default())}

@@ -41,6 +41,7 @@ fn WritingField(
     });
     let too_long = Memo::new(move |_| typed.with(|typed| words::too_long(typed)));
     let is_saved = move || typed.with(|typed| kept.with(|kept| typed.trim() == kept.trim()));
+    let is_spent = move || is_saved() || too_long.with(Option::is_some);
     let press = move |_| {
         let text = typed.get_untracked();
         save(&text);
@@ -56,7 +57,7 @@ fn WritingField(
                 prop:value=move || typed.get()
                 on:input=move |event| typed.set(event_target_value(&event))
             />
-            <button class="primary" disabled=move || is_saved() || too_long.with(Option::is_some) on:click=press>
+            <button class=move || if is_spent() { "primary spent" } else { "primary" } disabled=is_spent on:click=press>
                 {t(words)}
             </button>
             <small class="warm" role="status">

@@ -224,7 +224,9 @@ fn SavedRunsStatus(desk: SavedRunsDesk) -> impl IntoView {
         })
     };
     view! {
-        <div class="kept-status">
+        <div class=move || {
+            if desk.status.with(|status| status.text.is_empty()) { "kept-status wordless" } else { "kept-status" }
+        }>
             <p role="status">{move || desk.status.with(|status| t(&status.text))}</p>
             <Anew view=undo />
         </div>

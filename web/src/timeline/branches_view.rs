@@ -84,7 +84,7 @@ fn DeletedBranch(forgotten: RwSignal<Forgotten>) -> impl IntoView {
         browser::enter(".pop");
     };
     view! {
-        <div class="kept-status">
+        <div class=move || if forgotten.with(Option::is_some) { "kept-status" } else { "kept-status wordless" }>
             <p role="status">{move || t(forgotten.with_some(|(_, _, name)| common::deleted(name)))}</p>
             <When holds=move || forgotten.with(Option::is_some)>
                 <button id="branch-undo" on:click=undo>
