@@ -5,13 +5,14 @@ use std::sync::Arc;
 use leptos::html;
 use leptos::prelude::*;
 use leptos::tachys::view::any_view::AnyViewState;
-use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, Node};
+use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, Node};
 
 use super::visible_lines::{StoryRoom, more_lines};
 use crate::dom::flow::{Each, When};
 use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
 use crate::scene::highlight::Fact;
+use crate::scene::painter::fact_of;
 use crate::state::app_state::{Page, Story, StoryLine, use_page};
 use crate::state::sentence::PointingSentence;
 use crate::state::side_panel::{Panel, STORY};
@@ -62,8 +63,14 @@ fn StoryLines() -> impl IntoView {
     let focused = |event: FocusEvent| {
         browser::target(&event).filter(|line| line.class_list().contains("line")).iter().for_each(be_stop);
     };
+    let go = move |event: MouseEvent| {
+        let line = browser::target(&event).and_then(|target| browser::closest(&target, ".line"));
+        if let Some(Fact::Event(event)) = line.as_ref().and_then(fact_of) {
+            page.seek_event(event);
+        }
+    };
     let list = view! {
-        <ol class="story" on:keydown=|event| walk(&event) on:focusin=focused>
+        <ol class="story" on:keydown=|event| walk(&event) on:focusin=focused on:click=go>
             <When holds=move || page.story.with(|story| story.earlier)>
                 <MoreLinesButton words="Earlier lines" />
             </When>
@@ -79,14 +86,14 @@ fn StoryLines() -> impl IntoView {
     list
 }
 
-/// A line of the story. It follows no signal: the effects of the list mark its button.
+/// A line of the story. It has no effect and no listener, because a seek builds all lines: the list marks its button
+/// and hears its click.
 #[component]
 fn StoryItem(line: Arc<StoryLine>, button: NodeRef<html::Button>) -> impl IntoView {
-    let (page, event) = (use_page(), line.event);
-    let fact = Fact::Event(event).to_string();
+    let fact = Fact::Event(line.event).to_string();
     view! {
         <li>
-            <button data-fact=fact node_ref=button on:click=move |_| page.seek_event(event)>
+            <button data-fact=fact node_ref=button>
                 <time>{t(&line.at)}</time>
                 <span>
                     <b>{t(&line.title)}</b>
