@@ -51,6 +51,20 @@ test("a pointer on the bar is shown what was there, and the run stays where it i
   await card(page).waitFor({ state: "detached" });
 });
 
+test("a mouse that drags is not, because the page shows that moment", async (t) => {
+  const page = await openPage(t, { hash });
+  await pause(page);
+  const { x, y, width } = await page.locator("#scrub").boundingBox();
+  await page.mouse.move(x + width / 2, y + 20);
+  await card(page).waitFor();
+  await page.mouse.down();
+  await page.mouse.move(x + width / 3, y + 20);
+  await card(page).waitFor({ state: "detached" });
+  await page.mouse.up();
+  await page.mouse.move(x + width / 4, y + 20);
+  await card(page).waitFor();
+});
+
 test("a finger is shown it while it drags", async (t) => {
   const page = await openPage(t, { hash, viewport: { width: 390, height: 844 }, touch: true });
   await pause(page);

@@ -135,7 +135,8 @@ pub fn ScrubBar() -> impl IntoView {
         }
         // The preview is loaded with the rest of the page. A finger shows it only during a drag.
         if browser::whole() {
-            previewed.set((dragged.is_some() || event.pointer_type() != "touch").then_some(spot));
+            // While a mouse drags, the page itself shows this moment, and the card would only cover the diagram.
+            previewed.set_if_new((dragged.is_some() == (event.pointer_type() == "touch")).then_some(spot));
         }
     };
     let drop = move |event: PointerEvent| {
