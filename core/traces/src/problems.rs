@@ -14,13 +14,14 @@ mod members;
 mod load;
 mod network;
 mod effects;
+mod routine;
 
 use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
 /// The parts of the table.
-static TABLE: [&[Problem]; 9] = [
+static TABLE: [&[Problem]; 10] = [
     harmless::ROWS,
     machine::ROWS,
     data::ROWS,
@@ -30,6 +31,7 @@ static TABLE: [&[Problem]; 9] = [
     load::ROWS,
     network::ROWS,
     effects::ROWS,
+    routine::ROWS,
 ];
 
 const TROUBLE: Problem = Problem {
@@ -197,12 +199,30 @@ impl Phrases {
     /// Returns the problems that some lines name, the one that explains most first. Lines that a healthy cluster writes
     /// count only if there are no others.
     pub fn of_lines<'a>(&self, lines: impl Iterator<Item = &'a str>) -> Vec<&'static Problem> {
-        let named: Vec<&Problem> = lines.filter_map(|line| self.of_line(&super::tidy(line))).collect();
-        let has_trouble = named.iter().any(|problem| problem.is_trouble());
-        let counts =
-            |problem: &&Problem| if has_trouble { problem.is_trouble() } else { problem.kind == Kind::Routine };
+        let (mut named, mut unknown, mut has_unknown_error) = (Vec::new(), 0, false);
+        for line in lines.filter(|line| !line.trim().is_empty()) {
+            match self.of_line(&super::tidy(line)) {
+                Some(problem) => named.push(problem),
+                None => (unknown, has_unknown_error) = (unknown + 1, has_unknown_error || is_error(line)),
+            }
+        }
+        // "This is normal" must not hide what the other lines say.
+        let is_calm = !has_unknown_error && unknown <= 2 * named.len();
+        let has = |is: fn(&Problem) -> bool| named.iter().any(|problem| is(problem));
+        let (has_trouble, has_routine) = (has(Problem::is_trouble), has(|problem| problem.kind == Kind::Routine));
+        let counts = |problem: &&Problem| match problem.kind {
+            Kind::Outside | Kind::Trouble => true,
+            Kind::Routine => !has_trouble,
+            Kind::Harmless => !has_trouble && !has_routine && is_calm && !problem.means.is_empty(),
+        };
         all().filter(|problem| named.iter().any(|other| other.name == problem.name)).filter(counts).collect()
     }
+}
+
+/// Returns true if a line reports an error or a warning.
+fn is_error(line: &str) -> bool {
+    let small = line.to_ascii_lowercase();
+    ["err", "warn", "wrn", "fail", "fatal", "ftl", "panic"].iter().any(|mark| small.contains(mark))
 }
 
 fn start(text: &[u8]) -> Option<[u8; 3]> {

@@ -12,11 +12,12 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "cluster cannot be downgraded|incompatible with current running cluster|version incompatibility|\
             local version is too low|unknown wal version|unsupported snapshot version|snapshot version not supported|\
             not supported with current protocol version|rpc does not have a header|\
-            because protocol version(s) are wrong|remote version is too low|\
-            version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
-            downgrading raft is not supported|failed version compatibility check|unrecognized log type|\
-            unrecognized msg type|panic: failed to apply request|detected unsupported stream|illegal v2store content|\
-            disallowed custom content in v2store|incompatible protocol version|raft_protocol*not supported",
+            because protocol version(s) are wrong|remote version is too low|version of remote member is not compatible|\
+            invalid downgrade|cannot downgrade storage|downgrading raft is not supported|\
+            failed version compatibility check|unrecognized log type|unrecognized msg type|\
+            panic: failed to apply request|detected unsupported stream|illegal v2store content|\
+            disallowed custom content in v2store|incompatible protocol version|raft_protocol*not supported|\
+            panic: not implemented|failed to restore snapshot*msgpack decode|unsupported raft protocol",
         ..OUTSIDE
     },
     Problem {
@@ -30,6 +31,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "backup-fails",
+        means: "a backup of Vault is incomplete",
+        advice: "Usually the request went to a standby server: send it to the active one. Otherwise the seal cannot \
+            encrypt, for example because its token has expired. Do not rely on this file.",
+        phrases: "unable to read sha256sums.sealed",
+        ..OUTSIDE
+    },
+    Problem {
         name: "peers-json",
         means: "a recovery with peers.json fails",
         advice: "Check its format: Raft protocol 3 needs objects with id and address, and older ones a list of \
@@ -38,38 +47,60 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "empty-file",
+        means: "a small file in the data directory is empty or cut off",
+        advice: "Usually the server was killed, lost its power or had a full disk while it wrote this file. Look for \
+            files of size 0, such as server_metadata.json or node-id, and move only these to a safe place. With a new \
+            node-id, the server counts as a new member.",
+        phrases: "error reading server metadata|failed to setup node id|error starting agent*unexpected end of json|\
+            failed decoding*unexpected end of json",
+        ..OUTSIDE
+    },
+    Problem {
         name: "damaged-files",
         means: "the files of a server are damaged or incomplete",
-        advice: "Usual causes are a power failure or a hard reset with a disk that ignores fsync, a full disk, \
-            deleted or copied files, and bugs of old versions. If no healthy server is left, you need a backup.",
+        advice: "Usual causes are a power failure or a hard stop, a full or faulty disk, deleted or copied files, and \
+            bugs of some versions, also right after an upgrade. If no healthy server is left, you need a backup.",
         last_resort: Some(LastResort::Replace),
         phrases: "crc mismatch|snapshot file doesn't exist|failed to find database snapshot file|\
             failed to get all reachable pages|invalid freelist page|wal: file not found|\
-            wal: max entry size limit exceeded|failed to load any existing snapshots|panic: page*already freed|\
-            panic: assertion failed: page|corrupt state file|wal: snapshot not found|wal: snapshot mismatch|\
-            wal: conflicting metadata found|failed to recover v3 backend from snapshot|\
-            recovering backend from snapshot error|crc checksum failed|\
-            failed to restore any of the available snapshots|cannot open database*invalid database|\
-            failed to open database*invalid database|failed to read wal|read wal error|wal: slice bounds out of range|\
-            do not increase continuously|database file*does not match with snapshot|database file*is missing|\
-            failed to find [snapshot-index]|bolt file: invalid database|bolt file: checksum error|\
-            start raft: invalid database|but self identifies as|invalid page type|freelist.go:|panic: log not found|\
-            start raft: log not found|put with unexpected smaller revision|message block data missing|\
-            failed to setup node id|failed to get last log at index|failed to load current term|missing log entry|\
-            database disk image is malformed|corrupt wal|misaligned wal|snapshot corrupt|\
-            metafile*checksums do not match|stream*could not be recovered|need non-empty snapshot|\
-            malformed or corrupt message|indexcachebuf corrupt|could not load * from wal",
+            wal: max entry size limit exceeded|panic: page*already freed|panic: assertion failed: page|\
+            corrupt state file|wal: snapshot not found|wal: snapshot mismatch|wal: conflicting metadata found|\
+            failed to recover v3 backend from snapshot|recovering backend from snapshot error|crc checksum failed|\
+            cannot open database*invalid database|failed to open database*invalid database|failed to read wal|\
+            read wal error|wal: slice bounds out of range|do not increase continuously|\
+            database file*does not match with snapshot|database file*is missing|failed to find [snapshot-index]|\
+            bolt file: invalid database|bolt file: checksum error|start raft: invalid database|but self identifies as|\
+            invalid page type|freelist.go:|panic: log not found|start raft: log not found|\
+            put with unexpected smaller revision|message block data missing|failed to get last log at index|\
+            failed to load current term|missing log entry|database disk image is malformed|corrupt wal|misaligned wal|\
+            snapshot corrupt|metafile*checksums do not match|stream*could not be recovered|need non-empty snapshot|\
+            malformed or corrupt message|indexcachebuf corrupt|could not load * from wal|bbolt.(*db).loadfreelist|\
+            bbolt.(*db).freepages|bbolt.(*freelist).read|sequence numbers for cache load did not match|\
+            error opening msg block file|snap.broken|failed to read a snap file|corrupted snapshot file|\
+            load closed segment|nodetomember should never fail|mdb_corrupted|mdb_page_notfound|\
+            missing consumer metafile|missing stream metafile",
+        ..TROUBLE
+    },
+    Problem {
+        name: "unreadable-snapshot",
+        means: "a server cannot load its own snapshots",
+        advice: "The line before it says why. After an upgrade or a downgrade, this version usually cannot read them: \
+            return to the version that wrote them. Otherwise a hard stop or a full disk has damaged them.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "failed to load any existing snapshots|failed to restore any of the available snapshots",
         ..TROUBLE
     },
     Problem {
         name: "data-differs",
-        means: "the members have different data for the same revision",
-        advice: "etcd 3.5.0 to 3.5.2 can cause this when a member crashes or is killed, and so can a damaged disk or \
-            a restore of only some members. Upgrade, and compare the hashes of all members to find the one that \
-            differs.",
+        means: "the members seem to have different data for the same revision",
+        advice: "etcd 3.5.0 to 3.5.5 can cause this when a member is killed, also during a defragmentation, and so can \
+            older versions with authentication, a damaged disk or a restore of only some members. Upgrade, and compare \
+            the hashes of all members to find the one that differs.",
         last_resort: Some(LastResort::Replace),
         phrases: "found data inconsistency|etcdserver: corrupt cluster|alarm:corrupt|found different hash values|\
-            detected compaction hash mismatch|range failed to find revision pair|range cannot find rev",
+            detected compaction hash mismatch|range failed to find revision pair|range cannot find rev|\
+            failed to apply request*is a future revision|failed to apply request*revision in header is old",
         ..TROUBLE
     },
     Problem {
@@ -95,9 +126,10 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "other-cluster",
         means: "two servers belong to different clusters",
-        advice: "One of them began a cluster of its own, or has an old data directory: find out which one. This \
-            happens if a joining server has --initial-cluster-state new, if --initial-cluster or its token differ, \
-            and after a restore or reset of only some servers.",
+        advice: "One of them began a cluster of its own, has an old data directory, or is a member of an old cluster \
+            that still runs and knows this address: find out which one. A server begins its own cluster if it joins \
+            with --initial-cluster-state new, if --initial-cluster or its token differ, and after a restore or reset \
+            of only some servers.",
         last_resort: Some(LastResort::Replace),
         phrases: "cluster id mismatch",
         ..OUTSIDE
@@ -130,9 +162,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "orphaned",
         means: "JetStream deletes a stream that its cluster does not know",
-        advice: "This is right for a stream that was deleted meanwhile. Otherwise a single server has become a \
-            cluster, a server or the cluster was renamed, or servers lost their metadata. Copy the store of each \
-            server before the next restart.",
+        advice: "This is right for a stream that was deleted meanwhile. Otherwise servers have lost their metadata or \
+            have damaged snapshots of it, a single server has become a cluster, or a server or the cluster was \
+            renamed. Copy the store of each server before the next restart.",
         phrases: "detected orphaned stream",
         ..TROUBLE
     },

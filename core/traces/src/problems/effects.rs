@@ -1,6 +1,6 @@
-//! Effects with several possible causes, and the lines of a healthy cluster.
+//! Effects with several possible causes.
 
-use super::{LastResort, Problem, ROUTINE, Sign, TROUBLE};
+use super::{LastResort, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
@@ -14,41 +14,43 @@ pub(super) const ROWS: &[Problem] = &[
         name: "learner-behind",
         means: "a new member is still a learner",
         answer: Some("new-member"),
-        advice: "This is normal for a short time. If it stays so, the learner does not run, or the leader cannot \
-            reach its peer address, or its disk is too slow. etcd allows one learner at a time, so remove one whose \
-            join has failed.",
+        advice: "This is normal for a short time, and when several servers join at once. If it stays so, the learner \
+            does not run, or the leader cannot reach its peer address, or its disk or network is too slow for the \
+            snapshot. etcd allows one learner at a time, so remove one whose join has failed.",
         phrases: "can only promote a learner member|too many learner members|rpc not supported for learner|\
             learner is not ready|not yet been promoted from learner|waiting for other members to finish joining|\
             learner * stalled at",
         ..TROUBLE
     },
     Problem {
-        name: "no-rejoin",
-        means: "a server that starts reaches none of the members that it knew",
-        advice: "They were down or cut off at that moment, or have new addresses. It tries this only once, so set \
-            retry_join.",
-        sign: Sign::Unreachable,
-        phrases: "failed to re-join any previously known node",
-        ..TROUBLE
-    },
-    Problem {
         name: "join-fails",
         means: "a server cannot join its cluster",
-        advice: "The server that it asks must be up, have a leader, and in Vault be initialised and unsealed. Check \
-            the address to join with its scheme, port and CA, and that the ports between the servers are open in both \
-            directions.",
+        advice: "Usually a port between the servers is closed in one direction, or a server advertises the wrong \
+            network interface, or NAT or a proxy is in between. Check the address to join with its scheme, port and \
+            CA. The server there needs a leader, and in Vault it must be initialised and unsealed. A very large store \
+            can make the join time out.",
         phrases: "failed to get raft challenge|failed to retry join|failed to join raft cluster|\
             error during raft bootstrap init call|failed to send answer to raft leader|etcd cluster join failed|\
             etcd join failed|failed to get ca certs|failed to get member list from etcd|\
             cannot fetch cluster info from peer urls|could not retrieve cluster information|join cluster failed|\
-            retry join failed|join failed*retrying",
+            retry join failed|join failed*retrying|failed to join any raft leader|join attempt failed|\
+            failed to get bootstrap data|failed to bootstrap cluster data",
+        ..TROUBLE
+    },
+    Problem {
+        name: "unseal-hangs",
+        means: "a server of Vault has its keys, and waits in vain for the data of its cluster",
+        advice: "Usually the leader cannot connect back to it: port 8201 is closed, or cluster_addr is wrong or \
+            127.0.0.1. After a join or a migration, a large store can also need longer than this timeout.",
+        phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring",
         ..TROUBLE
     },
     Problem {
         name: "not-initialised",
         means: "a server of Vault is not initialised, and has not joined a cluster",
-        advice: "In a new cluster, initialise and unseal exactly one server, and let the others join it. If it had \
-            data before, do not initialise it: check its storage path and its volume.",
+        advice: "In a new cluster, initialise and unseal exactly one server, and let the others join it. If this one \
+            should have joined, check retry_join, and that the leader reaches its port 8201. If it had data before, do \
+            not initialise it: check its storage path and its volume.",
         phrases: "security barrier not initialized|stored unseal keys are supported, but none were found|\
             seal configuration missing|vault is not initialized",
         ..TROUBLE
@@ -63,23 +65,32 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "cannot-lead",
+        means: "a server wins an election, and cannot finish its setup as the leader",
+        advice: "The rest of the line says why. Usually a part such as the CA provider, a configuration entry, an \
+            audit device or a plugin fails, and each new leader meets the same error. If it is a timeout or a lost \
+            leadership, look for a slow disk or network.",
+        phrases: "failed to establish leadership|post-unseal setup failed",
+        ..TROUBLE
+    },
+    Problem {
         name: "no-peers",
         means: "a server knows no other members, so it starts no election",
         advice: "This is normal before a server joins. If it stays so, fewer servers than bootstrap_expect have found \
-            each other, or none has this setting, or the server has left its cluster. Check that number, the \
-            addresses to join, and the ports.",
+            each other in the same region or datacenter, or none has this setting, or the servers left their cluster \
+            when they stopped. Check that number, the addresses to join, and the ports.",
         phrases: "no known peers|enablesinglenode disabled",
         ..TROUBLE
     },
     Problem {
         name: "slow-requests",
         means: "a server needs too long for its work",
-        advice: "Most often its disk is too slow: look at the durations of fsync. Otherwise it lacks processor time \
-            or memory, the requests or the store are large, or the network is slow. A few lines with about 100 ms are \
-            normal.",
+        advice: "Most often its disk is too slow: look at the durations of fsync. Otherwise it lacks processor time or \
+            memory, a client reads very many keys, the store needs a defragmentation, or the network is slow. Without \
+            a leader, each request takes too long. A few lines with about 100 ms are normal.",
         sign: Sign::Slow,
         phrases: "apply request took too long|apply entries took too long|took too long to execute|took too long (|\
-            server is likely overloaded|slow sql|waiting for the applied index took too long",
+            server is likely overloaded|waiting for the applied index took too long|avoid queries with large range",
         ..TROUBLE
     },
     Problem {
@@ -90,7 +101,9 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "failed to install snapshot|failed to send snapshot to|installsnapshot rejected to|\
             installsnapshot to * rejected|failed to receive whole snapshot|failed to send database snapshot|\
             failed to copy snapshot|failed to restore snapshot|snapshotting taking too long|\
-            failed to save incoming database snapshot|failed to send merged snapshot",
+            failed to save incoming database snapshot|failed to send merged snapshot|\
+            database snapshot*failed to be sent out|snapshotting is taking more than|\
+            error sending snapshot to follower|raft error when restoring snapshot",
         ..TROUBLE
     },
     Problem {
@@ -102,7 +115,8 @@ pub(super) const ROWS: &[Problem] = &[
             detected bad stream state|cluster node skew|catchup for stream*stalled|catchup for stream*errored|\
             expected first catchup entry|wrong index, ae is|got an error loading * index|resetting wal state|\
             critical write error|error storing entry to wal|error applying*entries to|stream state outdated|\
-            stream state encountered internal inconsistency|detected another leader with higher term",
+            stream state encountered internal inconsistency|detected another leader with higher term|\
+            appendentry did not match|jetstream failed to store a msg",
         ..TROUBLE
     },
     Problem {
@@ -113,21 +127,12 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
-        name: "cannot-lead",
-        means: "a server wins an election, and cannot finish its setup as the leader",
-        advice: "The rest of the line says why. If it is a timeout or a lost leadership, look for a slow disk or \
-            network. Otherwise a part such as the CA provider or a plugin fails, and each new leader can meet the \
-            same error.",
-        phrases: "failed to establish leadership|post-unseal setup failed",
-        ..TROUBLE
-    },
-    Problem {
         name: "no-majority",
         means: "a server does not reach a majority",
         answer: Some("majority-of-all"),
-        advice: "Find out which servers are down or cut off, and bring them back: members that are gone but were \
-            never removed count, too. If all are up, their replies come too late: look for a slow disk, an overloaded \
-            processor or a slow network, or raise the timeouts.",
+        advice: "Find out which servers are down or cut off, and bring them back: members that are gone or renamed but \
+            were never removed count, too, and one of two servers is no majority. If all are up, their replies come \
+            too late: look for a slow disk, an overloaded processor or a slow network, or raise the timeouts.",
         sign: Sign::NoMajority,
         phrases: "since quorum is not active|failed to contact quorum of nodes|has no quorum",
         ..TROUBLE
@@ -139,17 +144,30 @@ pub(super) const ROWS: &[Problem] = &[
             with a wrong MTU. Look at its log and its load at the same time.",
         sign: Sign::Unreachable,
         phrases: "tcp streaming connection*i/o timeout|read tcp*i/o timeout|write tcp*i/o timeout|\
-            appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|\
-            i/o deadline reached|yamux: keepalive failed|router connection closed: stale connection|\
-            error getting server health*deadline exceeded|failed retrieving server health",
+            appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|i/o deadline reached|\
+            yamux: keepalive failed|router connection closed: stale connection|\
+            error getting server health*deadline exceeded|failed retrieving server health|\
+            last request still outstanding|failed to decode raft message*i/o timeout",
+        ..TROUBLE
+    },
+    Problem {
+        name: "hangs-up",
+        means: "a server closes a connection without a reply",
+        advice: "Once, this is a server that stops or restarts. If it repeats, only one end uses TLS, or the other end \
+            rejects the certificate or the address, often behind NAT or a proxy. The log of that server says which.",
+        sign: Sign::Unreachable,
+        phrases: "get cluster response*eof|get cluster response*reset by peer|failed to heartbeat*eof|\
+            failed to appendentries*eof|requestvote rpc*eof|rpc error making call: eof|rpc error: eof|\
+            rpc error: stream closed|could not connect: eof",
         ..TROUBLE
     },
     Problem {
         name: "full-buffer",
         means: "a server drops messages, because their receiver does not take them in time",
-        advice: "That server is down, cut off or slow, or the network is too slow for the traffic.",
+        advice: "Most often that server is down or cut off, although the line blames the network. Otherwise it is \
+            slow, or the network is too slow for the traffic.",
         sign: Sign::Slow,
-        phrases: "sending buffer is full|receiving buffer is full",
+        phrases: "sending buffer is full|receiving buffer is full|sender buffer entries to",
         ..TROUBLE
     },
     Problem {
@@ -159,31 +177,43 @@ pub(super) const ROWS: &[Problem] = &[
             members are up, and then the durations of fsync and the round trips.",
         sign: Sign::Slow,
         phrases: "waiting for readindex response took too long|timed out waiting for read index response|\
-            ignored out-of-date read index",
+            ignored out-of-date read index|not ready to serve consistent reads",
         ..TROUBLE
     },
     Problem {
         name: "gossip",
         means: "a server misses the probes of the others",
         advice: "If it is up, the gossip port is often closed for UDP or TCP in one direction, or it advertises an \
-            address that the others cannot reach. Otherwise it is overloaded, or the network loses packets.",
+            address that the others cannot reach. Otherwise it is overloaded, or the network loses packets. After the \
+            restart of a container, old entries of conntrack can block UDP for minutes.",
         sign: Sign::Unreachable,
         phrases: "has failed, no acks received|as failed, suspect timeout reached|refuting a suspect message|\
-            refuting a dead message|failed fallback*ping",
+            refuting a dead message|failed fallback*ping|failed tcp fallback ping|memberlist: failed ping|\
+            memberlist: failed udp ping",
         ..TROUBLE
     },
     Problem {
         name: "unreachable",
         means: "a server cannot be reached",
-        advice: "These lines do not say why: it may be down, cut off, overloaded, too far away for the timeouts, or \
-            gone and still in the list of members. Look at the log of that server at the same time.",
+        advice: "These lines do not say why. If they go on, it is down, cut off, or gone and still in the list of \
+            members. If they come and go, its disk or processor is overloaded, or it is too far away for the timeouts. \
+            Look at the log of that server at the same time.",
         sign: Sign::Unreachable,
         phrases: "became inactive|prober detected unhealthy status|health check for peer|failed to reach the peer|\
             failed to contact: |failed to contact * in |failed to heartbeat|failed to pipeline appendentries|\
             failed to appendentries to|failed to make requestvote rpc|error trying to connect to route|\
             failed to confirm peer status for|failed to reach member|cannot get the version of member|\
-            failed to dial * on stream|error during forwarding rpc|etcd cluster is unavailable|stream is offline|\
-            failed to get cluster response|error during forwarded rpc request",
+            failed to dial * on stream|etcd cluster is unavailable|stream is offline|failed to get cluster response|\
+            could not get cluster response|lead thread didn't get connection",
+        ..TROUBLE
+    },
+    Problem {
+        name: "forwarding",
+        means: "a standby server of Vault cannot forward a request to the active one",
+        advice: "This is normal for a moment while the active server stops or changes. If it stays so, check \
+            cluster_addr of the active server, and that its port 8201 is open, with no proxy that ends TLS.",
+        sign: Sign::Unreachable,
+        phrases: "error during forwarding rpc|error during forwarded rpc request",
         ..TROUBLE
     },
     Problem {
@@ -192,6 +222,14 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "These lines do not say why. Look at the log of that server at the same time.",
         sign: Sign::Closed,
         phrases: "lost tcp streaming connection|lost the tcp streaming connection|router connection closed",
+        ..TROUBLE
+    },
+    Problem {
+        name: "caller-gone",
+        means: "the other end of a connection leaves in the middle of a request",
+        advice: "It has stopped, or has given up because this server or the network is too slow. A health check at the \
+            port of Raft causes the same line.",
+        phrases: "failed to decode incoming command|failed to flush response",
         ..TROUBLE
     },
     Problem {
@@ -205,13 +243,31 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "old-candidate",
+        means: "a candidate is rejected, because its log is behind",
+        advice: "This is normal once. If it repeats and there is no leader, the server with the newer log usually \
+            starts no election: it has left the cluster, or has another list of members. Compare the lists of all \
+            servers.",
+        phrases: "vote request*since our last index is greater|vote request*since our last term is greater",
+        ..TROUBLE
+    },
+    Problem {
+        name: "votes-for-itself",
+        means: "a candidate gets a second vote request in its own term",
+        advice: "Once, two servers have started an election together. If the request is its own, the list of members \
+            has this server twice, or has an old address that now leads to it.",
+        phrases: "duplicate requestvote from",
+        ..TROUBLE
+    },
+    Problem {
         name: "follower-behind",
         means: "a follower lacks entries that the leader expects",
         answer: Some("endless-snapshots"),
-        advice: "This is normal once for a new or restarted server, which then gets older entries or a snapshot. If \
-            it repeats, the snapshot takes longer than the leader keeps its entries: raise the number of trailing \
-            logs, or write less.",
-        phrases: "failed to get previous log|failed to get log*log not found|rejected, sending older logs",
+        advice: "This is normal once for a new or restarted server, which then gets older entries or a snapshot. If it \
+            repeats, the follower is too slow, or a large snapshot takes longer than the leader keeps its entries: \
+            raise the number of trailing logs, or write less.",
+        phrases: "failed to get previous log|failed to get log*log not found|rejected, sending older logs|\
+            timeout waiting for raft index|previous log term mis-match",
         ..TROUBLE
     },
     Problem {
@@ -238,9 +294,11 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("majority-of-all"),
         advice: "This is normal for some seconds after a start. A leader needs a majority of all servers that the \
             cluster has ever known, also renamed and retired ones, until you run peer-remove. Check that they are up \
-            with JetStream, and that their routes connect all of them.",
+            with JetStream, and that their routes connect all of them. One server alone elects nobody, so Kubernetes \
+            must start the pods in parallel.",
         phrases: "no metadata leader|has not established contact with a meta leader|\
-            jetstream system temporarily unavailable|waiting for routing to be established",
+            jetstream system temporarily unavailable|waiting for routing to be established|\
+            no cluster meta leader found",
         ..TROUBLE
     },
     Problem {
@@ -256,8 +314,9 @@ pub(super) const ROWS: &[Problem] = &[
         means: "an election ends without a leader",
         answer: Some("no-leader"),
         advice: "If this repeats, the server reaches no majority of its list of members. Usually too many of them are \
-            down, were replaced without a removal, or have new addresses, or a firewall blocks them. Compare that \
-            list with the servers that run.",
+            down, were replaced without a removal, or have new addresses, or a firewall blocks them. The list comes \
+            from the data directory, so an old directory brings old members. Compare that list with the servers that \
+            run.",
         last_resort: Some(LastResort::Recover),
         phrases: "election timeout reached, restarting election|pre-vote campaign failed",
         ..TROUBLE
@@ -266,8 +325,9 @@ pub(super) const ROWS: &[Problem] = &[
         name: "not-started",
         means: "a server that starts does not reach its cluster",
         answer: Some("majority-of-all"),
-        advice: "It waits for a majority of all members, so one of two cannot start alone. Start the others, and \
-            check the peer addresses and that their port (2380 in etcd) is open. A very slow disk causes this, too.",
+        advice: "It waits for a majority of all members, so one of two cannot start alone. Start the others, and check \
+            that a firewall leaves their peer port open (2380 in etcd), and that the data directory is not from an \
+            attempt with other addresses. A very slow disk causes this, too.",
         phrases: "failed to publish local member|publish error: etcdserver",
         ..TROUBLE
     },
@@ -275,11 +335,22 @@ pub(super) const ROWS: &[Problem] = &[
         name: "no-leader",
         means: "a server knows no leader",
         answer: Some("no-leader"),
-        advice: "If this lasts, too many members are down, cut off, or gone and still in the list, or they all left \
-            the cluster when they stopped, or a new cluster has fewer servers than it expects. If it comes and goes, \
-            look for a slow disk, processor or network.",
+        advice: "If this lasts, too many members are down, cut off, or still in the list with an old address or id, or \
+            they all left the cluster when they stopped, or a new cluster has fewer servers than it expects. If it \
+            comes and goes, look for a slow disk, processor or network.",
         phrases: "etcdserver: no leader|no cluster leader|no known leader|no leader at term|health false; no leader|\
-            health error; no leader|active cluster node not found",
+            health error; no leader|active cluster node not found|node not active but active node not found|\
+            etcd member * has no leader|no available dqlite leader",
+        ..TROUBLE
+    },
+    Problem {
+        name: "no-rejoin",
+        means: "a server that starts reaches none of the members that it knew",
+        advice: "This does no harm if it is the only server, or joins later. Otherwise the others were down or cut off \
+            at that moment, or have new addresses: it tries this only once, so set retry_join. The line does not say \
+            why a cluster has no leader.",
+        sign: Sign::Unreachable,
+        phrases: "failed to re-join any previously known node",
         ..TROUBLE
     },
     Problem {
@@ -300,7 +371,7 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("no-answer"),
         advice: "Usually a disk is too slow or the servers are overloaded. Otherwise the cluster had no leader or no \
             majority. The logs of the servers say which.",
-        phrases: "etcdserver: request timed out|timed out enqueuing operation|unhealthy: failed to commit proposal",
+        phrases: "etcdserver: request timed out|timed out enqueuing operation",
         ..TROUBLE
     },
     Problem {
@@ -308,19 +379,45 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a program of Kubernetes cannot renew its lease in time",
         advice: "This is not an election of Raft. Its store answered too late: usually etcd has a slow disk, too \
             little processor time, or no majority.",
-        phrases: "leaderelection lost|failed to renew lease*context deadline|failed to renew lease*timed out waiting",
+        phrases: "leaderelection lost|failed to renew lease*context deadline|failed to renew lease*timed out waiting|\
+            failed to update lock*context deadline|error retrieving resource lock*context deadline",
+        ..TROUBLE
+    },
+    Problem {
+        name: "slow-store",
+        means: "requests of Kubernetes wait long for their store",
+        advice: "Usually etcd or the database has a slow disk or too little processor time. A few lines below a second \
+            do no harm, but after about ten seconds a controller loses its lease, and k3s exits.",
+        phrases: "trace[*(total time: |trace[*s] end",
         ..TROUBLE
     },
     Problem {
         name: "store-not-ready",
         means: "etcd does not answer its client",
-        advice: "It has not started, or it waits for a majority of its members, or its disk is too slow. Look at the \
-            earlier lines of etcd, and check that the other servers are up and ports 2379 and 2380 are open. A client \
-            with a wrong address or certificate writes this, too.",
+        advice: "If the client is etcdctl, first check its endpoint, https and its certificates. Otherwise etcd has \
+            not started, or waits for a majority of its members, or its disk is too slow. Look at the earlier lines of \
+            etcd, and check its addresses, that the other servers are up, and that ports 2379 and 2380 are open.",
         overrides: Some("refused"),
         phrases: "dial tcp 127.0.0.1:2379: connect: connection refused|failed to test data store connection|\
             failed to test etcd connection|failed to check local etcd status|waiting for etcd server to become|\
-            retrying of unary invoker failed*context deadline exceeded",
+            retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
+            retrying of unary invoker failed*deadlineexceeded*connection closed",
+        ..TROUBLE
+    },
+    Problem {
+        name: "lease-expired",
+        means: "a lease of etcd no longer exists",
+        advice: "It has expired or was revoked. Usually its client did not renew it in time, because etcd was slow or \
+            had no leader, or the client hung. The client must get a new lease.",
+        phrases: "requested lease not found|lease_revoke*lease not found",
+        ..TROUBLE
+    },
+    Problem {
+        name: "auth-token",
+        means: "a member of etcd does not know the token of a client",
+        advice: "A simple token expires, and a member that has restarted or is new does not have it. Let the client \
+            log in again, or use JWT tokens.",
+        phrases: "auth: invalid auth token|auth/store.go*invalid auth token",
         ..TROUBLE
     },
     Problem {
@@ -330,39 +427,5 @@ pub(super) const ROWS: &[Problem] = &[
             the servers advertise.",
         phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers",
         ..TROUBLE
-    },
-    Problem {
-        name: "probe",
-        means: "something connects to a TLS port, and closes the connection at once",
-        advice: "Usually this is a health check of a load balancer, and does no harm. If the address is that of a \
-            server or a client, check its certificates and its timeouts.",
-        phrases: "rejected connection*eof|tls handshake error*: eof",
-        ..ROUTINE
-    },
-    Problem {
-        name: "snapshot-waits",
-        means: "a snapshot waits for the next write",
-        advice: "After a start or a membership change, there is no snapshot until a further entry is applied.",
-        phrases: "cannot take snapshot now|nothing new to snapshot",
-        ..ROUTINE
-    },
-    Problem {
-        name: "transfer",
-        means: "the leader transfers its leadership on purpose",
-        answer: Some("preferred-leader"),
-        sign: Sign::Transfer,
-        phrases: "starts to transfer leadership to|leadership transfer starting|starts leadership transfer from|\
-            received msgtimeoutnow from",
-        ..ROUTINE
-    },
-    Problem {
-        name: "election",
-        means: "the servers hold an election",
-        answer: Some("how-elected"),
-        advice: "One election is normal, and these lines name no cause. If elections repeat, look for a server that \
-            is down, cut off or slow.",
-        phrases: "is starting a new election at term|became candidate at term|entering candidate state|\
-            message with higher term from|lost leader * at term",
-        ..ROUTINE
     },
 ];

@@ -5,10 +5,20 @@ use super::{HARMLESS, Problem, Sign};
 pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "harmless",
+        means: "a server writes a line that only looks like a problem",
+        advice: "A healthy server writes it, too, for example when it starts or stops. If something fails, look for \
+            other warnings and errors.",
         // A server that stops closes its own connections, and k3s tries its own certificate at each start.
         phrases: "tcp streaming connection*context canceled|became inactive*context canceled|no longer falling behind|\
-            router connection closed: duplicate route|router connection closed: server shutdown|\
-            cluster-http-server*127.0.0.1*bad certificate",
+            router connection closed: server shutdown|cluster-http-server*127.0.0.1*bad certificate|\
+            skipped leadership transfer for single|caught signal: broken pipe",
+        ..HARMLESS
+    },
+    Problem {
+        name: "duplicate-route",
+        means: "two servers of NATS have connected to each other twice, and close one connection",
+        advice: "This is normal, and needs no action: each server connects to all of its routes.",
+        phrases: "router connection closed: duplicate route|detected duplicate remote route",
         ..HARMLESS
     },
     Problem {

@@ -6,7 +6,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "too-large",
         means: "a request or a message is larger than its limit",
-        advice: "Send smaller values, or raise the limit on all servers. Large entries also delay heartbeats.",
+        advice: "Send smaller values, or raise the limit on all servers. Large entries also delay heartbeats. In \
+            Nomad, very many allocations at once make such entries.",
         phrases: "etcdserver: request is too large|received message larger than max|\
             put failed due to value being too large|maximum payload violation|maximum payload exceeded|\
             send message larger than max|attempting to apply large raft entry|exceeded recommended request limit|\
@@ -59,14 +60,23 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "etcdserver: too many requests|api queue limit reached|has high message lag|append entries pending|\
             leader falling behind|quorum paused, falling behind|internal subscription on*took too long|\
             readloop processing time|metalayer*snapshot took|handler queue full, dropping message|\
-            too many pending push/pull requests|queue depth*exceeds limit",
+            too many pending push/pull requests|queue depth*exceeds limit|failed to be placed on internal channel",
         ..TROUBLE
+    },
+    Problem {
+        name: "slow-database",
+        means: "the SQL database of k3s is too slow or too busy",
+        advice: "Usually its disk is too slow, or it lacks processor time or connections, or its table has grown \
+            because the compaction fails. k3s exits if the database needs more than some seconds.",
+        sign: Sign::Slow,
+        phrases: "slow sql|database is locked|remaining connection slots are reserved|error 1040*too many connections",
+        ..OUTSIDE
     },
     Problem {
         name: "slow-reader",
         means: "a client or another server reads its messages too slowly",
         advice: "The receiver is overloaded, or the network is too slow for the traffic or loses packets.",
-        phrases: "slow consumer detected",
+        phrases: "slow consumer detected|slow consumer state|connection closed: slow consumer",
         ..TROUBLE
     },
 ];

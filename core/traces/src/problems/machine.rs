@@ -7,7 +7,7 @@ pub(super) const ROWS: &[Problem] = &[
         name: "disk-full",
         means: "a disk is full",
         advice: "Make room on this disk, or enlarge it. Delete no file of the data directory: the server needs them \
-            all.",
+            all. If the store itself has filled it, look for a client that writes too much, or snapshots that fail.",
         sign: Sign::Fails,
         phrases: "no space left on device|disk quota exceeded|not enough space on the disk|database or disk is full",
         ..OUTSIDE
@@ -41,8 +41,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "no-memory",
         means: "a process has no memory left",
-        advice: "Give the server more memory, or find out what uses it: often a large store, large reads or a \
-            snapshot. A 32-bit system cannot map a large store.",
+        advice: "Give the server more memory, or find out what uses it: often a large store, large reads, a snapshot, \
+            or writes that wait for a slow disk. If mmap fails, the system has 32 bits, or the file of the store is \
+            damaged.",
         sign: Sign::Fails,
         phrases: "runtime: out of memory|out of memory: kill|cannot allocate memory|oom-kill|oomkilled|\
             fatal error: out of memory|mmap too large",
@@ -62,9 +63,9 @@ pub(super) const ROWS: &[Problem] = &[
             start as root. Check the owner and the mode, and then SELinux.",
         sign: Sign::Fails,
         phrases: "open /*: permission denied|cannot access data directory*denied|mkdir *: permission denied|\
-            stat /*: permission denied|bolt file*permission denied|chmod /*not permitted|\
-            chown*operation not permitted|data dir*permission denied|storage directory is not writable|\
-            without desired file permission|file system permission denied",
+            stat /*: permission denied|bolt file*permission denied|chmod /*not permitted|chown*operation not permitted|\
+            data dir*permission denied|storage directory is not writable|without desired file permission|\
+            file system permission denied|unable to open * for writing*permission denied",
         ..OUTSIDE
     },
     Problem {
@@ -80,10 +81,12 @@ pub(super) const ROWS: &[Problem] = &[
         name: "file-system",
         means: "the file system rejects an operation on the files of a server",
         advice: "The store needs mmap, fsync and locks, which a shared folder of a virtual machine or a network share \
-            often lacks. Put the data directory on a local disk or a block volume.",
+            often lacks. Put the data directory on a local disk or a block volume. The directory of the WAL cannot be \
+            a mount point itself.",
         phrases: "failed to create fsm*invalid argument|bolt file: invalid argument|open database*invalid argument|\
             sync /*: invalid argument|failed to start raft: invalid argument|no locks available|\
-            failed to fsync the parent",
+            failed to fsync the parent|raft.db: invalid argument|failed to allocate space*not supported|\
+            wal*device or resource busy|create wal error*invalid argument",
         ..OUTSIDE
     },
     Problem {
@@ -106,7 +109,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "files-in-use",
         means: "another process uses the data directory of a server",
-        advice: "Check whether the server runs twice, or whether two servers share a volume.",
+        advice: "Usually the server runs twice, or its old process has not ended yet, or two servers share a volume. A \
+            very large file on a slow disk causes the same timeout.",
         phrases: "file already locked|db file is flocked by another process|another etcd process is using|\
             bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout",
         ..OUTSIDE

@@ -67,7 +67,15 @@ pub(super) const ROWS: &[Problem] = &[
             one.",
         last_resort: Some(LastResort::Recover),
         sign: Sign::Unreachable,
-        phrases: "unable to get address for server|could not find address for server|leader not found in server lookup",
+        phrases: "unable to get address for server|could not find address for server",
+        ..TROUBLE
+    },
+    Problem {
+        name: "leader-not-in-gossip",
+        means: "Raft has a leader, but the gossip takes that server for failed or gone",
+        advice: "Usually some agent cannot reach the gossip port of the leader, and reports it as failed. Otherwise a \
+            server came back with a new name at its old address: then restart the servers, one at a time.",
+        phrases: "leader not found in server lookup|raft has a leader but other tracking",
         ..TROUBLE
     },
     Problem {
@@ -82,9 +90,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "refused",
         means: "a server cannot be reached: its port is closed",
-        advice: "Usually the server is down or still starts: look at its log. Otherwise it listens at another address \
-            such as 127.0.0.1, a firewall rejects the connection, or the list of members has an old address. Without \
-            a majority of all members, there is no leader.",
+        advice: "Usually the server is down or still starts: look at its log. Otherwise the list of members has an old \
+            address or a server whose join has failed, or the server listens at another address such as 127.0.0.1, or \
+            a firewall rejects the connection. Without a majority of all members, there is no leader.",
         sign: Sign::Refused,
         phrases: "connection refused|actively refused it",
         ..OUTSIDE
@@ -97,17 +105,18 @@ pub(super) const ROWS: &[Problem] = &[
             real addresses: an old member still counts for the majority.",
         sign: Sign::Unreachable,
         phrases: "dial tcp*i/o timeout|no route to host|network is unreachable|connect: connection timed out|\
-            host is down|dial tcp*operation timed out|connected party did not properly respond",
+            host is down|dial tcp*operation timed out|connected party did not properly respond|\
+            write udp*operation not permitted",
         ..OUTSIDE
     },
     Problem {
         name: "cluster-port",
         means: "a server of Vault does not accept a connection at its cluster port",
-        advice: "Usually it is sealed, has not joined, or is not the active server. Otherwise cluster_addr names the \
-            wrong server or a load balancer: each server needs its own address, with port 8201 and no proxy that ends \
-            TLS.",
-        phrases: "no tls config found for alpn|no tls certs found for alpn|remote error: tls: internal error|\
-            cluster connection*unsupported protocol",
+        advice: "Usually it is sealed, has not finished its join, or is not the active server. Otherwise cluster_addr \
+            names the wrong server, an old address or a load balancer: each server needs its own address, with port \
+            8201 and no proxy that ends TLS.",
+        phrases: "no tls config found for alpn|no tls certs found for alpn|cluster connection*unsupported protocol|\
+            8201*tls: internal error|storage.raft*tls: internal error|core: *tls: internal error",
         ..TROUBLE
     },
     Problem {

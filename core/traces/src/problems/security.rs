@@ -1,17 +1,27 @@
 //! Keys, tokens and certificates.
 
-use super::{OUTSIDE, Problem, TROUBLE};
+use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "token",
         means: "the token or password of a server is missing, or is not accepted",
-        advice: "Give it the token of the servers that already run. Data from a backup or an earlier installation \
-            needs the token of that time.",
+        advice: "Give it the server token of the servers that already run, and not that of an agent. Data from a \
+            backup, an earlier installation or another cluster in the same database needs the token of that data.",
         phrases: "encrypted with different token|token ca hash does not match|token is required to join a cluster|\
             failed to normalize*token|invalid token format|failed to validate token*401|v1-k3s/*401 unauthorized|\
             v1-k3s/*not authorized|router connection closed: authentication|rid:*authentication error|\
-            rid:*authorization violation|rid:*authorization error",
+            rid:*authorization violation|rid:*authorization error|bootstrap data encrypted with empty string|\
+            found multiple bootstrap keys",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-etcd",
+        means: "a server of k3s is refused by the server that it wants to join",
+        advice: "Either the first server was started without --cluster-init, so that it has SQLite and no etcd, or the \
+            token is not its server token.",
+        overrides: Some("token"),
+        phrases: "server-bootstrap: 401|server-bootstrap: 403|server-bootstrap: 400|preparing server*etcd disabled",
         ..OUTSIDE
     },
     Problem {
@@ -21,22 +31,33 @@ pub(super) const ROWS: &[Problem] = &[
             cluster began, also after a restore, and use the unseal keys of this cluster.",
         phrases: "cipher: message authentication failed|failed to decrypt encrypted stored keys|\
             error decrypting challenge|mismatching seal types|invalid answer given|unseal failed, invalid key|\
-            unable to recover keys",
+            unable to recover keys|failed to create cipher*invalid key size",
         ..OUTSIDE
     },
     Problem {
         name: "missing-key",
         means: "a server of Nomad lacks a key of its keyring",
-        advice: "If this stays so, no server may have its file: the key was rotated away, or a snapshot was restored \
-            without the keystore. Restore that directory, and look for this bug in the notes of newer versions.",
-        phrases: "failed to fetch key from|no such key * in keyring",
+        advice: "This is normal for a moment after a start. If it stays so, no server may have its file: a snapshot \
+            was restored without the keystore, or the key was rotated away or lost in an upgrade. Restore that \
+            directory, and look for this bug in the notes of newer versions.",
+        phrases: "failed to fetch key from|no such key * in keyring|keyring has not been initialized",
+        ..TROUBLE
+    },
+    Problem {
+        name: "cluster-key",
+        means: "two servers of Vault do not have the same key for their cluster port",
+        advice: "Vault makes this certificate itself. Usually a snapshot of another cluster was restored, or the \
+            server was away while the key changed, or it was initialised on its own.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "storage.raft*tls: unrecognized name|8201*tls: unrecognized name",
         ..TROUBLE
     },
     Problem {
         name: "certificate-name",
         means: "a TLS certificate is not valid for the name or address in use",
         advice: "Add the name or address of the line to the subject alternative names of the certificate, or connect \
-            by a name that it has. Consul and Nomad need server.DATACENTER.consul and server.REGION.nomad.",
+            by a name that it has. Consul and Nomad need server.DATACENTER.consul and server.REGION.nomad. A server \
+            that is known by a name can be dialled by its IP address, or come through NAT.",
         phrases: "certificate is valid for|doesn't contain any ip sans|not valid for any names|\
             does not match any of dnsnames|relies on legacy common name|invalid role or region for certificate|\
             certificate is only valid for|unauthorized raft connection",

@@ -4,25 +4,27 @@ use super::{OUTSIDE, Problem};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
+        name: "changed-address",
+        means: "the address of a server is not the one in its settings or in the list of members",
+        advice: "Usually the machine got a new address or name, or chose another network interface. Give the server \
+            its old address again, or change the address in both places. Use addresses or names that stay. Two servers \
+            with the same name or id cause this, too.",
+        phrases: "not a member of the etcd cluster. found|conflicting address for|rejected ip update from|\
+            server with duplicate id",
+        ..OUTSIDE
+    },
+    Problem {
         name: "same-name",
         means: "two servers have the same name, id or address",
-        advice: "Each server needs its own, also on a copied machine or data directory. If this server replaces \
-            another one or has lost its data, the old one is probably still in the list of members: remove it there \
-            first.",
+        advice: "Each server needs its own, also on a copied machine or data directory, and in clusters that a gateway \
+            connects. If this server replaces another one, has a new address or has lost its data, its old entry is \
+            probably still in the list of members: remove it there first.",
         phrases: "has conflicting node id|node name*is reserved by node|duplicate node name found|\
             remote server has a duplicate name|found duplicate id in configuration|\
             found duplicate address in configuration|peer urls already exists|member id already exist|\
             has duplicate url|names must be unique|name conflict for|two member with same name|duplicate server name|\
-            peerurl exists|node password rejected|server with duplicate id|server with duplicate address|\
-            unable to verify hash for node|error while renaming node id",
-        ..OUTSIDE
-    },
-    Problem {
-        name: "changed-address",
-        means: "the address of a server is not the one in its settings or in the list of members",
-        advice: "Usually the machine got a new address or name, or chose another network interface. Give the server \
-            its old address again, or change the address in both places. Use addresses or names that stay.",
-        phrases: "not a member of the etcd cluster. found|conflicting address for|rejected ip update from",
+            peerurl exists|node password rejected|server with duplicate address|unable to verify hash for node|\
+            error while renaming node id|would require removal of too many servers",
         ..OUTSIDE
     },
     Problem {
@@ -85,7 +87,7 @@ pub(super) const ROWS: &[Problem] = &[
             url address does not have the form|is too long, and should be set less|\
             multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|etcd on unsupported platform|\
             invalid retry_join|error in retry_join|bootstrap_expect > 0' requires|bootstrap_expect > 0' and|\
-            bootstrap requires server mode|not supported in non-clustered mode",
+            bootstrap requires server mode|not supported in non-clustered mode|solicited routes require cluster",
         ..OUTSIDE
     },
     Problem {
@@ -95,7 +97,7 @@ pub(super) const ROWS: &[Problem] = &[
         // Vault names its listener in "Node at [::]:8201", which is no fault.
         phrases: "requestvote rpc*dial tcp*127.0.0.1:|failed to heartbeat to*dial tcp*127.0.0.1:|\
             dial tcp 127.0.0.1:2380:|dial tcp [::1]:2380:|appendentries to*dial tcp 127.0.0.1:|\
-            requestvote rpc*dial tcp 0.0.0.0:",
+            requestvote rpc*dial tcp 0.0.0.0:|remote peer 127.0.0.1:*does not have local node",
         ..OUTSIDE
     },
     Problem {
@@ -104,24 +106,28 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually an address to join has the wrong port, or only one end uses TLS or the gossip key. A health \
             check or a port scanner causes the same line.",
         phrases: "unrecognized rpc byte|received invalid msgtype|unknown rpc type|attempted to connect to route port|\
-            attempted to connect to wrong port|connection closed: incorrect port",
+            attempted to connect to wrong port|connection closed: incorrect port|route parser error",
         ..OUTSIDE
     },
     Problem {
         name: "proxy",
-        means: "a connection to another server goes through a proxy, and fails",
-        advice: "Add the addresses of all servers to NO_PROXY.",
-        phrases: "proxyconnect tcp",
+        means: "a connection to another server seems to go through a proxy, and fails",
+        advice: "Usually HTTP_PROXY or HTTPS_PROXY is set for the server. Add the addresses of all servers to \
+            NO_PROXY.",
+        phrases: "proxyconnect tcp|could not connect: forbidden|failed to reach*: forbidden|prober detected*forbidden|\
+            could not connect: service unavailable|could not connect: bad gateway|proxy authentication required|\
+            cluster response*: forbidden",
         ..OUTSIDE
     },
     Problem {
         name: "discovery",
         means: "a server does not find the others by discovery",
-        advice: "A discovery token of etcd works for one new cluster only. For auto-join, check the tags, the \
-            permissions in the cloud, and the DNS records.",
+        advice: "A discovery token of etcd works for one new cluster only, and a server that restarts during discovery \
+            needs a new one. For auto-join, check the tags, the permissions in the cloud, and the DNS records.",
         phrases: "discovery token was already used|do not reuse discovery token|discovery: cluster is full|\
             error querying dns srv|addresses from auto-join metadata|cannot discover address|no servers to join|\
-            no nomad servers advertising",
+            no nomad servers advertising|bad discovery cluster|could not find valid cluster configuration|\
+            discovery: cluster status check|error discovering nomad servers*no nomad",
         ..OUTSIDE
     },
 ];

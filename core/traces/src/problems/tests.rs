@@ -39,6 +39,17 @@ fn the_line_that_explains_most_comes_first() {
         ("failed to create fsm: open /data/vault.db: permission denied", &["permissions"]),
         ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["no-connection"]),
         ("failed to heartbeat to: read tcp 192.0.2.7:8300: i/o timeout", &["no-reply"]),
+        ("error removing server with duplicate ID 1a: need at least one voter", &["changed-address"]),
+        ("Name conflict for 's1'\nConflicting address for s1", &["changed-address", "same-name"]),
+        ("Failed to re-join any previously known node\nNo cluster leader", &["no-leader", "no-rejoin"]),
+        ("panic: runtime error\nbbolt.(*DB).loadFreelist(0x1)", &["damaged-files", "crashed"]),
+        ("failed to load any existing snapshots\nunrecognized msg type 9", &["version", "unreadable-snapshot"]),
+        ("https://s1:6443/v1-k3s/server-bootstrap: 401 Unauthorized", &["no-etcd"]),
+        ("health check for peer a1 could not connect: Forbidden", &["proxy"]),
+        ("failed to heartbeat to: peer=s2 error=EOF", &["hangs-up"]),
+        ("Trace[7]: [9.5s] [9.5s] END", &["slow-store"]),
+        ("attempting to join possible raft leader node", &["joins"]),
+        ("dial tcp 127.0.0.1:6444: connect: connection refused\nslow fdatasync", &["slow-disk"]),
         // A client that misses its own etcd shows an effect, and no closed port between servers.
         (
             "dial tcp 127.0.0.1:2379: connect: connection refused\ntook too long (3s)",
@@ -51,13 +62,28 @@ fn the_line_that_explains_most_comes_first() {
 }
 
 #[test]
+fn a_harmless_line_is_called_normal_unless_other_lines_may_say_more() {
+    let phrases = Phrases::default();
+    for (lines, expected) in [
+        ("lost TCP streaming connection with remote peer: context canceled", &["harmless"][..]),
+        ("stream 'a > b' is no longer falling behind", &["harmless"]),
+        ("Cluster-Http-Server http: TLS handshake error from 127.0.0.1:4711: tls: bad certificate", &["harmless"]),
+        ("Route connection created\nRouter connection closed: Duplicate Route", &["duplicate-route"]),
+        ("Router connection closed: Duplicate Route\nstream 'a' has NO quorum", &["no-majority"]),
+        ("Router connection closed: Duplicate Route\n[ERR] something new", &[]),
+        ("Router connection closed: Duplicate Route\none\ntwo\nthree", &[]),
+    ] {
+        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|problem| problem.name).collect();
+        assert_eq!(names, expected, "{lines}");
+    }
+}
+
+#[test]
 fn a_line_of_a_healthy_server_or_of_another_program_names_no_problem() {
     let phrases = Phrases::default();
     for line in [
-        "lost TCP streaming connection with remote peer: context canceled",
-        "stream 'a > b' is no longer falling behind",
+        "peer a1 became active",
         "entering follower state: follower=\"Node at [::]:8201 [Follower]\"",
-        "Cluster-Http-Server http: TLS handshake error from 127.0.0.1:4711: remote error: tls: bad certificate",
         "open /run/network/subnet.env: no such file or directory",
         "1 error occurred: permission denied",
         "the showroom killed it",

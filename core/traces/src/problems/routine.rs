@@ -1,0 +1,77 @@
+//! The lines of a healthy cluster.
+
+use super::{Problem, ROUTINE, Sign};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "probe",
+        means: "something connects to a TLS port, and closes the connection at once",
+        advice: "Usually this is a health check of a load balancer, and does no harm. If the address is that of a \
+            server or a client, check its certificates and its timeouts.",
+        phrases: "rejected connection*eof|tls handshake error*: eof",
+        ..ROUTINE
+    },
+    Problem {
+        name: "joins",
+        means: "a server begins to join a cluster",
+        advice: "These lines are normal. If the join hangs after them, the servers usually do not reach each other at \
+            the port of Raft (8201 in Vault, 2380 in etcd): a firewall closes it, or a server uses 127.0.0.1 or the \
+            wrong network interface.",
+        phrases: "attempting to join possible raft leader|adding * to etcd cluster|starting etcd to join cluster",
+        ..ROUTINE
+    },
+    Problem {
+        name: "adds-server",
+        means: "the leader adds a server to its cluster",
+        advice: "This is normal. If trouble begins here, check that the leader reaches the address in the line, and \
+            that the server brings no data of another cluster: such data can replace that of this cluster.",
+        phrases: "updating configuration*addnonvoter|updating configuration*addvoter|updating configuration*addstaging",
+        ..ROUTINE
+    },
+    Problem {
+        name: "api-not-ready",
+        means: "the API server of k3s is not ready",
+        advice: "This is normal during a start. If it stays so, its store does not answer: etcd usually waits for a \
+            majority or for its join, or has a slow disk. Look at the lines of etcd.",
+        overrides: Some("refused"),
+        phrases: "dial tcp 127.0.0.1:6444: connect: connection refused|\
+            dial tcp 127.0.0.1:6443: connect: connection refused|v1-k3s/readyz: 500|runtime core not ready|\
+            apiserver not ready",
+        ..ROUTINE
+    },
+    Problem {
+        name: "snapshot-waits",
+        means: "a snapshot waits for the next write",
+        advice: "After a start or a membership change, there is no snapshot until a further entry is applied.",
+        phrases: "cannot take snapshot now|nothing new to snapshot",
+        ..ROUTINE
+    },
+    Problem {
+        name: "compacted",
+        means: "a client asks for a revision that etcd has already compacted",
+        advice: "This is normal now and then: the client must read the current state, and watch from there. If it is \
+            frequent, the client is slow or the compaction keeps too little.",
+        phrases: "required revision has been compacted",
+        ..ROUTINE
+    },
+    Problem {
+        name: "transfer",
+        means: "the leader transfers its leadership on purpose",
+        answer: Some("preferred-leader"),
+        sign: Sign::Transfer,
+        phrases: "starts to transfer leadership to|leadership transfer starting|starts leadership transfer from|\
+            received msgtimeoutnow from",
+        ..ROUTINE
+    },
+    Problem {
+        name: "election",
+        means: "the servers hold an election",
+        answer: Some("how-elected"),
+        advice: "One election is normal, and these lines name no cause. If elections repeat and nobody wins, the \
+            server reaches no majority: members are down or behind a firewall, or one was added and never started, \
+            which stops a cluster of one. If the leader changes often, look for a slow disk or network.",
+        phrases: "is starting a new election at term|became candidate at term|entering candidate state|\
+            message with higher term from|lost leader * at term|became pre-candidate at term",
+        ..ROUTINE
+    },
+];
