@@ -10,6 +10,7 @@ use raft_sim_traces::problems::{Phrases, Problem};
 
 use crate::answers::{Answer, first_sentence};
 use crate::catalogue::{Entry, entries};
+use crate::words::denies;
 
 pub use index::Index;
 use index::Ranked;
@@ -25,23 +26,30 @@ const LOG_MARKS: [&str; 11] =
     ["[err", "[warn", "[wrn]", "[inf", "[ftl]", "level=", "\"level\":", "raft: ", " e | ", " w | ", " i | "];
 
 /// The products whose failures operators report.
-const SERVERS: [&str; 6] = ["etcd", "k3s", "consul", "nomad", "vault", "nats"];
+const SERVERS: [&str; 7] = ["etcd", "k3s", "consul", "nomad", "vault", "nats", "jetstream"];
 
 /// The words with which an operator reports a failure.
-const FAILURES: [&str; 7] = ["error", "fails", "failed", "unable", "cannot", "can't", "won't"];
-
-/// The words with which a statement says that something does not happen. The index leaves most of them out.
-const DENIALS: [&str; 3] = [" not ", "n't ", " never "];
+const FAILURES: [&str; 6] = ["error", "fails", "failed", "loss", "lost", "stuck"];
 
 /// The first words of a question.
-const ASKING: &str = "why what when how who which where can could do does is are must may should will if";
+const ASKING: &str = "why what when how who which where can could do does is are must may should will";
 
 /// The most words of a text that only names a subject.
 const SUBJECT_WORDS: usize = 4;
 
-/// The least [sameness](Ranked::sameness) of a scenario that fits a statement, and a statement about a real failure.
-const SAME_STATEMENT: f32 = 0.75;
-const SAME_REPORT: f32 = 0.92;
+/// What a scenario needs to fit a kind of text, beside the words of this text.
+#[derive(Clone, Copy)]
+struct Demand {
+    /// The least [`Ranked::sameness`].
+    sameness: f32,
+    /// The least [`Ranked::shared`].
+    shared: usize,
+}
+
+const QUESTION: Demand = Demand { sameness: 0.0, shared: 0 };
+const STATEMENT: Demand = Demand { sameness: 0.8, shared: 0 };
+/// A few words of a failure, such as "leader election fails", fit many causes.
+const REPORT: Demand = Demand { sameness: 0.92, shared: 4 };
 
 /// All scenarios and answers, ready for questions.
 pub struct Library {
@@ -93,12 +101,12 @@ impl Library {
         if problems.is_empty() && text.trim().lines().count() <= QUESTION_LINES {
             // A scenario shows one cause of a failure, and shared words do not show that it is the reader's cause.
             let small = text.to_lowercase();
-            let has = |words: &[&str]| has_any(&small, words);
-            let (is_log, is_report) = (has(&LOG_MARKS), has(&FAILURES) && has(&SERVERS));
-            let least = least_sameness(&small);
-            let hit = |Ranked { place, answer, fits, sameness }| {
-                let answer = answer.filter(|_| !is_log && sameness >= least);
-                let fits = fits && sameness >= least && (answer.is_some() || !is_log && !is_report);
+            let (is_log, is_report) = (has_any(&small, &LOG_MARKS), fails(&small) && has_any(&small, &SERVERS));
+            let demand = demand(&small);
+            let hit = |Ranked { place, answer, fits, sameness, shared }| {
+                let is_same = sameness >= demand.sameness && shared >= demand.shared;
+                let answer = answer.filter(|_| !is_log && is_same);
+                let fits = fits && is_same && (answer.is_some() || !is_log && !is_report);
                 Hit { problem: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
             };
             return self.index.hits(text.trim(), |_| true).into_iter().map(hit).collect();
@@ -115,19 +123,26 @@ impl Library {
     }
 }
 
-/// Returns how nearly a scenario must say the same as a text in small letters. A question or a subject needs only its
-/// words. A statement, such as the title of a bug report, often has the words of a scenario and means something else.
-fn least_sameness(small: &str) -> f32 {
+/// Returns what a scenario needs to fit a text in small letters. A question or a subject needs only its words. A
+/// statement, such as the title of a bug report, often has the words of a scenario and means something else.
+fn demand(small: &str) -> Demand {
     let first = small.split_whitespace().next().unwrap_or_default();
-    let asks = small.trim_end().ends_with('?') || ASKING.split(' ').any(|word| word == first);
+    let asks = small.contains('?') || small.contains("how to ") || ASKING.split(' ').any(|word| word == first);
     let is_subject = small.split_whitespace().count() <= SUBJECT_WORDS;
-    let is_real = has_any(small, &SERVERS);
-    let fails = has_any(small, &FAILURES) || has_any(small, &DENIALS);
-    match (asks || is_subject, is_real, fails) {
-        (true, true, true) | (false, false, false) => SAME_STATEMENT,
-        (true, ..) => 0.0,
-        (false, ..) => SAME_REPORT,
+    match (asks, has_any(small, &SERVERS), fails(small)) {
+        (true, true, true) => STATEMENT,
+        (true, ..) => QUESTION,
+        (false, _, true) => REPORT,
+        (false, true, false) if is_subject => STATEMENT,
+        (false, true, false) => REPORT,
+        (false, false, false) if is_subject => QUESTION,
+        (false, false, false) => STATEMENT,
     }
+}
+
+/// Returns true if a text in small letters tells of a failure.
+fn fails(small: &str) -> bool {
+    has_any(small, &FAILURES) || denies(small)
 }
 
 fn has_any(text: &str, words: &[&str]) -> bool {

@@ -110,6 +110,14 @@ pub fn question_words(text: &str) -> u32 {
     text.split(|c: char| !c.is_alphanumeric()).filter_map(bit).fold(0, |set, bit| set | 1 << bit)
 }
 
+/// Returns true if a text says that something does not happen. [`words`] leaves these words out.
+pub fn denies(text: &str) -> bool {
+    // The last one is the end of `won't`.
+    const DENIALS: [&str; 7] = ["no", "not", "never", "nobody", "cannot", "unable", "t"];
+    let is_denial = |word: &str| DENIALS.iter().any(|denial| word.eq_ignore_ascii_case(denial));
+    text.split(|c: char| !c.is_alphanumeric()).any(is_denial)
+}
+
 /// Returns each two and three words that stand together as one word: `next index` is `nextindex`.
 pub fn neighbours(text: &str) -> Vec<String> {
     let all: Vec<String> = text.split(|c: char| !c.is_alphanumeric()).flat_map(parts).collect();

@@ -12,7 +12,7 @@
 
 use crate::answers::{Answer, answers};
 use crate::catalogue::{Entry, Kind};
-use crate::words::{distance, neighbours, question_words, similar_synonyms, words};
+use crate::words::{denies, distance, neighbours, question_words, similar_synonyms, words};
 
 /// The weight of a title, a symptom or a question.
 const TITLE: f32 = 1.0;
@@ -83,6 +83,8 @@ struct IndexedLine {
     length: f32,
     /// Its question words.
     asks: u32,
+    /// True if it says that something does not happen.
+    denies: bool,
 }
 
 /// The words of all scenarios.
@@ -120,6 +122,8 @@ pub(super) struct Ranked<'a> {
     pub fits: bool,
     /// How nearly one of its lines says the same as the question: 1 if neither has a further word.
     pub sameness: f32,
+    /// The number of the question's words that it has, without the names of products.
+    pub shared: usize,
 }
 
 /// A question.
@@ -135,6 +139,8 @@ struct Query {
     least: f32,
     /// Its question words.
     asks: u32,
+    /// True if it says that something does not happen.
+    denies: bool,
 }
 
 /// The match between a question and the lines of a scenario or of an answer.
@@ -146,7 +152,7 @@ struct Overlap {
     similar: f32,
     /// The highest value of the words in one line.
     in_one_line: f32,
-    /// The similarity of the best line if unknown words count, and products do not.
+    /// The similarity of the best line if unknown words count, and products do not. A denial needs a line with one.
     sameness: f32,
 }
 
@@ -170,7 +176,9 @@ impl Overlap {
         self.similar = self.similar.max(similar * line.weight * (1.0 + SAME_QUESTION * same));
         self.in_one_line = self.in_one_line.max(own * (line.weight / ABOUT).min(1.0));
         let sameness = subject / (query.subject.sqrt() * line.length).max(f32::MIN_POSITIVE);
-        self.sameness = self.sameness.max(sameness * line.weight);
+        if line.denies || !query.denies {
+            self.sameness = self.sameness.max(sameness * line.weight);
+        }
     }
 
     /// Returns the value of the question's own words that the lines have, each with a share that depends on the weight of its line.
@@ -226,7 +234,7 @@ impl Index {
                 let there = said(text);
                 let other = (there != text).then_some(there.as_str());
                 for part in [text].into_iter().chain(other).flat_map(|text| text.split(", ")) {
-                    lines.push((place, answer, weight, question_words(part), words(part)));
+                    lines.push((place, answer, weight, question_words(part), denies(part), words(part)));
                 }
             }
         }
@@ -237,7 +245,7 @@ impl Index {
         // The lines of a scenario follow one another.
         let mut scenarios = vec![(0u16, None); all.len()];
         let mut indexed: Vec<IndexedLine> = Vec::new();
-        for (place, answer, weight, asks, words) in &lines {
+        for (place, answer, weight, asks, denies, words) in &lines {
             let mut words: Vec<usize> = words.iter().map(place_of).collect();
             words.sort_unstable();
             words.dedup();
@@ -254,6 +262,7 @@ impl Index {
                 words,
                 length: 0.0,
                 asks: *asks,
+                denies: *denies,
             });
         }
         let rarity = |word: &String, count: u16| {
@@ -306,7 +315,10 @@ impl Index {
         let ranked = |(_, place): (f32, usize)| {
             let fits = scenarios[place].share(&query) >= FITS;
             let answer = answer(place).map(|(answer, _)| answer).filter(|_| fits);
-            Ranked { place, answer, fits, sameness: scenarios[place].sameness }
+            let Overlap { weights, sameness, .. } = &scenarios[place];
+            let counts = |(term, weight): &(&QueryTerm, &f32)| **weight > 0.0 && !term.is_joined && !term.is_product;
+            let shared = query.terms.iter().zip(weights).filter(counts).count();
+            Ranked { place, answer, fits, sameness: *sameness, shared }
         };
         shown.map(ranked).collect()
     }
@@ -345,7 +357,7 @@ impl Index {
         }
         let is_about_raft = names_raft || own.iter().any(|word| self.of_raft.contains(word));
         let (known, least) = (terms.iter().map(|term| term.value).sum(), if is_about_raft { NEAR_RAFT } else { NEAR });
-        Query { terms, known, all, subject, least, asks: question_words(question) }
+        Query { terms, known, all, subject, least, asks: question_words(question), denies: denies(question) }
     }
 
     fn place(&self, word: &str) -> Option<usize> {
