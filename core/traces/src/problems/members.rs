@@ -16,7 +16,7 @@ pub(super) const ROWS: &[Problem] = &[
             rejected stream from remote peer because it was removed|rejected the stream from peer*since it was removed|\
             message from removed member|rejected message from removed|data-dir used by this member must be removed|\
             tombstone file has been detected|our server was removed from the cluster|removed from the ha cluster|\
-            removed ourself|etcdserver: member not found",
+            removed ourself|etcdserver: member not found|node has been deleted from the cluster",
         ..TROUBLE
     },
     Problem {

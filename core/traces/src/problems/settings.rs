@@ -72,7 +72,7 @@ pub(super) const ROWS: &[Problem] = &[
             It cannot be 0.0.0.0.",
         phrases: "multiple private ipv4 addresses found|no private ip*address found|address is not advertisable|\
             cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
-            advertise address cannot be|failed to get*advertise address",
+            advertise address cannot be|failed to get*advertise address|empty address in configuration",
         ..OUTSIDE
     },
     Problem {
