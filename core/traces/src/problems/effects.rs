@@ -39,7 +39,7 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "unseal-hangs",
-        means: "a server of Vault has its keys, and waits in vain for the data of its cluster",
+        means: "a server of Vault has its keys, but does not get the data of its cluster",
         advice: "Usually the leader cannot connect back to it: port 8201 is closed, or cluster_addr is wrong or \
             127.0.0.1. After a join or a migration, a large store can also need longer than this timeout.",
         phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring",
