@@ -8,9 +8,9 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server writes a line that only looks like a problem",
         advice: "A healthy server writes it, too, for example when it starts or stops. If something fails, look for \
             other warnings and errors.",
-        // A server that stops closes its own connections, and k3s tries its own certificate at each start.
+        // A server that stops closes its own connections, and a node of k3s first tries a server without its CA.
         phrases: "tcp streaming connection*context canceled|became inactive*context canceled|no longer falling behind|\
-            router connection closed: server shutdown|cluster-http-server*127.0.0.1*bad certificate|\
+            router connection closed: server shutdown|cluster-http-server*bad certificate|\
             skipped leadership transfer for single|caught signal: broken pipe",
         ..HARMLESS
     },

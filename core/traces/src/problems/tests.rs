@@ -67,7 +67,7 @@ fn a_harmless_line_is_called_normal_unless_other_lines_may_say_more() {
     for (lines, expected) in [
         ("lost TCP streaming connection with remote peer: context canceled", &["harmless"][..]),
         ("stream 'a > b' is no longer falling behind", &["harmless"]),
-        ("Cluster-Http-Server http: TLS handshake error from 127.0.0.1:4711: tls: bad certificate", &["harmless"]),
+        ("Cluster-Http-Server http: TLS handshake error from 10.0.0.7:4711: tls: bad certificate", &["harmless"]),
         ("Route connection created\nRouter connection closed: Duplicate Route", &["duplicate-route"]),
         ("Router connection closed: Duplicate Route\nstream 'a' has NO quorum", &["no-majority"]),
         ("Router connection closed: Duplicate Route\n[ERR] something new", &[]),
