@@ -136,12 +136,17 @@ fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     });
 }
 
+/// The width of the window from which the story stands beside the picture, as in `later.css`.
+const BESIDE_PICTURE: f64 = 900.0;
+
 /// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
 /// scenario that waits for the reader leads by itself.
 fn selected(page: Page) -> Option<Arc<StoryLine>> {
     let event = match page.focus.get().pinned {
         Some(Fact::Event(event)) => event,
         _ if page.playing.get() || page.waits.with(Option::is_some) => return None,
+        // A narrow page has the story far below the picture and its own sentence.
+        _ if !page.embed && browser::width() < BESIDE_PICTURE => return None,
         _ => page.moment.get().0,
     };
     page.story.with(|story| story.lines.iter().rfind(|line| line.event == event).cloned())
