@@ -30,7 +30,7 @@ pub struct Offer {
     pub title: Text,
     /// The answer, or what the scenario shows. Only the first row has a complete answer.
     pub text: Text,
-    /// What it opens.
+    /// The thing that it opens.
     pub opens: Opens,
 }
 

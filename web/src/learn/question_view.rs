@@ -19,7 +19,7 @@ use crate::state::side_panel::PROGRAM;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// What the reader asked, and what the page offers.
+/// The question of the reader, and the offers of the page.
 #[derive(Clone, PartialEq, Eq, Default)]
 struct Inquiry {
     text: String,

@@ -30,7 +30,7 @@ pub struct TraceDesk {
     walk: StoredValue<Option<Walk>, LocalStorage>,
     /// The number of opened logs. Only the last one is read.
     round: StoredValue<u32>,
-    /// Why a real cluster lost its leader or has none, with the line that shows it.
+    /// The reason why a real cluster lost its leader or has none, with the line that shows it.
     pub cause: StoredValue<Option<(Text, String)>>,
     /// Changes with the position in the log.
     pub changed: RwSignal<()>,

@@ -20,7 +20,7 @@ pub(super) struct Lesson {
     opening: String,
 }
 
-/// What a lesson says at the present moment.
+/// The text of a lesson at the present moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Says {
     /// A text.
