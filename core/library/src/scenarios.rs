@@ -1,4 +1,5 @@
-//! The scenarios of the page. They are compiled in, so they open without a request.
+//! The scenarios of the page, compiled in. A release of the page also has each one as a file, for readers without the
+//! tools.
 
 use raft_sim_scenario::{Scenario, parse};
 
@@ -200,6 +201,33 @@ pub fn find(name: &str) -> Option<&'static Shipped> {
     SHIPPED.iter().chain(BROKEN).chain(EXERCISES).chain(FIXES).chain(RULES).find(|shipped| shipped.name == name)
 }
 
+/// The names of all scenarios, in the order of [`find`]. Unlike the lists, this table points to no text.
+static NAMES: [&str; SHIPPED.len() + BROKEN.len() + EXERCISES.len() + FIXES.len() + RULES.len()] =
+    names(&[SHIPPED, BROKEN, EXERCISES, FIXES, RULES]);
+
+const fn names<const COUNT: usize>(mut lists: &[&[Shipped]]) -> [&'static str; COUNT] {
+    let (mut names, mut place) = ([""; COUNT], 0);
+    while let [list, other_lists @ ..] = lists {
+        let mut list = *list;
+        while let [shipped, others @ ..] = list {
+            names[place] = shipped.name;
+            (list, place) = (others, place + 1);
+        }
+        lists = other_lists;
+    }
+    names
+}
+
+/// Returns this name if a scenario has it. Unlike [`find`], it adds no text to a program.
+pub fn name(name: &str) -> Option<&'static str> {
+    NAMES.iter().copied().find(|known| *known == name)
+}
+
+/// Returns the name of [`fix_of`] a scenario. It adds no text to a program.
+pub fn fix_name(name: &str) -> Option<&'static str> {
+    NAMES.iter().copied().find(|known| known.strip_suffix("-fixed") == Some(name))
+}
+
 /// Returns the run that shows how to repair or avoid the fault of a scenario.
 pub fn fix_of(name: &str) -> Option<&'static Shipped> {
     FIXES.iter().find(|fix| fix.name.strip_suffix("-fixed") == Some(name))
@@ -232,6 +260,8 @@ mod tests {
             let scenario = parse(shipped.text).unwrap_or_else(|error| panic!("{}: {error}", shipped.name)).scenario;
             assert!(!scenario.title.is_empty(), "{} has no title", shipped.name);
             assert_eq!(all().filter(|other| other.name == shipped.name).count(), 1);
+            assert_eq!(name(shipped.name), Some(shipped.name));
+            assert_eq!(fix_name(shipped.name), fix_of(shipped.name).map(|fix| fix.name));
         }
         let first = raft_sim_scenario::format(&first());
         assert_eq!(first, "raft 1\ntitle Free play\nseed 3\n");
