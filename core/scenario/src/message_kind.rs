@@ -49,7 +49,7 @@ impl MessageKind {
         if let Some(kind) = MessageKind::all().find(|known| known.word() == name) {
             return kind;
         }
-        let name = name.to_lowercase();
+        let name = name.to_ascii_lowercase();
         let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
         let is_reply = has(&["repl", "resp", "ack", "result"]);
         let [request, reply] = match () {

@@ -130,7 +130,11 @@ impl Text {
 /// Returns the text with a capital letter at its start; `None` if it already has one.
 pub fn capital(text: &str) -> Option<String> {
     let first = text.chars().next().filter(|first| first.is_lowercase())?;
-    Some(first.to_uppercase().chain(text.chars().skip(1)).collect())
+    // A first visit of the page then does without the table of all capital letters.
+    let mut capital =
+        if first.is_ascii() { String::from(first.to_ascii_uppercase()) } else { first.to_uppercase().collect() };
+    capital.push_str(&text[first.len_utf8()..]);
+    Some(capital)
 }
 
 fn filled(template: &'static str, arguments: Box<[Text]>) -> Text {
