@@ -93,14 +93,16 @@ function checkBrowser() {
 async function start() {
   checkBrowser();
   // A figure, and colours that somebody asks for, are dressed from the start.
-  if (theme || embed || matchMedia("(forced-colors: active)").matches) await dress();
-  const { default: initialise, onRest } = packed?.glue ?? (await import(at("js")));
-  // A build for work is in one piece.
-  if (onRest) await prepareRest(onRest);
-  else await dress().then(complete);
-  // The page names a missing table in a notice, which needs its styles.
-  if ((globalThis.raftMissingTable = await words)) await dress();
+  const styles = (theme || embed || matchMedia("(forced-colors: active)").matches) && dress();
+  const { default: initialise, loadParts } = packed?.glue ?? (await import(at("js")));
+  // Only a release has its module in parts: see loader/parts.js.
+  const lent = { files: script.dataset, load, dress, card, said, chosen, complete, Missing, embed, isPacked: !!packed };
+  const parts = loadParts?.(lent);
+  await Promise.all([styles, parts ? parts.needed : dress().then(complete)]);
+  // The page names a missing table in a notice.
+  globalThis.raftMissingTable = await words;
   await initialise({ module_or_path: load(script.dataset.wasm) });
+  parts?.started();
 }
 
 const at = (name) => new URL(script.dataset[name], document.baseURI);
@@ -132,38 +134,6 @@ async function load(file) {
   return new Response(unpacked, { headers: { "Content-Type": "application/wasm" } });
 }
 
-/** The actions of a reader, or a message of the embedding page. */
-const SIGNS = ["pointermove", "pointerdown", "touchstart", "wheel", "keydown", "focusin", "message", "hashchange"];
-
-/**
- * The module comes in two files: one has what a first visit runs, the other all the rest. That one
- * is fetched at the first sign of a reader, and so is there before it is needed. Whatever calls it
- * earlier waits for it.
- */
-async function prepareRest(onRest) {
-  let coming;
-  let bytes;
-  let module;
-  const fetchEarly = () => {
-    // A failure is left to whoever needs it: perhaps nobody does.
-    const rest = () =>
-      fetchRest()
-        .then((arrived) => WebAssembly.compile((bytes = arrived)))
-        .then((compiled) => (module = compiled));
-    coming ??= Promise.all([rest(), dress()])
-      .then(complete)
-      .catch(() => (coming = undefined));
-    return coming;
-  };
-  onRest((imports) => {
-    module ??= new WebAssembly.Module(bytes ?? fetchWaiting());
-    return new WebAssembly.Instance(module, imports);
-  });
-  for (const sign of SIGNS) addEventListener(sign, fetchEarly, { capture: true, once: true, passive: true });
-  // A link, a saved last run, all tools and a figure need more than a first visit shows.
-  if (packed || embed || location.hash.length > 1 || chosen("last") || chosen("layout") === "tools") await fetchEarly();
-}
-
 /** The styles of what is opened later. Without them it is plain, and still there. */
 let dressed;
 function dress() {
@@ -190,35 +160,14 @@ async function sayUndressed(link) {
   document.body.append(layer);
 }
 
-/** From here on everything can be done without waiting: what a pointer is at may be asked of all of it. */
+/** From here on, nothing waits for code. */
 function complete() {
-  html.dataset.rest = "here";
-  // A release keeps itself for times without a network.
+  html.dataset.loaded = "all";
+  // A release keeps itself for times without a network. That copy has the tools, so it starts only now.
   if (script.dataset.offline && !embed && !packed) import(at("offline"));
 }
 
-async function fetchRest() {
-  const answer = await load(script.dataset.rest);
-  if (!answer.ok) throw new Missing(answer.status);
-  return answer.arrayBuffer();
-}
-
-/** The rest, at once: nothing else happens until it is here. */
-function fetchWaiting() {
-  const request = new XMLHttpRequest();
-  try {
-    request.open("GET", at("rest"), false);
-    // One character a byte: a request that is waited for gives nothing but text.
-    request.overrideMimeType("text/plain; charset=x-user-defined");
-    request.send();
-  } catch (error) {
-    throw new Missing(error);
-  }
-  if (request.status !== 200) throw new Missing(request.status);
-  return Uint8Array.from(request.responseText, (character) => character.charCodeAt(0));
-}
-
-/** The rest of the module did not come when it was needed. */
+/** A part of the module did not come when it was needed. */
 class Missing extends Error {}
 
 /** A card with a heading, what happened, what the machine said, and a way to try again. */

@@ -1,6 +1,7 @@
 // Lets a built page start on a host that sends no CORS header. There, a figure in a sandboxed frame gets
 // neither modules nor data, but it gets plain scripts. `boot.js` becomes such a script, and so does a copy
 // of all files that a figure needs. `boot.js` loads this copy only if the files themselves do not come.
+// The copy has the tools, too: such a frame cannot make the blocking request that is the last resort for missing code.
 // Comes after everything that changes a script. Usage: node packed.mjs FOLDER
 
 import { createHash } from "node:crypto";
@@ -12,11 +13,11 @@ const folder = process.argv[2];
 const read = (name) => readFileSync(join(folder, name));
 
 const index = read("index.html").toString();
-const [js, wasm, rest] = ["js", "wasm", "rest"].map((name) => found(index, new RegExp(` data-${name}="(.*?)"`))[1]);
+const [js, ...parts] = ["js", "wasm", "reader", "reserve", "tools"].map((name) => found(index, new RegExp(` data-${name}="(.*?)"`))[1]);
 
 const packed = (name) => gzipSync(read(name), { level: constants.Z_BEST_COMPRESSION }).toString("base64");
 const languages = readdirSync(join(folder, "lang")).map((name) => `lang/${name}`).filter((name) => name.endsWith(".txt"));
-const files = Object.fromEntries([wasm, rest, ...languages].map((name) => [name, packed(name)]));
+const files = Object.fromEntries([...parts, ...languages].map((name) => [name, packed(name)]));
 
 // A figure can also export films.
 const text = `globalThis.raftPacked={glue:${asFunction(read(js).toString())},files:${JSON.stringify(files)}};(()=>{${read("film.js")}})();\n`;

@@ -1,6 +1,6 @@
 // Measures the page in Chromium and prints the figures beside what is promised; see docs/bench.md. The part
 // `browsers` also measures Firefox and WebKit.
-// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [start] [frames] [browsers] [tasks] [seeks] [heap] [search] [rules] [logs]
+// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [browsers] [tasks] [seeks] [heap] [search] [rules] [logs]
 
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
@@ -11,8 +11,11 @@ import { launch, open } from "./lib/browser.mjs";
 import { BROWSERS, launch as launchOne } from "./lib/drivers.mjs";
 import { bigTrace, logFile, openTraces, processor } from "./lib/logs.mjs";
 import { weigh, weighed } from "./lib/memory.mjs";
+import { watchPicture } from "./lib/picture.mjs";
 import { command, state, until } from "./lib/play.mjs";
+import { SHARE_LINK } from "./lib/random-scenarios.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
+import { actionTimes, onSlowLine, pictureTime } from "./lib/slow-line.mjs";
 import { frames, percentile, tasks, traced } from "./lib/trace.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -71,12 +74,20 @@ const WRONG_RULES = [
 /** The two times of a seek. */
 const SEEK_ROWS = ["the seek, and all that is shown of it made anew", "with style, layout and paint"];
 
+/** The ways into the page. */
+const WAYS_IN = {
+  "first visit": {},
+  "share link": { hash: SHARE_LINK },
+  figure: { query: "?embed=1", hash: "#demo=figure-8" },
+  lesson: { hash: "#lesson=first-election" },
+};
+
 const FIRST = { name: "first visit", text: null, layout: "start" };
 
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, frames: frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
+const PARTS = { start: firstVisit, loads, frames: frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
 if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
@@ -100,7 +111,8 @@ async function opened({ text, layout = "tools" }, { at, pace = 1, from = server 
   const hash = text === null ? "" : `#text=${encodeURIComponent(text)}`;
   const { page, problems } = await open(browser, from, { hash, layout, prepare: weighed });
   try {
-    await page.locator("html[data-rest]").waitFor({ state: "attached", timeout: 30_000 }).catch(() => {});
+    // A first visit loads more after its picture. Earlier releases have another attribute.
+    await page.locator("html:is([data-loaded], [data-rest])").waitFor({ state: "attached", timeout: 30_000 }).catch(() => {});
     await command(page, "pause");
     if (at) await command(page, "seek", { t: at * 1_000_000 });
     if (at) await until(page, "the start", ({ t }) => t === at * 1_000_000, 60_000);
@@ -129,24 +141,34 @@ async function firstVisit() {
   const times = [];
   for (let visit = 0; visit < 5; visit += 1) {
     const browser = await launch();
-    const { page } = await open(browser, server, { layout: "start", prepare: (fresh) => fresh.addInitScript(watchRing) });
-    times.push(await page.evaluate(() => globalThis.ringDrawn));
+    const { page } = await open(browser, server, { layout: "start", prepare: (fresh) => fresh.addInitScript(watchPicture) });
+    times.push(await pictureTime(page));
     await browser.close();
   }
   const [middle, longest] = [0.5, 1].map((share) => percentile(times, share));
   row(times.length, middle.toFixed(0), longest.toFixed(0), verdict(middle, 2_000));
 }
 
-/** Runs in the page: notes the end of the first frame with servers. The first election then plays slowly on purpose. */
-function watchRing() {
-  globalThis.ringDrawn = new Promise((done) => {
-    const look = () => {
-      const isPlaced = document.querySelector(".server .face")?.getBoundingClientRect().width > 2;
-      if (isPlaced) setTimeout(() => done(performance.now()));
-      else requestAnimationFrame(look);
-    };
-    look();
-  });
+/** The time until the picture on a slow line, in turns with another release folder, and the answers of the calm start. */
+async function loads() {
+  console.log("\nAt 1.6 Mbit/s and 150 ms with gzip, until the picture stands, seconds of real time");
+  const roots = [against, option("dist", DIST)].filter(Boolean).map((folder) => resolve(folder));
+  row("way in", against ? `median of ${against}, of this page, and their ratio` : "median");
+  const browser = await launch();
+  for (const [name, options] of Object.entries(WAYS_IN)) {
+    const times = roots.map(() => []);
+    for (let turn = 0; turn < Number(option("turns", 3)); turn += 1) {
+      for (const side of against ? sides(turn) : [0]) {
+        times[side].push((await onSlowLine(browser, roots[side], options, pictureTime)) / 1_000);
+      }
+    }
+    row(name, against ? compared(times, 0.5) : percentile(times[0], 0.5).toFixed(1));
+  }
+  row("suggested action, pressed as soon as it is due", "at second", "milliseconds until its answer");
+  for (const { words, pressed, time } of await onSlowLine(browser, roots.at(-1), {}, actionTimes)) {
+    row(words, (pressed / 1_000).toFixed(1), verdict(Math.round(time), 1_000));
+  }
+  await browser.close();
 }
 
 /** Main-thread time of a frame. */

@@ -209,7 +209,7 @@ test("on paper are the ring, the logs and the story, black on white", async (t) 
   await pause(page);
   // A press brings the rest of the page, and its styles.
   await page.keyboard.press("Escape");
-  await page.locator("html[data-rest=here]").waitFor();
+  await page.locator("html[data-loaded=all]").waitFor();
   await page.emulateMedia({ media: "print", colorScheme: "dark" });
   for (const seen of [".picture", ".matrix", ".story"]) {
     assert.equal(await page.locator(seen).first().isVisible(), true, seen);

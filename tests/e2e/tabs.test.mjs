@@ -22,7 +22,7 @@ function faults() {
   };
 }
 
-const ready = (page) => page.locator("html[data-boot=ready][data-rest]").waitFor({ state: "attached" });
+const ready = (page) => page.locator("html[data-boot=ready][data-loaded=all]").waitFor({ state: "attached" });
 
 /** Opens two tabs of one browser, whose storage has these values. */
 async function twoTabs(t, hash, values = {}) {

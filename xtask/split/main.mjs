@@ -1,123 +1,72 @@
-// Makes the first load small: what a first visit does not run becomes a file of its own, which
-// boot.js fetches when somebody is there to use it.
-// Usage: node main.mjs FOLDER RAW REPORT, a built page, its module as the linker wrote it, and where
-// to write which functions a first visit enters, the largest first
+// Splits the module of a built page into three parts, so that each reader loads only what they use: the first visit, the
+// reader of a link, a figure or a lesson, and the tools. www/loader/parts.js says when each part is loaded.
+// Usage: node main.mjs FOLDER RAW REPORTS: a built page, its module as the linker wrote it, and a folder for the lists of
+// the functions in each file but the tools, the largest first
 
 import { createHash } from "node:crypto";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { bare, functions } from "./module.mjs";
-import { rewired, SHARED, split } from "./split.mjs";
-import { entered, marked } from "./visits.mjs";
+import { changed, glueOf } from "./glue.mjs";
+import { graphOf } from "./graph.mjs";
+import { marked } from "./marks.mjs";
+import { bare } from "./module.mjs";
+import { partsOf } from "./reach.mjs";
+import { record } from "./recordings.mjs";
+import { scenarioFiles, writeScenarios } from "./scenarios.mjs";
+import { rewired, split } from "./split.mjs";
 
-/** A script that the module calls, in the glue. */
-const SCRIPT = /^( {8})(__wb\w+): function/gm;
+/** The endings of the parts' files, and the lists of their functions. */
+const ENDINGS = ["_bg.wasm", "_reader.wasm", "_reserve.wasm", "_tools.wasm"];
+const REPORTS = ["first-visit.txt", "reader.txt", "reserve.txt"];
 
-/** Something of the module that the glue asks for. */
-const ASKED = /\bwasm\.(\w+)/g;
+const EMPTY_MODULE = Uint8Array.from([0, 97, 115, 109, 1, 0, 0, 0]);
 
-const [folder, rawPath, reportPath] = process.argv.slice(2);
-const read = (name) => Uint8Array.from(readFileSync(join(folder, name)));
+const [folder, rawPath, reports] = process.argv.slice(2);
+const read = (path) => Uint8Array.from(readFileSync(path));
 
-const wasm = readdirSync(folder).find((name) => name.endsWith("_bg.wasm"));
-const stem = wasm.slice(0, -"_bg.wasm".length);
-const built = read(wasm);
-const scripts = withShortTexts(withoutStreams(readFileSync(join(folder, `${stem}.js`), "utf8")));
-const short = shortNames(scripts);
-const asked = askedFor(scripts);
-const withNames = rewired(built, short, asked);
+const stem = readdirSync(folder).find((name) => name.endsWith(ENDINGS[0])).slice(0, -ENDINGS[0].length);
+const glue = glueOf(readFileSync(join(folder, `${stem}.js`), "utf8"));
+const withNames = rewired(read(join(folder, stem + ENDINGS[0])), glue.imports, glue.exports);
 const whole = bare(withNames);
+const scenarios = scenarioFiles();
 
-const keep = await visited();
-report(keep);
-const { first, rest, entries } = split(whole, Uint8Array.from(readFileSync(rawPath)), keep);
-console.log(
-  `A first visit enters ${keep.size} functions: ${first.length} bytes of ${whole.length}; ` +
-    `${rest.length} bytes in ${entries} entries come later.`,
-);
+const graph = graphOf(withNames, read(rawPath));
+const partOf = partsOf(graph, await recorded());
+REPORTS.forEach(report);
+const parts = split(whole, graph, partOf);
+console.log(`The parts of the module have ${parts.map(({ length }) => length).join(", ")} bytes, and the whole had ${whole.length}.`);
 
 // The names say what is in the files: they may be kept for ever.
-const glue = joined(renamed(scripts));
-const hash = createHash("sha256").update(first).update(rest).update(glue).digest("hex").slice(0, 16);
-const named = stem.replace(/[0-9a-f]+$/, hash);
-renameSync(join(folder, `${stem}.js`), join(folder, `${named}.js`));
-writeFileSync(join(folder, `${named}.js`), glue);
-rmSync(join(folder, wasm));
-writeFileSync(join(folder, `${named}_bg.wasm`), first);
-writeFileSync(join(folder, `${named}_rest.wasm`), rest);
-const index = readFileSync(join(folder, "index.html"), "utf8").replaceAll(stem, named);
-writeFileSync(join(folder, "index.html"), changed(index, /data-wasm="(.*?)_bg\.wasm"/, '$& data-rest="$1_rest.wasm"'));
+const hash = [...parts, glue.text, ...scenarios.values()].reduce((sum, file) => sum.update(file), createHash("sha256"));
+writePage(folder, stem.replace(/[0-9a-f]+$/, hash.digest("hex").slice(0, 16)), parts);
 
-/** Visits a copy of the page that notes what it runs. */
-async function visited() {
-  const copy = mkdtempSync(join(tmpdir(), "first-visit-"));
+/** Uses a copy of the page that notes what it runs. Its first part is the whole module, and its loader is the real one. */
+async function recorded() {
+  const copy = mkdtempSync(join(tmpdir(), "recorded-page-"));
   try {
     cpSync(folder, copy, { recursive: true });
-    writeFileSync(join(copy, wasm), marked(whole));
-    writeFileSync(join(copy, `${stem}.js`), renamed(scripts));
-    return await entered(copy);
+    writePage(copy, stem, [marked(whole), ...ENDINGS.slice(1).map(() => EMPTY_MODULE)]);
+    return await record(copy);
   } finally {
     rmSync(copy, { recursive: true });
   }
 }
 
-/** The glue without the classes of a library for streams of a server, which nobody here makes anything of. */
-function withoutStreams(text) {
-  const classes = /^export class IntoUnderlying\w+ \{[\s\S]*?^\}\n(?:if \(Symbol\.dispose\) .*\n)?/gm;
-  const ends = /^const IntoUnderlying\w+Finalization = [\s\S]*?;\n/gm;
-  return text.replace(classes, "").replace(ends, "");
+/** Replaces the module in a folder by these parts, whose files start with `name`. */
+function writePage(to, name, modules) {
+  for (const ending of [".js", ENDINGS[0]]) rmSync(join(to, stem + ending));
+  writeFileSync(join(to, `${name}.js`), glue.text);
+  modules.forEach((bytes, part) => writeFileSync(join(to, name + ENDINGS[part]), bytes));
+  writeScenarios(join(to, name), scenarios);
+  const index = readFileSync(join(to, "index.html"), "utf8").replaceAll(stem, name);
+  const later = `$& data-reader="$1${ENDINGS[1]}" data-reserve="$1${ENDINGS[2]}" data-tools="$1${ENDINGS[3]}" data-scenarios="$1/"`;
+  writeFileSync(join(to, "index.html"), changed(index, /data-wasm="(.*?)_bg\.wasm"/, later));
 }
 
-/** The glue, which reads short ASCII texts itself: most are names of attributes, and a call of the decoder takes longer. */
-function withShortTexts(text) {
-  const short = `if (len <= 24) {
-        const bytes = getUint8ArrayMemory0();
-        let text = "";
-        for (let at = ptr; at < ptr + len && bytes[at] < 128; at++) text += String.fromCharCode(bytes[at]);
-        if (text.length === len) return text;
-    }`;
-  return changed(text, /function decodeText\(ptr, len\) \{/, `$&\n    ${short}`);
-}
-
-/** Short names for the scripts that the module calls: theirs hold a hash, and stand in both files. */
-function shortNames(text) {
-  const names = [...text.matchAll(SCRIPT)].map(([, , name]) => name);
-  if (names.length === 0) throw new Error("what the tools write has changed: the module calls no script");
-  return new Map(names.map((name, n) => [name, `f${n.toString(36)}`]));
-}
-
-/** Short names for what the glue asks of the module; what it does not, is for nobody. */
-function askedFor(text) {
-  const names = new Set([...text.matchAll(ASKED)].map(([, name]) => name));
-  return new Map([...names].map((name, n) => [name, `e${n.toString(36)}`]));
-}
-
-function renamed(text) {
-  return text
-    .replace(SCRIPT, (_, indent, name) => `${indent}${short.get(name)}: function`)
-    .replace(ASKED, (_, name) => `wasm.${asked.get(name)}`);
-}
-
-/** Prints the functions of the first file, for anyone who wants to make it smaller. */
-function report(entered) {
-  const rows = functions(withNames).filter((_, n) => entered.has(String(n)));
-  rows.sort((a, b) => b.size - a.size);
-  const lines = rows.map(({ name, size }) => `${String(size).padStart(6)}  ${name.replace(/::h[0-9a-f]{16}$/, "")}\n`);
-  writeFileSync(reportPath, lines.join(""));
-}
-
-/** The glue, which from now on lets the first call for the rest, and the rest call scripts. */
-function joined(text) {
-  // The second file gets these functions by their position in the list.
-  const shared = `...Array.from({ length: wasm.${SHARED}.length }, (_, n) => wasm.${SHARED}.get(n))`;
-  const load = `load: () => loadRest({ ...scripts, first: { ...wasm, ${shared} } })`;
-  const imports = changed(text, /return (\{\s*__proto__: null,\s*"[^"]+": import0,\s*\});/, `const scripts = $1;\n    return { ...scripts, rest: { ${load} } };`);
-  return `${imports}\nlet loadRest;\nexport const onRest = (load) => { loadRest = load; };\n`;
-}
-
-function changed(text, pattern, to) {
-  if (!pattern.test(text)) throw new Error(`what the tools write has changed: ${pattern} is nowhere in it`);
-  return text.replace(pattern, to);
+/** Lists the functions of a part, for anyone who wants to make it smaller. */
+function report(file, part) {
+  const rows = graph.functions.filter((_, number) => partOf[number] === part).sort((a, b) => b.size - a.size);
+  writeFileSync(join(reports, file), rows.map(({ name, size }) => `${String(size).padStart(6)}  ${name}\n`).join(""));
 }

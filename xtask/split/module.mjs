@@ -20,7 +20,8 @@ const PLACE_IN_CODE = 1;
 const PLACE_IN_DATA = 2;
 const WITH_ADDEND = new Set([...ADDRESSES, 8, 9, 11, 14, 15, 16, 17, 21, 22, 23, 25]);
 
-class Reader {
+/** Reads the numbers and texts of a module in their order. */
+export class Reader {
   constructor(bytes, at = 0, end = bytes.length) {
     Object.assign(this, { bytes, at, end });
   }
@@ -94,7 +95,7 @@ export function bare(bytes) {
 export function functions(bytes) {
   const all = sections(bytes);
   const names = functionNames(all.find(({ name }) => name === "name")?.part);
-  const imported = names.size > 0 ? importedFunctions(all.find(({ id }) => id === IMPORT).part) : 0;
+  const imported = names.size > 0 ? importedFunctions(bytes) : 0;
   const code = all.find(({ id }) => id === CODE).part;
   return Array.from({ length: code.number() }, (_, n) => {
     const size = code.number();
@@ -113,7 +114,9 @@ function functionNames(part) {
   return names;
 }
 
-function importedFunctions(part) {
+/** The number of imported functions. They come first in the numbering of all functions. */
+export function importedFunctions(bytes) {
+  const { part } = sections(bytes).find(({ id }) => id === IMPORT);
   let functions = 0;
   for (let count = part.number(); count > 0; count--) {
     part.text();
@@ -140,8 +143,8 @@ export function segments(bytes) {
  * Returns the linker's knowledge about the data. `things` are `{ from, to, fixed, points }`: `fixed` means
  * that nothing writes to the thing, `points` are the things whose addresses it contains, and `calls` are its
  * functions, by their position in the table. `loose` are the functions of data that belongs to no thing.
- * `said` are the functions whose addresses the code contains. `named(address)` returns the things that the
- * code can mean by this address.
+ * `said` are the functions whose addresses the code contains. `named` has the things that the code can mean
+ * by an address, and `around(address)` returns those that contain it or end at it.
  */
 export function linked(bytes) {
   const all = sections(bytes);
@@ -161,6 +164,8 @@ export function linked(bytes) {
         calls: [],
       },
   );
+  const around = finder(things.filter(Boolean));
+  const holdersOf = (at) => around(at).filter(({ to }) => at < to);
   const named = new Map();
   const loose = new Set();
   const said = new Set();
@@ -174,7 +179,7 @@ export function linked(bytes) {
       if (type === PLACE_IN_DATA && target.id === DATA) {
         const place = new DataView(bytes.buffer, bytes.byteOffset + target.start + offset, 4).getUint32(0, true);
         const at = address(places, target.start + offset);
-        const holders = things.filter((thing) => thing && thing.from <= at && at < thing.to);
+        const holders = holdersOf(at);
         for (const holder of holders) holder.calls.push(place);
         if (holders.length === 0) loose.add(place);
       }
@@ -187,13 +192,23 @@ export function linked(bytes) {
       }
       if (target.id === DATA) {
         const at = address(places, data.start + offset);
-        for (const holder of things) {
-          if (holder && holder.from <= at && at < holder.to) holder.points.push(thing);
-        }
+        for (const holder of holdersOf(at)) holder.points.push(thing);
       }
     }
   }
-  return { things: things.filter(Boolean), named: beginnings(named), loose, said };
+  return { things: things.filter(Boolean), named: beginnings(named), around, loose, said };
+}
+
+/** Returns a function that finds the things that contain an address, or end at it. */
+function finder(things) {
+  const blocks = new Map();
+  for (const thing of things) {
+    for (let block = thing.from >> 8; block <= thing.to >> 8; block++) {
+      if (!blocks.has(block)) blocks.set(block, []);
+      blocks.get(block).push(thing);
+    }
+  }
+  return (address) => (blocks.get(address >> 8) ?? []).filter(({ from, to }) => from <= address && address <= to);
 }
 
 /**

@@ -1,56 +1,154 @@
-// Cuts a module in two: the first has the functions that are named, and data that they can reach;
-// the rest has all others, and the small ones of the first once more. What the first calls of the rest stands in it as a stub, which has the
-// rest loaded if it is not there yet, and goes on in it. So whatever is called, it is the same
-// module to those who use it.
+// Cuts a module into parts that are loaded in their order. To those who use it, it stays the same module.
 //
-// The rest shares memory, tables and globals with the first, and calls it as an import. Where a
-// pointer to one of its functions stands in nothing that the first has, the table has no stub: the
-// rest writes it there as it comes.
+// - All parts share the memory, the tables and the globals of the first one.
+// - A part calls an earlier one by an import. It has its own copies of small functions.
+// - A part calls a later one by a stub, which has that part loaded if it is not there yet, and goes on in it.
+// - Each part writes its functions into the table of function pointers. Before that, the table has a stub if an
+//   earlier part knows the pointer.
+//
+// `joinParts` in www/loader/parts.js provides the imports.
 
 import { binaryen, open } from "./binaryen.mjs";
-import { functions, linked, segments } from "./module.mjs";
+import { dataOfParts } from "./data.mjs";
+import { functionAt } from "./graph.mjs";
 import { ordered } from "./order.mjs";
 
-/** Under these names the two meet. */
-export const FIRST = "first";
-export const REST = "rest";
+/** The import with the exports of the first part. */
+const FIRST = "first";
 
-const ENTRIES = "entries";
-const LOAD = "load";
+/** The import that loads the parts up to a number. */
+export const LOADER = { module: "parts", name: "load" };
+
+/** The exported table with the functions that later parts import. */
+const SHARED = "shared";
+
 const MEMORY = "0";
-const { none, funcref } = binaryen;
+const { none, funcref, i32 } = binaryen;
 
-/** The functions of the first that the rest calls. */
-export const SHARED = "shared";
+/** The table in which stubs find the functions of a part. */
+const entriesName = (part) => `entries-${part}`;
 
-/** The rest has functions of so many bytes itself, beside the first: to call them there weighs more in the first. */
+/** The function that loads a part if it is missing. */
+const loadName = (part) => `load-${part}`;
+
+/** A later part has its own copy of a function of so many bytes: the import would weigh more in the earlier one. */
 const SMALL = 60;
 
-/** The value that means "no `char`". The code uses it often, and never as an address. */
-const NO_CHAR = 0x11_0000;
+/** `bytes` is the module without names, and `partOf` has the part of each of its functions, from 0. */
+export function split(bytes, graph, partOf) {
+  const count = Math.max(...new Set(partOf)) + 1;
+  const data = dataOfParts(bytes, graph, partOf, count);
+  const plans = data.map((own, part) => ({ part, ...own, ...needsOf(graph, partOf, part, data) }));
+  const gather = (key, part) => [...new Set(plans.flatMap((plan) => plan[key]))].filter((number) => partOf[number] === part);
+  const whole = open(bytes);
+  const types = whole.own().map(({ params, results }) => ({ params, results }));
+  whole.dispose();
+  // Stubs that look alike weigh least beside each other.
+  const kinds = types.map(({ params, results }) => [params, results].map((type) => binaryen.expandType(type)).join(" "));
+  const byKind = (a, b) => Number(kinds[a] > kinds[b]) - Number(kinds[a] < kinds[b]) || a - b;
+  const entries = plans.map(({ part }) => gather("stubs", part).sort(byKind));
+  const shared = plans.map(({ part }) => gather("imports", part).sort((a, b) => a - b));
+  return plans.map((plan) => ordered(finished(partModule(bytes, plan, { graph, partOf, types, entries, shared }))));
+}
 
-/**
- * `bytes` is the module, `raw` the same as the linker wrote it, with relocations; `keep` are the
- * names of the functions of the first.
- */
-export function split(bytes, raw, keep) {
+/** The functions of other parts that a part needs, `imports` and `stubs`, and the `pointers` that it writes by place. */
+function needsOf(graph, partOf, part, data) {
+  const pointers = new Map();
+  for (const [n, name] of graph.table.pointers.entries()) {
+    const place = graph.table.at + n;
+    const owner = partOf[functionAt(graph, place)] ?? 0;
+    if (owner < part || (owner > part && data[part - 1]?.pointed.has(place))) continue;
+    // Nobody calls an unknown pointer. Any function can fill its place, and one long segment weighs less than many.
+    pointers.set(place, owner === part || data[part].pointed.has(place) ? name : null);
+  }
+  const open = [...partOf.keys()].filter((number) => partOf[number] === part);
+  open.push(...[...pointers.values()].filter(Boolean).map(Number).filter(Number.isInteger), ...(part === 0 ? graph.exported : []));
+  const [seen, imports, stubs] = [new Set(), [], []];
+  for (let number = open.pop(); number !== undefined; number = open.pop()) {
+    if (seen.has(number)) continue;
+    seen.add(number);
+    const { size, calls } = graph.functions[number];
+    if (partOf[number] > part) stubs.push(number);
+    else if (partOf[number] < part && size > SMALL) imports.push(number);
+    else open.push(...calls);
+  }
+  return { pointers, imports, stubs };
+}
+
+/** The module of one part. What nothing in it refers to is removed afterwards. */
+function partModule(bytes, plan, all) {
+  const { part, pieces, pointers, imports } = plan;
+  const { graph, partOf, types, entries, shared } = all;
   const module = open(bytes);
-  const all = module.own();
-  const moved = all.filter(({ name }) => !keep.has(name));
-  const kept = all.filter(({ name }) => keep.has(name));
-  for (const { name } of moved) binaryen.Function.setBody(module.getFunction(name), module.unreachable());
-  const { near, far, pointed } = parted(bytes, raw, module);
-  const late = lateOnes(moved, pointed);
-  const entries = called(module, moved, late);
-  const { rest, shared } = restOf(bytes, kept, entries);
-  const first = firstOf(bytes, moved, entries, shared, late);
-  setData(first, near);
-  // Memory starts as zeros, so the padding between the data of the rest needs no segments.
-  first.runPasses(["memory-packing"]);
-  first.addMemoryExport(MEMORY, `${FIRST}-memory`);
-  setData(rest, far);
-  rest.addMemoryImport(MEMORY, FIRST, `${FIRST}-memory`);
-  return { first: ordered(finished(first)), rest: ordered(finished(rest)), entries: entries.length };
+  setData(module, pieces);
+  module.removeElementSegment(module.elements()[0].name);
+  (part === 0 ? exportState : importState)(module);
+  const fill = (table, at, names) => module.addActiveElementSegment(table, `${table}-at-${at}`, names, module.i32.const(at));
+
+  for (const [other, { length }] of entries.entries()) {
+    if (other < Math.max(part, 1)) continue;
+    module.addTable(entriesName(other), length, length);
+    if (part === 0) module.addTableExport(entriesName(other), entriesName(other));
+    else module.addTableImport(entriesName(other), FIRST, entriesName(other));
+  }
+  if (part > 0) fill(entriesName(part), 0, entries[part].map(String));
+  if (part < entries.length - 1) {
+    module.addTable(SHARED, shared[part].length, shared[part].length);
+    fill(SHARED, 0, shared[part].map(String));
+    module.addTableExport(SHARED, SHARED);
+    addStubs(module, plan, all);
+  }
+  // By their places in a list: the names of a thousand exports weigh more.
+  for (const number of imports.toSorted((a, b) => a - b)) {
+    const [owner, { params, results }] = [partOf[number], types[number]];
+    module.removeFunction(`${number}`);
+    module.addFunctionImport(`${number}`, `${owner}`, `${shared[owner].indexOf(number)}`, params, results);
+  }
+  for (const { at, names } of runs(pointers)) fill(graph.table.name, at, names.map((name) => name ?? loadName(part + 1)));
+  return module;
+}
+
+function exportState(module) {
+  module.addMemoryExport(MEMORY, `${FIRST}-memory`);
+  for (const { name } of module.tables()) module.addTableExport(name, `table-${name}`);
+  for (const { name } of module.globals()) module.addGlobalExport(name, `global-${name}`);
+}
+
+function importState(module) {
+  for (const { name } of module.exports()) module.removeExport(name);
+  module.addMemoryImport(MEMORY, FIRST, `${FIRST}-memory`);
+  for (const { name } of module.tables()) module.addTableImport(name, FIRST, `table-${name}`);
+  for (const { name, type, mutable } of module.globals()) module.addGlobalImport(name, FIRST, `global-${name}`, type, mutable);
+}
+
+/** Replaces the functions of later parts that this part needs. */
+function addStubs(module, { part, stubs }, { types, entries }) {
+  module.addFunctionImport(LOADER.name, LOADER.module, LOADER.name, i32, none);
+  const needed = new Set(stubs);
+  for (let later = part + 1; later < entries.length; later++) {
+    const table = entriesName(later);
+    const missing = module.ref.is_null(module.table.get(table, module.i32.const(0), funcref));
+    module.addFunction(loadName(later), none, none, [], module.if(missing, module.call(LOADER.name, [module.i32.const(later)], none)));
+    for (const [place, number] of entries[later].entries()) {
+      if (!needed.has(number)) continue;
+      const { params, results } = types[number];
+      const given = binaryen.expandType(params).map((type, n) => module.local.get(n, type));
+      const go = module.call_indirect(table, module.i32.const(place), given, params, results);
+      module.removeFunction(`${number}`);
+      module.addFunction(`${number}`, params, results, [], module.block(null, [module.call(loadName(later), [], none), go], results));
+    }
+  }
+}
+
+/** Joins the pointers at consecutive places: `{ at, names }`. A run neither starts nor ends with a filler. */
+function runs(pointers) {
+  const found = [];
+  for (const [place, name] of pointers) {
+    const last = found.at(-1);
+    if (last && last.at + last.names.length === place) last.names.push(name);
+    else if (name !== null) found.push({ at: place, names: [name] });
+  }
+  return found.map(({ at, names }) => ({ at, names: names.slice(0, names.findLastIndex(Boolean) + 1) }));
 }
 
 /**
@@ -76,183 +174,6 @@ export function rewired(bytes, names, asked) {
   const result = finished(module);
   binaryen.setDebugInfo(false);
   return result;
-}
-
-/**
- * Returns a function that is true if the second file can fill this position of the table: nothing in the
- * first file points to it.
- */
-function lateOnes(moved, pointed) {
-  const names = new Set(moved.map(({ name }) => name));
-  return (name, place) => names.has(name) && !pointed.has(place);
-}
-
-/** The functions in the tables: `{ name, table, at, functions }`. */
-function pointers(module) {
-  return module.elements().map(({ name, table, offset, data }) => {
-    return { name, table, at: binaryen.getExpressionInfo(offset).value, functions: data };
-  });
-}
-
-/** Which of the moved functions, whose bodies are gone, are still wanted. */
-function called(module, moved, late) {
-  const [{ name: anyone }] = moved;
-  point(module, late, anyone);
-  module.runPasses(["remove-unused-module-elements"]);
-  const left = new Set(module.own().map(({ name }) => name));
-  // A stub can be needed only because it replaces others. One additional stub does no harm.
-  module.dispose();
-  // Stubs that look alike weigh least beside each other.
-  const kind = ({ params, results }) => [params, results].map((type) => binaryen.expandType(type)).join(" ");
-  const wanted = moved.filter(({ name }) => left.has(name)).map((entry) => ({ ...entry, kind: kind(entry) }));
-  return wanted.sort((a, b) => Number(a.kind > b.kind) - Number(a.kind < b.kind));
-}
-
-/** The rest, and the names of the functions that it calls in the first. */
-function restOf(bytes, kept, entries) {
-  const rest = open(bytes);
-  const sizes = functions(bytes).map(({ size }) => size);
-  for (const { name, params, results } of kept) {
-    if (sizes[name] <= SMALL) continue;
-    rest.removeFunction(name);
-    rest.addFunctionImport(name, FIRST, name, params, results);
-  }
-  for (const { name } of rest.exports()) rest.removeExport(name);
-  const own = new Set(rest.own().map(({ name }) => name));
-  for (const { name } of kept) own.delete(name);
-  const written = pointers(rest).flatMap(({ name, table, at, functions }) => {
-    rest.removeElementSegment(name);
-    return runs(functions, own).map(({ from, to }) => ({ table, at: at + from, functions: functions.slice(from, to) }));
-  });
-  for (const { name, type, mutable } of rest.globals()) rest.addGlobalImport(name, FIRST, `global-${name}`, type, mutable);
-  for (const { name } of rest.tables()) rest.addTableImport(name, FIRST, `table-${name}`);
-  rest.addTable(ENTRIES, entries.length, entries.length);
-  rest.addActiveElementSegment(ENTRIES, ENTRIES, entries.map(({ name }) => name), rest.i32.const(0));
-  rest.addTableImport(ENTRIES, FIRST, ENTRIES);
-  for (const [n, { table, at, functions }] of written.entries()) {
-    rest.addActiveElementSegment(table, `run-${n}`, functions, rest.i32.const(at));
-  }
-  rest.runPasses(["remove-unused-module-elements"]);
-  const wanted = rest.functions().filter(({ module }) => module === FIRST);
-  // By their places in a list: names of a thousand exports weigh more.
-  for (const [place, { name, params, results }] of wanted.entries()) {
-    rest.addFunctionImport(name, FIRST, `${place}`, params, results);
-  }
-  const shared = wanted.map(({ name }) => name);
-  return { rest, shared };
-}
-
-/** Returns the ranges of consecutive positions whose functions are among the given ones. */
-function runs(functions, given) {
-  const found = [];
-  for (const [n, name] of functions.entries()) {
-    if (!given.has(name)) continue;
-    if (found.at(-1)?.to === n) found.at(-1).to = n + 1;
-    else found.push({ from: n, to: n + 1 });
-  }
-  return found;
-}
-
-/** Has somebody stand in the tables for who comes late. */
-function point(module, late, anyone) {
-  for (const { name, table, at, functions } of pointers(module)) {
-    module.removeElementSegment(name);
-    const there = functions.map((own, n) => (late(own, at + n) ? anyone : own));
-    module.addActiveElementSegment(table, name, there, module.i32.const(at));
-  }
-}
-
-/** The first, with a stub for each entry of the rest. */
-function firstOf(bytes, moved, entries, shared, late) {
-  const first = open(bytes);
-  first.addTable(ENTRIES, entries.length, entries.length);
-  first.addTableExport(ENTRIES, ENTRIES);
-  for (const { name } of first.tables()) if (name !== ENTRIES) first.addTableExport(name, `table-${name}`);
-  for (const { name } of first.globals()) first.addGlobalExport(name, `global-${name}`);
-  first.addTable(SHARED, shared.length, shared.length);
-  first.addActiveElementSegment(SHARED, SHARED, shared, first.i32.const(0));
-  first.addTableExport(SHARED, SHARED);
-  first.addFunctionImport(LOAD, REST, LOAD, none, none);
-  const missing = first.ref.is_null(first.table.get(ENTRIES, first.i32.const(0), funcref));
-  first.addFunction(REST, none, none, [], first.if(missing, first.call(LOAD, [], none)));
-  point(first, late, REST);
-  for (const { name } of moved) first.removeFunction(name);
-  for (const [place, { name, params, results }] of entries.entries()) {
-    const given = binaryen.expandType(params).map((type, n) => first.local.get(n, type));
-    const go = first.call_indirect(ENTRIES, first.i32.const(place), given, params, results);
-    first.addFunction(name, params, results, [], first.block(null, [first.call(REST, [], none), go], results));
-  }
-  return first;
-}
-
-/**
- * The data of the first and of the rest, and the places in the table that the first may call. To the
- * first belongs what its code says the address of, all that can be reached from there, and all that
- * may be written to.
- */
-function parted(bytes, raw, first) {
-  const { things, named, loose, said } = linked(raw);
-  const open = things.filter(({ fixed }) => !fixed);
-  const numbers = constants(first, named);
-  for (const address of numbers) {
-    for (const thing of named.get(address) ?? []) open.push(thing);
-    // Also what no relocation speaks of any more, as constants were folded; the end of a thing is its
-    // own only where no other begins.
-    const near = things.filter(({ from, to }) => from <= address && address <= to && address !== NO_CHAR);
-    const inside = near.filter(({ to }) => address < to);
-    open.push(...(inside.length > 0 ? inside : near));
-  }
-  const reached = new Set();
-  for (let thing = open.pop(); thing; thing = open.pop()) {
-    if (!reached.has(thing)) open.push(...thing.points);
-    reached.add(thing);
-  }
-  const NEAR = 1;
-  const FAR = 2;
-  const sides = new Map(segments(bytes).map((segment) => [segment, new Uint8Array(segment.bytes.length)]));
-  const mark = (thing, side) => {
-    for (const [{ at, bytes: { length } }, side_of] of sides) {
-      const from = Math.max(thing.from - at, 0);
-      const to = Math.min(thing.to - at, length);
-      if (from < to) side_of.fill(side, from, to);
-    }
-  };
-  for (const thing of things) if (!reached.has(thing)) mark(thing, FAR);
-  for (const thing of reached) mark(thing, NEAR);
-  const pieces = (wanted) => [...sides].flatMap(([segment, side_of]) => cut(segment, (n) => wanted(side_of[n])));
-  const pointed = new Set([...loose, ...[...said].filter((place) => numbers.has(place))]);
-  for (const { calls } of reached) for (const place of calls) pointed.add(place);
-  return { near: pieces((side) => side !== FAR), far: pieces((side) => side === FAR), pointed };
-}
-
-/** A new piece costs about as much as so many bytes that are in both. */
-const GAP = 8;
-
-/** The pieces of a segment that are wanted. */
-function cut({ at, bytes }, wanted) {
-  const pieces = [];
-  for (let n = 0; n < bytes.length; n++) {
-    if (!wanted(n)) continue;
-    const last = pieces.at(-1);
-    if (last && n - last.to < GAP) last.to = n + 1;
-    else pieces.push({ from: n, to: n + 1 });
-  }
-  return pieces.map(({ from, to }) => ({ at: at + from, bytes: bytes.subarray(from, to) }));
-}
-
-/** All numbers in the code of a module that may be addresses. `named` has the known addresses. */
-function constants(module, named) {
-  const found = new Set();
-  // The address of a segment of data does not mean that any code reads it.
-  const text = module.emitText().replace(/^ \(data .*$/gm, "");
-  for (const [, number] of text.matchAll(/(?:i32\.const |offset=)(-?\d+)/g)) found.add(Number(number));
-  for (const [, number] of text.matchAll(/i64\.const (-?\d+)/g)) {
-    const wide = BigInt.asUintN(64, BigInt(number));
-    // A time such as 1.2 s, in microseconds, lies in the middle of some unrelated text.
-    if (wide < 1n << 32n && wide % 100_000n === 0n && !named.has(Number(wide))) continue;
-    found.add(Number(wide & 0xffffffffn)).add(Number(wide >> 32n));
-  }
-  return found;
 }
 
 function setData(module, pieces) {

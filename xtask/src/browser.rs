@@ -115,7 +115,7 @@ pub fn installed_raftlab(program: &Path) -> Outcome {
     run(test_runner()?.arg("tests/e2e/installed.mjs").env("RAFTLAB", program))
 }
 
-/// Measures what a first visit downloads.
+/// Measures what a first visit, a link, a figure and a lesson download.
 pub fn size() -> Outcome {
     run(node()?.arg("tests/e2e/size.mjs"))
 }

@@ -12,8 +12,10 @@ use crate::{files, licences, node, one_file, tools, translations};
 pub const PROFILE: &str = "wasm-release";
 
 /// The compiler flags of the released module.
-const FLAGS: [&str; 2] = [
-    // A function with one caller stays a function, so that the module can be split between a first visit and the rest.
+const FLAGS: [&str; 3] = [
+    // These flags replace those of `.cargo/config.toml`, which has the reason for this one.
+    "--cfg=erase_components",
+    // A function with one caller stays a function, so that the module can be split into the parts that readers load.
     // Small functions are inlined as usual.
     "-Cllvm-args=-inline-instr-cost=400",
     // The linker keeps the references to data, so that data goes to the code that reads it.
@@ -46,7 +48,7 @@ pub fn dist() -> Outcome {
     parts::write_editor(&folder)?;
     licences::write_for_page(&folder)?;
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
-    run(split.arg(linked).arg(target_dir().join("first-visit.txt")))?;
+    run(split.arg(linked).arg(target_dir()))?;
     run(&mut node("xtask/terse.mjs")?)?;
     run(&mut node("xtask/packed.mjs")?)?;
     // The cards of chats and oEmbed need the full address of the page.

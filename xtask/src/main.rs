@@ -7,9 +7,10 @@
 //!
 //! `cargo xtask dist` writes the release to the folder `dist`.
 //!
-//! - **Two files of code.** The command opens the page once in Chromium, and puts the functions that this first visit
-//!   uses into the first file. `boot.js` loads the second file when a reader starts to use the page, and at once for a
-//!   share link or a figure. In both files, similar functions stand beside each other, so they compress better.
+//! - **Three parts of code:** the first visit, the reader of a link, figure or lesson, and the tools. The command uses
+//!   the page in Chromium as these people do, and records the functions that run. The reader's part has a second
+//!   file with what they can reach (`split/reach.mjs`). In each file, similar functions stand beside each other, so they
+//!   compress better. `www/loader` loads the parts, and each scenario of the library as a file of its own.
 //! - **One script with all files.** A sandboxed figure has no origin, so it gets modules only from a host with CORS
 //!   headers. On other hosts, `boot.js` starts the page from the script `packed-*.js`, which needs none.
 //! - **Other files:** a page for each scenario and each frequent question, the reference pages, the licences, and a

@@ -85,7 +85,7 @@ const PARTS: [Part; 16] = [
         "needs the release",
         packages::installed,
     ),
-    on_dist("size", "the size of a first visit", "needs the release", browser::size),
+    on_dist("size", "the bytes of each way into the page", "needs the release", browser::size),
 ];
 
 const DIST: &str = "dist";

@@ -13,7 +13,7 @@ use crate::run::{Outcome, root};
 const TABLES: &str = "www/lang";
 
 /// The folders with texts of the page, and the script that shows its first card.
-const SOURCES: [&str; 14] = [
+const SOURCES: [&str; 15] = [
     "web/src",
     "core/scenario/src",
     "core/engine/src",
@@ -28,6 +28,7 @@ const SOURCES: [&str; 14] = [
     "core/library/answers.txt",
     "www/course",
     "www/boot.js",
+    "www/loader",
 ];
 
 /// The folders and names of modules in which each sentence is a text of the page.

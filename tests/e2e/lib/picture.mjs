@@ -68,3 +68,15 @@ export const measure = (page, smallest) =>
     faults.push(...data.filter((one) => messages.some((it) => overlap(one, it))).map((one) => `a message covers "${one.words}"`));
     return { faults, texts: texts.length, messages: messages.length };
   }, smallest);
+
+/** Runs in the page, before it is loaded: `firstPicture` has the times at which its servers are `placed`, and `drawn`. */
+export function watchPicture() {
+  globalThis.firstPicture = new Promise((done) => {
+    const look = () => {
+      const [isPlaced, placed] = [document.querySelector(".server")?.getBoundingClientRect().width > 2, performance.now()];
+      if (isPlaced) setTimeout(() => done({ placed, drawn: performance.now() }));
+      else requestAnimationFrame(look);
+    };
+    look();
+  });
+}

@@ -48,6 +48,7 @@ const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;
  * Serves a folder under `prefix`. `url(rest)` is the address of a file or query below it. Options:
  * - `missing` names files to answer with 404, as a broken upload would;
  * - `plain`: the answers have a type and no other header, as those of `python3 -m http.server`;
+ * - `brotli`: false for a host that sends only gzip, as GitHub Pages does;
  * - `types`: other types by the ending of a file, `null` for none;
  * - `clean`: addresses without `.html`. The others redirect to them, as on Cloudflare Pages;
  * - `beside`: the texts of more files, by their path.
@@ -58,6 +59,7 @@ export async function servePage({
   policy = STRICT_POLICY,
   missing = () => false,
   plain = false,
+  brotli = true,
   types = {},
   clean = false,
   beside = {},
@@ -93,7 +95,7 @@ export async function servePage({
     }
     const type = { ...TYPES, ...types }[extname(file)];
     if (type !== null) response.setHeader("Content-Type", type ?? "application/octet-stream");
-    const packed = plain ? undefined : encoding(request, file);
+    const packed = plain ? undefined : encoding(request, file, brotli);
     if (packed) response.setHeader("Content-Encoding", packed.name);
     response.writeHead(200);
     if (DRAFT && !packed && extname(file) === ".html") response.end(readFileSync(file, "utf8").replace(RELOAD, ""));
@@ -103,8 +105,8 @@ export async function servePage({
 }
 
 /** The compressed file to send instead, if the client takes one. */
-function encoding(request, file) {
-  const accepted = (request.headers["accept-encoding"] ?? "").split(/\s*,\s*/);
+function encoding(request, file, brotli) {
+  const accepted = (request.headers["accept-encoding"] ?? "").split(/\s*,\s*/).filter((name) => brotli || name !== "br");
   return [
     { name: "br", file: `${file}.br` },
     { name: "gzip", file: `${file}.gz` },

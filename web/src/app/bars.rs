@@ -6,6 +6,7 @@ use crate::controls::faults::{NetworkCard, PartitionCard, WriteCard};
 use crate::controls::protocol::ProtocolCard;
 use crate::controls::timing_view::TimingCard;
 use crate::dom::flow::{Anew, When};
+use crate::dom::loading::WithTools;
 use crate::dom::widgets::Expander;
 use crate::spacetime::view::{ShowDiagramButton, SpaceTimeDiagram};
 use crate::state::app_state::{Page, use_page};
@@ -77,7 +78,17 @@ fn ActionButtons() -> impl IntoView {
             </When>
             <PopoverButton popover=Popover::Network>{t("Network …")}</PopoverButton>
             <PopoverButton popover=Popover::Protocol>{t("Protocol …")}</PopoverButton>
-            <Anew view=move || page.popover.get().map(|popover| view! { <OpenCard popover /> }) />
+            <Anew view=move || {
+                page.popover
+                    .get()
+                    .map(|popover| {
+                        view! {
+                            <WithTools>
+                                <OpenCard popover />
+                            </WithTools>
+                        }
+                    })
+            } />
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! The effect of each key in the table of keys.
 
 use crate::compare;
+use crate::dom::loading;
 use crate::editor;
 use crate::embed::raftscope_view;
 use crate::rules;
@@ -29,6 +30,10 @@ pub fn command(page: Page, command: Command) -> bool {
     let message = page.chosen.get_untracked().and_then(Chosen::message);
     if !page.figure.allows(command) {
         return false;
+    }
+    if is_of_tool(command) && !loading::has_tools() {
+        loading::with_tools(move || _ = page.command(command));
+        return true;
     }
     if matches!(command, Command::Diagram | Command::ZoomIn | Command::ZoomOut | Command::Earlier | Command::Later) {
         page.show_tools();
@@ -110,6 +115,12 @@ pub fn command(page: Page, command: Command) -> bool {
         | Command::ForgetLater => return raftscope_view::command(page, command),
     }
     true
+}
+
+/// Returns true if a command runs the code of a tool. A dialog or a card waits for its code by itself.
+fn is_of_tool(command: Command) -> bool {
+    use Command::{Commit, Compare, FindNext, FindPrevious, Knowledge, Lens, Quorum, Rules, Text, Why};
+    matches!(command, FindNext | FindPrevious | Why | Rules | Text | Lens | Quorum | Knowledge | Commit | Compare)
 }
 
 /// Opens a control, with the focus in it, or closes it.

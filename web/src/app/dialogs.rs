@@ -8,6 +8,7 @@ use super::help::HelpDialog;
 use super::url;
 use crate::compare::view::CompareDialog;
 use crate::dom::flow::Anew;
+use crate::dom::loading::WithTools;
 use crate::dom::scheduler;
 use crate::exam::sheet_view::SheetDialog;
 use crate::exam::view::{ExamDialog, ExamSettings};
@@ -30,7 +31,17 @@ pub fn Dialogs() -> impl IntoView {
     let page = use_page();
     view! {
         <div class="dialogs">
-            <Anew view=move || page.dialog.get().map(|dialog| view! { <OpenDialog dialog /> }) />
+            <Anew view=move || {
+                page.dialog
+                    .get()
+                    .map(|dialog| {
+                        view! {
+                            <WithTools>
+                                <OpenDialog dialog />
+                            </WithTools>
+                        }
+                    })
+            } />
         </div>
     }
 }

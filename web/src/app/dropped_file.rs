@@ -7,7 +7,7 @@ use leptos::web_sys::{DragEvent, Event, File};
 use raft_sim_scenario::{MAX_BYTES, text};
 
 use super::url;
-use crate::dom::{browser, events};
+use crate::dom::{browser, events, loading};
 use crate::state::app_state::{Dialog, Page};
 use crate::{grade, trace};
 
@@ -26,25 +26,30 @@ pub fn accept(page: Page) {
         if matches!(page.dialog.get_untracked(), Some(Dialog::Grade | Dialog::GradeExam)) {
             return grade::view::take_drop(page, &event);
         }
-        let mut files = files_of(&event);
-        if files.len() > 1 || files.iter().any(|file| is_log(&file.name())) {
-            return trace::view::open(page, files);
+        // The browser takes the files away after the event.
+        let files = files_of(&event);
+        loading::with_tools(move || open(page, files));
+    });
+}
+
+fn open(page: Page, mut files: Vec<File>) {
+    if files.len() > 1 || files.iter().any(|file| is_log(&file.name())) {
+        return trace::view::open(page, files);
+    }
+    let Some(file) = files.pop() else { return };
+    // A character can have two bytes.
+    if file.size() > 2.0 * MAX_BYTES as f64 {
+        page.tell(
+            "The file could not be opened.",
+            text!("The file is larger than {n} KiB.", n = MAX_BYTES / 1024),
+            file.name(),
+        );
+        return;
+    }
+    spawn_local(async move {
+        if let Some(text) = browser::read_file(&file).await {
+            url::open_given(page, &text);
         }
-        let Some(file) = files.pop() else { return };
-        // A character can have two bytes.
-        if file.size() > 2.0 * MAX_BYTES as f64 {
-            page.tell(
-                "The file could not be opened.",
-                text!("The file is larger than {n} KiB.", n = MAX_BYTES / 1024),
-                file.name(),
-            );
-            return;
-        }
-        spawn_local(async move {
-            if let Some(text) = browser::read_file(&file).await {
-                url::open_given(page, &text);
-            }
-        });
     });
 }
 

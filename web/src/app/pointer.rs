@@ -1,4 +1,4 @@
-//! Highlights the fact at the pointer or the keyboard focus. This code runs only after the whole page has loaded.
+//! Highlights the fact at the pointer or the keyboard focus. This code runs only after the reader's part has loaded.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -6,6 +6,7 @@ use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 use crate::dom::browser::{self, closest};
 use crate::dom::events;
+use crate::dom::loading;
 use crate::scene::geometry::Point;
 use crate::scene::highlight::{Fact, at};
 use crate::scene::links::{Link, link_at};
@@ -35,7 +36,8 @@ const SIGNS: [&str; 9] = [
 /// Listens to the pointer and the focus.
 pub fn listen(page: Page, all: &Element) {
     let hear = move |event: Event| {
-        if browser::whole() {
+        // The browser reports at once that a drawing has removed the element with the focus. The model is in use then.
+        if loading::has_reader() && page.try_update(|_| ()).is_some() {
             heard(page, &event);
         }
     };

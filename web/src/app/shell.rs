@@ -17,14 +17,13 @@ use super::{dropped_file, key_settings, own_program, pointer, render, tasks, url
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, loading, scheduler};
 use crate::embed::{figure, post_message};
 use crate::learn::course_view;
 use crate::saved;
 use crate::state::app_state::{Page, Tab, use_page};
 use crate::state::embed_options::Part;
 use crate::state::layout::Layout;
-use crate::state::side_panel::{DETAILS, STORY};
 use crate::state::tasks::Hooks;
 use crate::text::common;
 use crate::text::language::t;
@@ -74,7 +73,7 @@ fn start_features(page: Page) {
         key_settings::are_off(page);
         dropped_file::accept(page);
         own_program::start(page);
-        if browser::whole() {
+        if loading::has_reader() {
             saved::offer_view::begin(page);
         }
     }
@@ -92,8 +91,7 @@ fn start_features(page: Page) {
 
 /// Returns true if something is open that only the layout with all tools shows.
 fn needs_tools(page: Page) -> bool {
-    let panel = page.panel.get();
-    page.popover.with(Option::is_some) || page.lens.with(Option::is_some) || (panel != STORY && panel != DETAILS)
+    page.popover.with(Option::is_some) || page.lens.with(Option::is_some) || page.panel.get().is_tool()
 }
 
 /// The parts of a layout.

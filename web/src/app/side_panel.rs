@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
+use crate::dom::loading::{self, WithTools};
 use crate::dom::widgets::TabButton;
 use crate::rules::view::RulesPanel;
 use crate::search::view::ViolationSearch;
@@ -56,10 +57,14 @@ pub fn SidePanel() -> impl IntoView {
                 <When holds=move || is_story() && causality::is_shown(page)>
                     <CausesLegend />
                 </When>
-                <Anew view=move || (PANELS[shown.get()].view)() />
+                <Anew view=move || content(&PANELS[shown.get()]) />
             </div>
         </section>
     }
+}
+
+fn content(panel: &'static Panel) -> AnyView {
+    if panel.id.is_tool() { view! { <WithTools>{(panel.view)()}</WithTools> }.into_any() } else { (panel.view)() }
 }
 
 /// The tab of a panel.
@@ -83,11 +88,21 @@ fn is_allowed(page: Page, panel: &Panel) -> bool {
     panel.needs.is_none_or(|command| page.figure.allows(command))
 }
 
-fn show(page: Page, panel: &Panel) {
-    if is_allowed(page, panel) {
-        (panel.open)(page);
-        page.panel.set(panel.id);
+fn show(page: Page, panel: &'static Panel) {
+    if !is_allowed(page, panel) {
+        return;
     }
+    if panel.id.is_tool() && !loading::has_tools() {
+        // The reader may have chosen another tab by then.
+        loading::with_tools(move || {
+            if page.panel.get_untracked() == panel.id {
+                (panel.open)(page);
+            }
+        });
+    } else {
+        (panel.open)(page);
+    }
+    page.panel.set(panel.id);
 }
 
 /// The button that adds the small steps to the story.

@@ -7,7 +7,9 @@ use leptos::prelude::*;
 use super::stage::PictureArea;
 use super::text as says;
 use crate::dom::flow::When;
+use crate::dom::loading;
 use crate::learn::library::Door;
+use crate::learn::next_step::Deed;
 use crate::learn::next_step_view::{self, DeedButton, HintSentence};
 use crate::learn::{course_view, library_view};
 use crate::state::app_state::{Page, use_page};
@@ -41,17 +43,18 @@ fn Purpose() -> impl IntoView {
 #[component]
 fn Demonstration() -> impl IntoView {
     let page = use_page();
-    let hint = next_step_view::present(page);
+    let (hint, has_reader) = (next_step_view::present(page), loading::reader_arrival());
     view! {
         <main class="stage" aria-label=t(says::CLUSTER)>
             <PictureArea />
             <HintSentence hint />
-            <div class="transport">
+            // The first part of the code answers these buttons: see `www/loader/held-inputs.js`.
+            <div class="transport" data-early=move || hint.with(|hint| hint.deed == Deed::Write)>
                 <PlayButton />
                 <DeedButton hint is_main=true />
             </div>
             <div class="time-line">
-                <When holds=move || page.tried.get().any()>
+                <When holds=move || page.tried.get().any() && has_reader.get()>
                     <div>
                         <BackButton />
                         <ScrubBar />

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::{commands, own_program, url};
+use crate::dom::loading;
 use crate::embed::post_message;
 use crate::learn::own_cluster_view;
 use crate::rules::first_difference;
@@ -16,6 +17,10 @@ use crate::{compare, lenses, program, search, trace, why};
 
 /// Carries out a task. Returns false if that is not possible.
 pub fn dispatch(page: Page, task: Task) -> bool {
+    if is_of_tool(&task) && !loading::has_tools() {
+        loading::with_tools(move || _ = page.dispatch(task));
+        return true;
+    }
     match task {
         Task::Command(command) => return commands::command(page, command),
         Task::OpenLink(link) => return url::open(page, &link),
@@ -52,4 +57,20 @@ pub fn dispatch(page: Page, task: Task) -> bool {
         Task::ReportError(notice) => post_message::error(page, &notice),
     }
     true
+}
+
+/// Returns true if a task needs the tools, which load later. The others are the tasks of a reader.
+fn is_of_tool(task: &Task) -> bool {
+    !matches!(
+        task,
+        Task::Command(_)
+            | Task::OpenLink(_)
+            | Task::OpenText(..)
+            | Task::DrawCut
+            | Task::ForgetRun
+            | Task::SayStep
+            | Task::SayLens
+            | Task::SearchEnded(_)
+            | Task::ReportError(_)
+    )
 }

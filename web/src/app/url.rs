@@ -11,6 +11,7 @@ use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Headers, RequestInit, Response};
 use raft_core::Time;
 use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::exam::{EXAM_LINK, SHEET_LINK};
 use raft_sim_engine::share_link::{LinkError, Source, View};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::World;
@@ -19,10 +20,10 @@ use raft_sim_scenario::{self as scenario, MAX_BYTES, Scenario, text};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::dom::{browser, events, js};
+use crate::dom::{browser, events, js, loading};
 use crate::embed::raftscope_view;
 use crate::exam;
-use crate::learn::course::in_link;
+use crate::learn::course::{Course, in_link};
 use crate::learn::course_view;
 use crate::possible_logs;
 use crate::program;
@@ -49,9 +50,15 @@ pub fn follow(page: Page) {
 fn open_address(page: Page, first: bool) {
     let hash = browser::window().location().hash().unwrap_or_default();
     if hash.len() > 1 {
-        page.load_first();
-        page.pause();
-        open(page, &hash);
+        // The present run stays during a wait, after which the address may be another one.
+        let waits = waits_for(page, &hash, move || open_address(page, false));
+        if first || !waits {
+            page.load_first();
+            page.pause();
+        }
+        if !waits {
+            open(page, &hash);
+        }
     } else if first && page.figure.raftscope {
         raftscope_view::begin(page);
     } else if first {
@@ -64,14 +71,20 @@ fn open_address(page: Page, first: bool) {
 
 /// Opens a link. If the link has an error, the page shows the error and does not change.
 pub fn open(page: Page, text: &str) -> bool {
+    let link = text.to_owned();
+    if waits_for(page, text, move || _ = open(page, &link)) {
+        return true;
+    }
     if let Some(lesson) = in_link(text) {
         return course_view::open(page, lesson);
     }
-    if possible_logs::view::open_link(page, text) {
-        return true;
-    }
-    if let Some(is_valid) = exam::view::open_link(page, text) {
-        return is_valid;
+    if is_of_dialog(text) {
+        if possible_logs::view::open_link(page, text) {
+            return true;
+        }
+        if let Some(is_valid) = exam::view::open_link(page, text) {
+            return is_valid;
+        }
     }
     editor::view::came_by(page, text);
     match share_link::decode(text).and_then(|link| take(page, link)) {
@@ -89,16 +102,43 @@ pub fn open(page: Page, text: &str) -> bool {
     }
 }
 
+/// Returns true for the link of an exam, of its sheet, or of possible logs.
+fn is_of_dialog(link: &str) -> bool {
+    [EXAM_LINK, SHEET_LINK, "#logs="].iter().any(|form| link.contains(form))
+}
+
+/// Loads what a link needs and the page lacks, and then calls `then`. Returns false, and calls nothing, if it lacks
+/// nothing.
+fn waits_for(page: Page, link: &str, then: impl FnOnce() + 'static) -> bool {
+    if loading::has_tools() {
+        return false;
+    }
+    // Decoding a compressed scenario takes long enough to do it only once.
+    let decoded =
+        ["demo", "compare"].iter().any(|word| link.contains(word)).then(|| share_link::decode(link).ok()).flatten();
+    if is_of_dialog(link) || decoded.as_ref().is_some_and(|link| link.view.compare.is_some() && !page.embed) {
+        loading::with_tools(then);
+        return true;
+    }
+    let name = match (in_link(link), decoded.map(|link| link.source)) {
+        (Some(lesson), _) => Course::first().scenario_of(lesson),
+        (None, Some(Source::Demo(name))) => scenarios::name(&name),
+        _ => None,
+    };
+    let lacking = name.filter(|name| page.shipped(name).is_none());
+    lacking.map(|name| loading::load_scenario(name, then)).is_some()
+}
+
 fn take(page: Page, link: share_link::Link) -> Result<(), LinkError> {
     let moment = link.view.at.is_some() || link.view.event.is_some();
     match link.source {
         Source::Scenario(scenario, _) => show(page, *scenario, link.view, !moment),
         Source::Demo(name) => {
-            let shipped = scenarios::find(&name).ok_or(LinkError::Demo(name))?;
+            let shipped = page.shipped(&name).ok_or(LinkError::Demo(name))?;
             let parsed = scenario::parse(shipped.text).map_err(LinkError::Scenario)?;
             show(page, parsed.scenario, link.view, !moment)?;
             if !moment {
-                study(page, shipped);
+                study(page, &shipped);
             }
             Ok(())
         }
@@ -127,15 +167,15 @@ pub fn open_shipped(page: Page, shipped: &Shipped) {
 /// Opens a scenario of the library at the moment that answers a question. If it has a run with its fix, the reader can
 /// compare the two.
 pub fn open_moment(page: Page, name: &str, at: Time) {
-    let Some(shipped) = scenarios::find(name) else { return };
-    if open_text(page, shipped.text, View { at: Some(at), ..View::default() }) && scenarios::fix_of(name).is_some() {
-        study(page, shipped);
+    let Some(shipped) = page.shipped(name) else { return };
+    if open_text(page, shipped.text, View { at: Some(at), ..View::default() }) && scenarios::fix_name(name).is_some() {
+        study(page, &shipped);
     }
 }
 
 /// Records the open scenario of the shelf. The run with its fix becomes another branch.
 fn study(page: Page, shipped: &Shipped) {
-    let fix = scenarios::fix_of(shipped.name).filter(|_| !page.embed);
+    let fix = scenarios::fix_name(shipped.name).filter(|_| !page.embed).and_then(|name| page.shipped(name));
     if let Some(fix) = fix.and_then(|fix| Some(scenario::parse(fix.text).ok()?.scenario)) {
         let name = fix.title.clone().said();
         let branch = Branch { scenario: Arc::new(fix), from: Time::ZERO, end: SEEN_OF_A_FIX, name };

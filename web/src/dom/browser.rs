@@ -114,11 +114,6 @@ pub fn published() -> String {
     root().get_attribute("data-address").unwrap_or_else(here)
 }
 
-/// Returns true when the whole page is loaded: a first visit loads a part later (`boot.js`).
-pub fn whole() -> bool {
-    root().has_attribute("data-rest")
-}
-
 /// Returns true if the reader's system asks for less motion.
 pub fn reduced_motion() -> bool {
     window().match_media("(prefers-reduced-motion: reduce)").ok().flatten().is_some_and(|list| list.matches())

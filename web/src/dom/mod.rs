@@ -15,6 +15,7 @@ pub(crate) mod charts;
 pub(crate) mod take_away;
 pub(crate) mod dropped;
 pub(crate) mod lazy_script;
+pub(crate) mod loading;
 pub(crate) mod resize;
 pub(crate) mod storage;
 pub(crate) mod storage_text;

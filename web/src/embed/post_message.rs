@@ -19,10 +19,11 @@ use serde::Serialize;
 use super::commands;
 use super::commands::{Field, Request};
 use crate::dom::events::on_window;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, js, loading, scheduler};
 use crate::scene::history::told;
 use crate::state::app_state::{Notice, Page};
 use crate::state::tasks::Task;
+use crate::text::common;
 
 /// The state of the conversation with the embedding page.
 #[derive(Default)]
@@ -69,11 +70,17 @@ fn receive(page: Page, event: &MessageEvent) {
         page.state::<Conversation>().channel.replace(channel);
     }
     let mut answer = vec![("id", value("id"))];
-    match commands::read(&kind, &field).and_then(|request| obey(page, request)) {
-        Ok(value) => answer.extend([("ok", JsValue::TRUE), ("value", value)]),
-        Err(why) => answer.extend([("ok", JsValue::FALSE), ("error", JsValue::from(why))]),
+    let mut reply = move |outcome: Result<JsValue, String>| {
+        match outcome {
+            Ok(value) => answer.extend([("ok", JsValue::TRUE), ("value", value)]),
+            Err(why) => answer.extend([("ok", JsValue::FALSE), ("error", JsValue::from(why))]),
+        }
+        send(page, source.unchecked_ref(), "reply", &answer);
+    };
+    match commands::read(&kind, &field) {
+        Ok(request) => obey(page, request, Box::new(reply)),
+        Err(why) => reply(Err(why)),
     }
-    send(page, source.unchecked_ref(), "reply", &answer);
 }
 
 fn plain(value: &JsValue) -> Field {
@@ -83,13 +90,16 @@ fn plain(value: &JsValue) -> Field {
     value.as_string().map(Field::Text).or_else(|| value.as_f64().map(Field::Number)).unwrap_or(Field::Other)
 }
 
-fn obey(page: Page, request: Request) -> Result<JsValue, String> {
+/// The function that sends the reply to a command.
+type Reply = Box<dyn FnOnce(Result<JsValue, String>)>;
+
+fn obey(page: Page, request: Request, reply: Reply) {
     match request {
-        Request::LoadText(text) => opened(page, page.dispatch(Task::OpenText(text, View::default())))?,
-        Request::LoadLink(link) => opened(page, page.dispatch(Task::OpenLink(link)))?,
+        Request::LoadText(text) => return opened(page, page.dispatch(Task::OpenText(text, View::default())), reply),
+        Request::LoadLink(link) => return opened(page, page.dispatch(Task::OpenLink(link)), reply),
         Request::Play => page.play(),
         Request::Pause => page.pause(),
-        Request::Step(events) => return Ok(JsValue::from(page.step(events) as f64)),
+        Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
         Request::Seek(to) => {
             page.poster.set(false);
             page.seek(to);
@@ -97,16 +107,22 @@ fn obey(page: Page, request: Request) -> Result<JsValue, String> {
         Request::Speed(pace) => page.set_pace(pace),
         Request::State => {}
     }
-    Ok(state(page))
+    reply(Ok(state(page)));
 }
 
-/// Pauses after loading a run. If loading failed, returns the reason from the notice of the page.
-fn opened(page: Page, there: bool) -> Result<(), String> {
-    if there {
-        page.pause();
-        return Ok(());
+/// Pauses after loading a run. If loading failed, replies with the reason from the notice of the page.
+fn opened(page: Page, there: bool, reply: Reply) {
+    if !there {
+        return reply(Err(page
+            .notice
+            .with_untracked(|notice| notice.as_ref().map(|n| n.text.to_string()))
+            .unwrap_or_default()));
     }
-    Err(page.notice.with_untracked(|notice| notice.as_ref().map(|n| n.text.to_string())).unwrap_or_default())
+    // The loader holds later commands back until then.
+    loading::after_scenarios(move |is_loaded| {
+        page.pause();
+        reply(if is_loaded { Ok(state(page)) } else { Err(common::NOT_LOADED.to_owned()) });
+    });
 }
 
 fn state(page: Page) -> JsValue {

@@ -11,7 +11,7 @@ use raft_sim_explain::why::{Averting, Found, Goal, Search, Step};
 
 use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, loading, scheduler};
 use crate::state::app_state::{Page, use_page};
 use crate::state::quiz::{Asked, Counterfactual};
 use crate::state::quiz_text as words;
@@ -54,7 +54,11 @@ pub fn CounterfactualOffer(asked: Memo<Option<Asked>>) -> impl IntoView {
     let what = Memo::new(move |_| asked.with(|asked| Some((asked.as_ref()?.counterfactual()?, asked.as_ref()?.event))));
     let offer = move || {
         let (what, event) = what.get()?;
-        let start = move |_| look(page, stage, what.clone(), event);
+        let start = move |_| {
+            let what = what.clone();
+            // The question may be gone by then.
+            loading::with_tools(move || _ = stage.try_get_untracked().map(|_| look(page, stage, what, event)));
+        };
         Some(match stage.get() {
             RunSearch::Idle => view! { <button on:click=start>{t(words::HOW)}</button> }.into_any(),
             RunSearch::Looks => view! { <SearchStatus words=common::LOOKS /> }.into_any(),

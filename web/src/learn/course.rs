@@ -87,7 +87,7 @@ impl Course {
                 _ => return wrong("no such word here"),
             }
         }
-        match course.lessons.iter().find(|lesson| scenarios::find(&lesson.scenario).is_none()) {
+        match course.lessons.iter().find(|lesson| scenarios::name(&lesson.scenario).is_none()) {
             Some(lesson) => Err(format!("lesson `{}` has no scenario that there is", lesson.title)),
             None if course.lessons.is_empty() => Err("a course has lessons".into()),
             None => Ok(course),
@@ -112,6 +112,11 @@ impl Course {
     /// Returns the course in which the reader writes rules.
     pub fn rules() -> Course {
         Course::read(RULES).unwrap_or_default()
+    }
+
+    /// Returns the name of the scenario of a lesson, from 1.
+    pub fn scenario_of(&self, lesson: usize) -> Option<&'static str> {
+        scenarios::name(&self.lessons.get(lesson.checked_sub(1)?)?.scenario)
     }
 
     /// Returns the number of the lesson with this scenario, from 1.

@@ -8,28 +8,29 @@ use raft_sim_scenario as scenario;
 use super::course::{Course, Watch};
 use super::library_text as words;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, loading, scheduler};
 use crate::state::app_state::Page;
 use crate::state::layout::Layout;
 use crate::state::playback::Playback;
 use crate::state::progress::{Study, add, done};
 use crate::state::quiz::Halt;
-use crate::state::scenarios;
 use crate::state::side_panel::STORY;
 
 /// Opens a lesson, from 1, at its start. The run waits for the reader. Returns false if the lesson does not exist.
 pub fn open(page: Page, lesson: usize) -> bool {
     let course = Course::first();
-    let opened = lesson.checked_sub(1).and_then(|place| course.lessons.get(place));
-    let found = opened.and_then(|lesson| Some((scenarios::find(&lesson.scenario)?, &lesson.goal)));
-    let Some((shipped, goal)) = found else {
+    let Some(name) = course.scenario_of(lesson) else {
         page.tell(words::NO_LESSON, words::so_many(course.lessons.len()), lesson.to_string());
         return false;
+    };
+    let Some(shipped) = page.shipped(name) else {
+        loading::load_scenario(name, move || _ = open(page, lesson));
+        return true;
     };
     let Ok(parsed) = scenario::parse(shipped.text) else { return false };
     page.load(parsed.scenario, Time::ZERO, false);
     if !page.embed {
-        page.change(|playback| playback.teach(goal));
+        page.change(|playback| playback.teach(&course.lessons[lesson - 1].goal));
     }
     page.notice.set(None);
     // An open tool would bring back all the others.
@@ -43,8 +44,7 @@ pub fn open(page: Page, lesson: usize) -> bool {
 
 /// Opens a lesson by its address, so that it can be shared, and the browser's back button returns to the previous one.
 pub fn go(page: Page, lesson: usize) {
-    let course = Course::first();
-    let name = lesson.checked_sub(1).and_then(|place| course.lessons.get(place)).map_or("", |lesson| &lesson.scenario);
+    let name = Course::first().scenario_of(lesson).unwrap_or_default();
     let (location, to) = (browser::window().location(), ["#lesson=", name].concat());
     let there = location.hash().is_ok_and(|hash| hash == to);
     if there || location.set_hash(&to).is_err() {
@@ -90,7 +90,7 @@ pub fn watch(page: Page) {
 }
 
 fn watch_one(page: Page, study: Study) {
-    let Some(Ok(parsed)) = scenarios::find(study.name).map(|shipped| scenario::parse(shipped.text)) else { return };
+    let Some(Ok(parsed)) = page.shipped(study.name).map(|shipped| scenario::parse(shipped.text)) else { return };
     let mut watch = Watch::of(parsed.scenario);
     let is_lesson = study.lesson.is_some() && !page.embed;
     let mut is_done = false;

@@ -13,6 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::own_cluster_text as words;
 use crate::dom::fields::{Labelled, NumberField};
 use crate::dom::flow::{Anew, When};
+use crate::dom::loading::WithTools;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::SetIfNew as _;
@@ -50,7 +51,7 @@ pub fn OwnClusterCard() -> impl IntoView {
     let page = use_page();
     let card = move || {
         let study = page.study.get().filter(|study| !page.embed && study.lesson.is_none())?;
-        scenarios::fix_of(study.name)?;
+        scenarios::fix_name(study.name)?;
         let has_numbers = page.state::<OwnNumbers>().0.get().is_some();
         let is_open = RwSignal::new(page.layout.get_untracked() == Layout::Answer && has_numbers);
         let is_closed = RwSignal::new(false);
@@ -74,7 +75,9 @@ pub fn OwnClusterCard() -> impl IntoView {
                     <CloseButton name=words::CLOSE close=move || is_closed.set(true) />
                 </div>
                 <When holds=move || is_open.get()>
-                    <OwnClusterForm />
+                    <WithTools>
+                        <OwnClusterForm />
+                    </WithTools>
                 </When>
             </section>
         })

@@ -11,6 +11,7 @@ use super::library::Door;
 use super::question::{Offer, Opens, offers};
 use super::{answer_view, library_view, own_cluster_view, question_text as words};
 use crate::dom::flow::{Anew, When};
+use crate::dom::loading::{self, WithTools};
 use crate::dom::signal::react;
 use crate::dom::{browser, js};
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -67,7 +68,9 @@ pub fn SearchField(
                 on:blur=move |_| asked.update(|asked| asked.is_open = false)
             />
             <When holds=move || asked.with(|asked| asked.is_open && !asked.text.is_empty())>
-                <SearchResults asked id />
+                <WithTools>
+                    <SearchResults asked id />
+                </WithTools>
             </When>
         </div>
     }
@@ -82,8 +85,17 @@ fn row_id(field: &str, place: usize) -> String {
 }
 
 fn ask(page: Page, asked: RwSignal<Inquiry>, text: String) {
-    let offers = if text.trim().is_empty() { Vec::new() } else { offers(page.state::<Library>(), &text) };
-    asked.set(Inquiry { text, offers, chosen: 0, is_open: true });
+    if !loading::has_tools() {
+        asked.set(Inquiry { text, is_open: true, ..Inquiry::default() });
+        return loading::with_tools(move || {
+            asked.try_update(|asked| asked.offers = offers_for(page, &asked.text));
+        });
+    }
+    asked.set(Inquiry { offers: offers_for(page, &text), text, chosen: 0, is_open: true });
+}
+
+fn offers_for(page: Page, text: &str) -> Vec<Offer> {
+    if text.trim().is_empty() { Vec::new() } else { offers(page.state::<Library>(), text) }
 }
 
 /// Takes a text with several lines: the field itself would join them.

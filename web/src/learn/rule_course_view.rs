@@ -18,13 +18,12 @@ use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::{CloseButton, Prose};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, loading, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::progress::{Study, add, done};
 use crate::state::quiz::Mark;
 use crate::state::quiz_text;
 use crate::state::rule_failure::{Failure, find};
-use crate::state::scenarios;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
@@ -56,14 +55,12 @@ fn begin(page: Page, step: &'static str) {
 
 /// Opens a step, from 1, by its address, so that it can be shared.
 pub fn go(page: Page, step: usize) {
-    let course = Course::rules();
-    let shipped = step.checked_sub(1).and_then(|place| scenarios::find(&course.lessons.get(place)?.scenario));
-    let Some(shipped) = shipped else { return };
-    begin(page, shipped.name);
-    let (location, to) = (browser::window().location(), ["#demo=", shipped.name].concat());
+    let Some(name) = Course::rules().scenario_of(step) else { return };
+    begin(page, name);
+    let (location, to) = (browser::window().location(), ["#demo=", name].concat());
     let there = location.hash().is_ok_and(|hash| hash == to);
     if there || location.set_hash(&to).is_err() {
-        page.dispatch(Task::OpenShipped(shipped));
+        page.dispatch(Task::OpenLink(to));
     }
     scheduler::later(100, || browser::focus(FIELD));
 }
@@ -74,10 +71,10 @@ pub fn RuleStepCard() -> impl IntoView {
     let page = use_page();
     let card = move || {
         let study = page.study.get()?;
-        let given = scenarios::RULES.iter().find(|shipped| shipped.name == study.name)?;
-        let given = parse(given.text).ok()?.scenario;
-        let (course, rule) = (Course::rules(), *given.rules_to_write.first()?);
+        let course = Course::rules();
         let number = course.number(study.name).filter(|_| !page.embed)?;
+        let given = parse(page.shipped(study.name)?.text).ok()?.scenario;
+        let rule = *given.rules_to_write.first()?;
         if work(page).with_untracked(|work| work.step != study.name) {
             begin(page, study.name);
         }
@@ -155,7 +152,13 @@ fn RuleField(study: Study, rule: Rule, given: Scenario, children: Children) -> i
     };
     let check = move || {
         if let Ok(edited) = read(rule, &untrack(typed)) {
-            check(page, study, given.get_value(), edited);
+            let given = given.get_value();
+            loading::with_tools(move || {
+                // The reader may have left this step by then.
+                if page.study.get_untracked() == Some(study) {
+                    check(page, study, given, edited);
+                }
+            });
         }
     };
     let name = format!("{} =", rule.name());

@@ -8,7 +8,7 @@ use leptos::web_sys::{Element, Event, PointerEvent, WheelEvent};
 use raft_core::Time;
 
 use super::view::{DiagramState, now_in};
-use crate::dom::browser;
+use crate::dom::loading;
 use crate::scene::geometry::scrub;
 use crate::scene::painter::point_in;
 use crate::state::app_state::Page;
@@ -32,7 +32,7 @@ const STILL: f64 = 6.0;
 
 /// Handles an event of a pointer or of the wheel, once the whole page is loaded.
 pub fn hear(page: Page, event: &Event) {
-    if browser::whole() {
+    if loading::has_reader() {
         heard(page, event);
     }
 }

@@ -18,7 +18,6 @@ use crate::state::layout::Layout;
 use crate::state::lens::{Lens, LensNotes};
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
-use crate::state::scenarios;
 use crate::text::common;
 
 /// The maximum number of messages that the keyboard can reach.
@@ -67,7 +66,7 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let has_tools = layout == Layout::Tools && !(page.embed && page.figure.shows(Part::Rows));
     // The signs for nextIndex would only disturb before a lesson explains it.
     let explains_progress = || {
-        let scenario = page.study.get_untracked().and_then(|study| scenarios::find(study.name));
+        let scenario = page.study.get_untracked().and_then(|study| page.shipped(study.name));
         layout == Layout::Lesson && scenario.is_some_and(|scenario| scenario.text.contains("nextIndex"))
     };
     let knower = page.lens.with_untracked(|lens| match lens {

@@ -45,7 +45,7 @@ pub struct Done(BTreeSet<String>);
 impl Done {
     /// Reads stored names, and omits names that the library does not contain.
     pub fn read(stored: &str) -> Done {
-        Done(stored.split_whitespace().filter(|name| scenarios::find(name).is_some()).map(String::from).collect())
+        Done(stored.split_whitespace().filter(|name| scenarios::name(name).is_some()).map(String::from).collect())
     }
 
     /// Returns the stored form.

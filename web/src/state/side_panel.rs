@@ -42,6 +42,11 @@ pub struct Panel {
 }
 
 impl PanelId {
+    /// Returns true if the panel is one of the tools, which load later. Readers have the story and the details.
+    pub fn is_tool(self) -> bool {
+        self != STORY && self != DETAILS
+    }
+
     /// Returns the id of its tab.
     pub fn tab(self) -> String {
         ["tab-", self.0].concat()

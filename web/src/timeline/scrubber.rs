@@ -13,7 +13,7 @@ use super::preview_view::{PreviewCard, Spot};
 use crate::dom::flow::When;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::{browser, scheduler};
+use crate::dom::{loading, scheduler};
 use crate::scene::geometry::scrub::{PAD, SLIM, TRACK};
 use crate::scene::geometry::{Point, draw, tenths, whole};
 use crate::scene::painter::{Painter, Place};
@@ -134,7 +134,7 @@ pub fn ScrubBar() -> impl IntoView {
             seek(page, spot.at);
         }
         // The preview is loaded with the rest of the page. A finger shows it only during a drag.
-        if browser::whole() {
+        if loading::has_reader() {
             // While a mouse drags, the page itself shows this moment, and the card would only cover the diagram.
             previewed.set_if_new((dragged.is_some() == (event.pointer_type() == "touch")).then_some(spot));
         }

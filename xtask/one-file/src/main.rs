@@ -106,8 +106,10 @@ fn packed_files(folder: &Path) -> Result<String, String> {
         ("page.wasm", find(folder, r"playground(-\w+)?_bg\.wasm")?, MODULE),
     ];
     files.extend(NAMED.map(|(name, kind)| (name, folder.join(name), kind)));
-    // Only a release has these two.
-    files.extend(find(folder, r"playground(-\w+)?_rest\.wasm").map(|path| ("rest.wasm", path, MODULE)));
+    // Only a release has these four.
+    files.extend(find(folder, r"playground-\w+_reader\.wasm").map(|path| ("reader.wasm", path, MODULE)));
+    files.extend(find(folder, r"playground-\w+_reserve\.wasm").map(|path| ("reserve.wasm", path, MODULE)));
+    files.extend(find(folder, r"playground-\w+_tools\.wasm").map(|path| ("tools.wasm", path, MODULE)));
     files.extend(find(folder, r"licences\.txt").map(|path| ("licences.txt", path, TEXT)));
     let mut packed = String::new();
     for (name, path, kind) in files {

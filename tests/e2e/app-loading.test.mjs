@@ -1,0 +1,246 @@
+// The module has three parts: the first visit, the reader's part, and the tools. Who loads which one, and who waits.
+
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before, describe, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { endOf, hurried, hurry } from "./lib/hurried.mjs";
+import { button, command, openLink, state } from "./lib/play.mjs";
+import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
+import { DIST, DRAFT } from "./lib/server.mjs";
+import { lessons, shippedScenarios } from "./lib/shipped.mjs";
+
+const LATER = /_(reader|tools)\.wasm$|\/([\w-]+)\.json$/;
+const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+const LONG = { timeout: 600_000 };
+const openPage = pages({ before, after }, { fresh: true });
+
+/**
+ * Opens a page. `fetched` has its requests for later parts and scenarios, with "blocking" before those that stop the
+ * page. The files in `held` come when `bring` is called, and those in `refused` fail while they are in this set.
+ */
+async function openCounting(t, { held = [], refused = new Set(), ...options } = {}) {
+  const [fetched, gates] = [[], new Map(held.map((name) => [name, {}]))];
+  for (const gate of gates.values()) gate.opened = new Promise((open) => (gate.open = open));
+  const answer = async (route) => {
+    const [, part, scenario] = LATER.exec(route.request().url());
+    const [name, blocks] = [part ?? scenario, route.request().resourceType() === "xhr"];
+    fetched.push(blocks ? `blocking ${name}` : name);
+    if (!blocks) await gates.get(name)?.opened;
+    await (refused.has(name) ? route.abort() : route.continue());
+  };
+  const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page)]);
+  const page = await openPage(t, { layout: "start", prepare, ...options });
+  // The second file of the reader's part is not counted. It follows the first one by itself.
+  const hasReserve = () => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_reserve.wasm"));
+  if (!held.includes("reader") && !refused.has("reader")) await page.waitForFunction(hasReserve);
+  return { page, fetched, bring: (name) => gates.get(name).open() };
+}
+
+const loaded = (page, parts) => page.locator(`html[data-loaded=${parts}]`).waitFor({ state: "attached" });
+const loading = (page, words = "Loading …") => page.getByRole("status").filter({ hasText: words });
+const failure = (page) => page.getByRole("alert").filter({ hasText: "could not be loaded" });
+const ofCode = (fetched) => fetched.filter((name) => /reader$|tools$/.test(name));
+
+describe("the first part", { skip: DRAFT }, () => {
+  for (const [name, options, delay] of [["at a desk", {}, 0], ["on a phone", PHONE, 5], ["with less motion", { reducedMotion: "reduce" }, 1]]) {
+    test(`answers the first suggested action by itself, ${name}`, async (t) => {
+      const { page, fetched } = await openCounting(t, { ...options, held: ["reader"] });
+      await hurried(page, "act", 1, delay);
+      await hurried(page, "frames", 100);
+      await page.locator(".picture", { hasText: "x=2" }).waitFor();
+      assert.deepEqual(fetched, ["reader"]);
+      assert.equal(await loading(page).count(), 0);
+    });
+  }
+
+  test("is followed by the reader's part, and by the tools when the visitor acts", async (t) => {
+    const { page, fetched } = await openCounting(t);
+    await loaded(page, "reader");
+    await page.mouse.move(640, 400, { steps: 5 });
+    await page.waitForTimeout(600);
+    assert.deepEqual(fetched, ["reader"]);
+    await button(page, "Pause").click();
+    await loaded(page, "all");
+    assert.deepEqual(fetched, ["reader", "tools"]);
+  });
+
+  test("holds other inputs back, says so, and repeats them", async (t) => {
+    const { page, fetched, bring } = await openCounting(t, { held: ["reader"] });
+    await page.locator("#server-2").click();
+    await loading(page).waitFor();
+    assert.equal(await page.locator(".menu").count(), 0);
+    bring("reader");
+    await page.locator(".menu", { hasText: "S2" }).waitFor();
+    assert.equal(await loading(page).count(), 0);
+    assert.ok(!fetched.includes("blocking reader"));
+  });
+
+  test("keeps a question that is typed before the search is there", async (t) => {
+    const { page, fetched, bring } = await openCounting(t, { held: ["reader", "tools"] });
+    await page.getByRole("search").getByRole("combobox").pressSequentially("split");
+    bring("reader");
+    await loaded(page, "reader");
+    await page.keyboard.type(" vote");
+    bring("tools");
+    await page.getByRole("option", { name: /split vote/i }).first().waitFor();
+    assert.equal(await page.getByRole("search").getByRole("combobox").inputValue(), "split vote");
+    assert.deepEqual(fetched, ["reader", "tools"]);
+  });
+
+  test("plays on when the reader's part does not come, and tries again", async (t) => {
+    const refused = new Set(["reader"]);
+    const { page } = await openCounting(t, { refused, allow: /ERR_FAILED/ });
+    await page.locator("#server-2").click();
+    await failure(page).waitFor();
+    await page.evaluate(() => (document.documentElement.style.opacity = 1));
+    await axe(page);
+    refused.clear();
+    await button(failure(page), "Try again").click();
+    await page.locator(".menu", { hasText: "S2" }).waitFor();
+  });
+});
+
+describe("the reader's part", { skip: DRAFT }, () => {
+  /** Plays links in two pages at a time. A hurried page becomes slower with each run, so each one plays only some. */
+  const playAll = async (t, links) => {
+    const work = async () => {
+      for (let some = links.splice(0, 20); some.length > 0; some = links.splice(0, 20)) {
+        const { page, fetched } = await openCounting(t, { hash: SHARE_LINK });
+        for (const [link, text] of some) {
+          assert.equal(await hurried(page, "go", link), null, text);
+          await hurried(page, "playTo", endOf(text), 4);
+          assert.deepEqual(ofCode(fetched), ["reader"], text);
+        }
+        await page.close();
+      }
+    };
+    await Promise.all([work(), work()]);
+  };
+
+  test("comes with the first part, and with one scenario", async (t) => {
+    const ways = [
+      [{ hash: SHARE_LINK }, []],
+      [{ hash: "#demo=figure-8" }, ["figure-8"]],
+      [{ hash: "#lesson=terms" }, ["terms"]],
+      [{ hash: "#lesson=4" }, ["4"]],
+      [{ query: "?embed=1", hash: "#demo=figure-8", layout: "tools" }, ["figure-8"]],
+    ];
+    for (const [options, scenarios] of ways) {
+      const { page, fetched } = await openCounting(t, options);
+      await state(page);
+      assert.deepEqual(fetched.sort(), [...scenarios, "reader"].sort());
+      await page.close();
+    }
+  });
+
+  test("has no scenario but the exercises", () => {
+    const parts = readdirSync(DIST).filter((name) => /_(bg|reader|reserve)\.wasm$/.test(name)).map((name) => readFileSync(join(DIST, name)));
+    const found = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text) && parts.some((part) => part.includes(text)));
+    assert.deepEqual(found.map(([name]) => name), []);
+  });
+
+  test("plays each shipped scenario", LONG, async (t) => {
+    await playAll(t, [...shippedScenarios()].map(([name, text]) => [`#demo=${name}`, text]));
+  });
+
+  test("plays 200 random scenarios that the build has not seen", LONG, async (t) => {
+    await playAll(t, Array.from({ length: 200 }, (_, seed) => randomScenario(seed)).map((text, n) => [asLink(text, n), text]));
+  });
+
+  test("goes through each lesson", LONG, async (t) => {
+    const { page, fetched } = await openCounting(t, { hash: "#lesson=terms" });
+    for (const name of lessons()) {
+      await hurried(page, "go", `#lesson=${name}`);
+      await hurried(page, "learn", 2);
+    }
+    assert.deepEqual(ofCode(fetched), ["reader"]);
+  });
+
+  test("lets a figure load a scenario, and keeps the order of its commands", async (t) => {
+    const { page, fetched, bring } = await openCounting(t, { query: "?embed=1", held: ["figure-7"] });
+    const replies = Promise.all([command(page, "load", { link: "#demo=figure-7" }), command(page, "seek", { t: 50_000 })]);
+    await loading(page).waitFor();
+    bring("figure-7");
+    const [{ value: opened }, { value: later }] = await replies;
+    assert.deepEqual([opened.servers.length, opened.t, later.servers.length, later.t], [7, 0, 7, 50_000]);
+    assert.deepEqual(fetched, ["reader", "figure-7"]);
+  });
+
+  test("keeps its lesson while the next one does not come, and tries again", async (t) => {
+    const refused = new Set(["split-vote"]);
+    const { page } = await openCounting(t, { hash: "#lesson=terms", refused, allow: /ERR_FAILED/ });
+    await openLink(page, "#lesson=split-vote");
+    await failure(page).waitFor();
+    assert.match(await page.locator("#lesson-name").innerText(), /\b2\b/);
+    refused.clear();
+    await button(failure(page), "Try again").click();
+    await page.locator("#lesson-name", { hasText: /\b3\b/ }).waitFor();
+  });
+});
+
+describe("the tools", { skip: DRAFT }, () => {
+  const doors = {
+    "a dialog": [(page) => button(page, "Share").click(), "dialog[open]"],
+    "a card": [(page) => button(page, "Network …").click(), ".pop"],
+    "a panel": [(page) => page.getByRole("tab", { name: "Text" }).click(), "#pane textarea"],
+    "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
+    "the link of a dialog": [(page) => openLink(page, "#logs=1.1_1_0"), "dialog[open]"],
+  };
+  for (const [name, [open, shown]] of Object.entries(doors)) {
+    test(`come for ${name}, and the page answers meanwhile`, async (t) => {
+      const { page, fetched, bring } = await openCounting(t, { hash: SHARE_LINK, held: ["tools"] });
+      await open(page);
+      await loading(page).waitFor();
+      assert.equal((await state(page)).servers.length, 5);
+      bring("tools");
+      await page.locator(shown).first().waitFor();
+      assert.equal(await loading(page).count(), 0);
+      assert.deepEqual(fetched, ["reader", "tools"]);
+    });
+  }
+
+  test("say when they do not come, and try again", async (t) => {
+    const refused = new Set(["tools"]);
+    const { page } = await openCounting(t, { query: "?embed=1&controls=all", refused, allow: /ERR_FAILED/ });
+    await page.keyboard.press("?");
+    await button(failure(page), "Dismiss").click();
+    await page.keyboard.press("?");
+    await failure(page).waitFor();
+    refused.clear();
+    await button(failure(page), "Try again").click();
+    await page.locator("dialog[open]").waitFor();
+  });
+
+  test("are waited for in the language of the page", async (t) => {
+    const { page } = await openCounting(t, { query: "?lang=zh", held: ["tools"] });
+    await page.keyboard.press("?");
+    await loading(page, "正在加载").waitFor();
+  });
+
+  test("come at once for a reader who has chosen them", async (t) => {
+    const { fetched } = await openCounting(t, { layout: "tools", hash: "#demo=figure-8" });
+    assert.deepEqual(fetched.sort(), ["reader", "tools"]);
+  });
+
+  // The page believes that it has the tools, so its code calls them without asking.
+  const claim = (page) => page.evaluate(() => (document.documentElement.dataset.loaded = "all"));
+
+  test("come by a blocking request as the last resort", async (t) => {
+    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK });
+    await claim(page);
+    await page.keyboard.press("?");
+    await page.locator("dialog[open]").waitFor();
+    assert.deepEqual(fetched, ["reader", "blocking tools"]);
+  });
+
+  test("stop the page with a message if that request fails", async (t) => {
+    const { page } = await openCounting(t, { hash: SHARE_LINK, refused: new Set(["tools"]), allow: /ERR_FAILED|uncaught/ });
+    await claim(page);
+    await page.keyboard.press("?");
+    await button(failure(page), "Try again").waitFor();
+    assert.equal(await page.locator("html").getAttribute("data-boot"), "stopped");
+  });
+});

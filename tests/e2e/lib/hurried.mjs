@@ -1,0 +1,169 @@
+// A reader in a hurry: plays runs and lessons to their end, and tries the page's controls, as fast as the processor
+// allows. The reader lives in the page, and brings its own frames and clock.
+
+/** Prepares a page before it is loaded. Its clock says that loading has taken so many milliseconds. */
+export const hurry = (page, start = 2_000) => page.addInitScript(hurriedReader, start);
+
+/** Calls a function of the reader in a page or a frame. */
+export const hurried = (page, name, ...given) => page.evaluate(([name, given]) => window.hurried[name](...given), [name, given]);
+
+/** Returns a time in microseconds at which all steps of a scenario are over, or have failed. */
+export function endOf(text) {
+  const UNITS = { us: 1, ms: 1e3, s: 1e6, min: 6e7 };
+  const times = (word) => Array.from(text.matchAll(new RegExp(`${word} ([\\d.]+)(us|ms|s|min)\\b`, "gm")), ([, n, unit]) => n * UNITS[unit]);
+  // No shipped scenario waits longer for a condition without a limit.
+  const unlimited = (text.match(/^when (?!.* within )/gm) ?? []).length * 2e6;
+  return [Math.max(0, ...times("^at")), ...times("^after"), ...times(" within"), unlimited, 500_000].reduce((a, b) => a + b);
+}
+
+/** Runs in the page. */
+function hurriedReader(start) {
+  const [realFrame, realNow] = [requestAnimationFrame.bind(window), performance.now.bind(performance)];
+  let [due, skipped] = [[], start];
+  const draw = () => due.splice(0).forEach((callback) => callback(performance.now()));
+  // The page limits the work of a frame by this clock, and few long frames are faster than many short ones.
+  let began;
+  performance.now = () => (realNow() - (began ??= realNow())) / 20 + skipped;
+  window.requestAnimationFrame = (callback) => due.push(callback) === 1 && realFrame(draw);
+  // Nobody watches, and painting would take most of the time.
+  addEventListener("DOMContentLoaded", () => (document.documentElement.style.opacity = 0));
+  const nextTask = () => new Promise((done) => scheduler.postTask(done));
+
+  /** Draws so many frames without a pause. For the page, each one takes so many milliseconds. */
+  async function frames(count, milliseconds = 100) {
+    for (let n = 0; n < count; n++) {
+      skipped += milliseconds;
+      draw();
+      await nextTask();
+    }
+  }
+
+  const replies = new Map();
+  addEventListener("message", ({ data }) => data?.type === "reply" && replies.get(data.id)?.(data.value));
+  /** Sends a command of the embed protocol, and returns the state of the run. */
+  const ask = (type, more) =>
+    new Promise((done) => {
+      const id = `hurried-${replies.size}`;
+      replies.set(id, done);
+      postMessage({ raftPlayground: 1, type, id, ...more }, "*");
+    });
+
+  /** Opens a link by the address. */
+  async function go(link) {
+    if (location.hash !== link) {
+      await new Promise((changed) => {
+        addEventListener("hashchange", changed, { once: true });
+        location.hash = link;
+      });
+    }
+    await ask("get-state");
+    // The browser measures elements only in its own frames.
+    await new Promise(realFrame);
+    const refusal = document.querySelector(".notice[role=alert]");
+    return refusal?.textContent ?? null;
+  }
+
+  /** Plays until a time, through all texts and questions. A frame adds about this share of the time so far. */
+  async function playTo(end, share) {
+    let speed;
+    for (let turn = 0, now = await ask("get-state"); now.t < end; turn++, now = await ask("get-state")) {
+      if (turn > 1_000) throw new Error(`the run does not reach ${end}: ${JSON.stringify(now)}`);
+      const wanted = Math.min(2 ** Math.round(Math.log2(Math.max(now.t / 1e5, 1) * share)), 64);
+      if (wanted !== speed) await ask("speed", { value: (speed = wanted) });
+      if (!now.playing) await answer(turn).then(() => ask("play"));
+      await frames(1);
+    }
+  }
+
+  /** Gives one of the answers to an open question, right or wrong. */
+  async function answer(choice) {
+    const answers = document.querySelectorAll(".answers button:enabled");
+    answers[choice % answers.length]?.click();
+    await frames(answers.length > 0 ? 1 : 0);
+  }
+
+  /** Goes through the open lesson with its own buttons. Without a speed, the lesson chooses it. */
+  async function learn(speed) {
+    if (speed) await ask("speed", { value: speed });
+    let isUnsolved = document.querySelector(".talk p.how");
+    for (let turn = 0; !document.querySelector(".talk-end"); turn++) {
+      if (turn > 1_000) throw new Error(`the lesson does not end: ${document.querySelector(".talk")?.textContent}`);
+      const { t, playing } = await ask("get-state");
+      // The exercise of the course: two servers start an election at once.
+      if (isUnsolved && t > 0) for (const key of "1t2t") await press(key);
+      isUnsolved &&= t === 0;
+      if (!playing) await answer(turn).then(() => document.querySelector("#lesson-go-on")?.click());
+      await frames(2);
+    }
+  }
+
+  async function press(key) {
+    document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+    await frames(1);
+  }
+
+  const KEYS = [..." nyzvjk+-123m0,cptwdhuaie;f/", "ArrowRight", "ArrowLeft", "ArrowUp", "ArrowDown", "Home", "End", "Escape", "Enter", "PageDown", "PageUp"];
+  const CONTROLS = "button:enabled, summary, [role=button], [data-fact], [tabindex], select, input";
+
+  /** Does so many random things with pointer and keys. Things that need the tools only wait for them. */
+  async function poke(seed, count) {
+    const random = () => ((seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0) >>> 8) / 2 ** 24;
+    const pick = (list) => list[Math.floor(random() * list.length)];
+    const visible = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.getBoundingClientRect().width > 2);
+    const placeIn = (element, [x, y] = [random(), random()]) => {
+      const box = element.getBoundingClientRect();
+      return { clientX: box.left + x * box.width, clientY: box.top + y * box.height };
+    };
+    const point = (place, types, target = document.elementFromPoint(place.clientX, place.clientY)) => {
+      const how = { ...place, bubbles: true, cancelable: true, pointerId: 1, pointerType: pick(["mouse", "mouse", "touch"]), isPrimary: true };
+      for (const type of types) if (!target?.closest("a")) target?.dispatchEvent(new PointerEvent(type, how));
+    };
+    const CLICK = ["pointerenter", "pointermove", "pointerdown", "pointerup", "click"];
+    const area = () => pick(visible(".picture, .space-time, #scrub, .logs-picture")) ?? document.body;
+    const use = (element) => {
+      if (!element) return;
+      element.focus();
+      if (element.matches("select")) element.selectedIndex = Math.floor(random() * element.length);
+      if (element.matches("select, input")) for (const type of ["input", "change"]) element.dispatchEvent(new Event(type, { bubbles: true }));
+      point(placeIn(element, [0.5, 0.5]), CLICK, element);
+    };
+    const drag = async (element) => {
+      point(placeIn(element), ["pointerdown"]);
+      for (let n = 0; n < 2; n++) await frames(1).then(() => point(placeIn(element), ["pointermove"]));
+      point(placeIn(element), ["pointerup", "pointerleave"], element);
+    };
+    const moves = [
+      () => use(pick(visible(CONTROLS))),
+      () => use(pick(visible("button:enabled"))),
+      () => use(pick(visible(".menu button, .inspect :is(button, select, input, summary), .answers button")) ?? pick(visible(".server, .flight"))),
+      () => use(pick(visible(".server, .flight, .client, .line, .cell"))),
+      () => point(placeIn(area()), pick([CLICK, ["pointermove"], ["pointermove", "pointerleave"]])),
+      () => drag(area()),
+      () => area().dispatchEvent(new WheelEvent("wheel", { deltaY: random() * 200 - 100, ctrlKey: random() < 0.5, bubbles: true })),
+      () => press(pick(KEYS)),
+      () => press(pick(KEYS)),
+      () => ask("play").then(() => frames(4)),
+    ];
+    for (let n = 0; n < count; n++) {
+      await pick(moves)();
+      await frames(1);
+    }
+  }
+
+  /** Presses the suggested action of the calm start so many times: each time so many frames after it is due. */
+  async function act(count, delay) {
+    for (let done = 0, turn = 0; done < count; turn++) {
+      if (turn > 1_000) throw new Error("no action is due");
+      await frames(1);
+      const button = document.querySelector(".deed-button[aria-disabled=false]");
+      if (!button) continue;
+      await frames(delay);
+      // In a paused run, the button first continues it.
+      if (button.matches("[aria-disabled=false]") && !/Continue|继续/.test(button.textContent)) done++;
+      button.click();
+    }
+    await frames(20);
+  }
+
+  window.hurried = { frames, ask, go, playTo, learn, poke, act };
+}

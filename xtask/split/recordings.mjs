@@ -1,0 +1,177 @@
+// Records the functions that a first visit runs, and those of the readers of links, figures and lessons.
+
+import { launch, open } from "../../tests/e2e/lib/browser.mjs";
+import { endOf, hurried, hurry } from "../../tests/e2e/lib/hurried.mjs";
+import { asLink, randomScenario, SHARE_LINK } from "../../tests/e2e/lib/random-scenarios.mjs";
+import { servePage } from "../../tests/e2e/lib/server.mjs";
+import { lessons, shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
+import { enteredIn, exposeMarks } from "./marks.mjs";
+
+const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+// With less motion, a page draws a fifth of the frames.
+const STILL = { reducedMotion: "reduce" };
+const WIDE = { viewport: { width: 1920, height: 1080 }, colorScheme: "dark", ...STILL };
+
+/** First visits that differ in what they run. Some code runs only if the page starts at once, by its `clock`. */
+const VISITS = [{}, { ...WIDE, clock: 1 }, PHONE, { viewport: { width: 320, height: 568 }, touch: true, ...STILL }];
+
+/** The pages with links and lessons. Each plays its share of them. */
+const PAGES = [STILL, PHONE, { ...WIDE, query: "?lang=zh" }];
+
+/** The figures, by their options. */
+const FIGURES = ["", "&view=all&controls=all", "&view=rows,story&controls=all&poster=0", "&view=logs,time&exam=1&readonly=1", "&like=raftscope"];
+
+/** The seeds of the random scenarios. The test of the parts has others. */
+const SEEDS = Array.from({ length: 20 }, (_, n) => 1_000 + n);
+
+/** A run with many messages, requests and keys at a time. */
+const BUSY = `raft 1
+servers 9
+clients 3
+set latency 60ms
+set replication pipelined
+set load 60/s
+at 0ms timeout S1
+${Array.from({ length: 26 }, (_, n) => `after 30ms ${n % 3 === 2 ? "read x" : "write x=1"} by C${(n % 3) + 1}\n`).join("")}after 2s expect linearizable
+`;
+
+/** Links with the other parts of a view, and with mistakes. */
+const ODD_LINKS = [
+  `${SHARE_LINK}&at=300ms&select=S2&speed=1/20`,
+  "#demo=figure-8&event=80&seed=7&servers=7",
+  ...["#lesson=4", "#lesson=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
+];
+
+/** Returns the numbers of the entered functions, `{ first, reader }`, for a page whose module is `marked`. */
+export async function record(folder) {
+  const [browser, server] = await Promise.all([launch(), servePage({ root: folder })]);
+  /** Lets somebody use a page that never gets these parts. */
+  const use = async (withheld, options, act) => {
+    const prepare = (page) => Promise.all([hurry(page, options.clock), exposeMarks(page), page.route(withheld, () => {})]);
+    const { page, problems, close } = await open(browser, server, { ...options, layout: "start", prepare, allow: /none\.json|ullscreen/ });
+    // After a panic, the page answers no more.
+    await Promise.race([act(page), new Promise((stopped) => page.once("pageerror", stopped))]);
+    const [entered, found] = [await enteredIn(page), await problems()];
+    if (found.length > 0) throw new Error(`a recording had problems:\n${found.join("\n")}`);
+    await close();
+    return entered;
+  };
+  const [early, reading] = [/_(reader|tools)\.wasm$/, /_tools\.wasm$/];
+  // A sample is enough, because `reach.mjs` adds the rest of the simulator. The test of the parts plays all.
+  const links = [...shippedScenarios()].filter((_, n) => n % 4 === 0).map(([name, text]) => [`#demo=${name}`, endOf(text)]);
+  links.push(...[...SEEDS.map(randomScenario), BUSY].map((text, n) => [asLink(text, n), endOf(text)]));
+  const share = (list, count, n) => list.filter((_, place) => place % count === n);
+  try {
+    const first = await inTurns(VISITS.map((options, n) => () => use(early, options, (page) => visit(page, n))));
+    const reader = await inTurns([
+      ...PAGES.map((options, n) => () => use(reading, { ...options, ...STILL, hash: SHARE_LINK }, (page) => read(page, share(links, PAGES.length, n), n))),
+      ...PAGES.map((options, n) => () => use(reading, options, (page) => learn(page, share(lessons(), PAGES.length, n), n))),
+      () => use(reading, { ...STILL, hash: "#demo=majority" }, knock),
+      ...FIGURES.map((more, n) => () => use(reading, figure(more, n), (page) => watch(page, share(links, 30, n), n))),
+    ]);
+    return { first, reader };
+  } finally {
+    await browser.close();
+    await server.close();
+  }
+}
+
+/** Runs two recordings at a time, and joins their functions. */
+async function inTurns(recordings) {
+  const entered = new Set();
+  const work = async () => {
+    for (let next = recordings.shift(); next; next = recordings.shift()) for (const number of await next()) entered.add(number);
+  };
+  await Promise.all([work(), work()]);
+  return entered;
+}
+
+/** A first visit: looks, moves the pointer, and takes the first suggested action, at another moment than other visits. */
+async function visit(page, n) {
+  const { width, height } = page.viewportSize();
+  const sweep = async () => {
+    await page.mouse.move(width - 1, height - 1, { steps: 20 });
+    await page.mouse.move(0, height * 0.75);
+    await page.mouse.move(width - 1, height * 0.75, { steps: 5 });
+    await page.mouse.move(0, 0, { steps: 10 });
+  };
+  await page.locator(".server").first().waitFor();
+  await page.evaluate(() => postMessage({ of: "another script" }));
+  await hurried(page, "frames", 5, 20);
+  await sweep();
+  const pause = () => page.locator("[data-early] .play").dispatchEvent("click");
+  await pause().then(pause);
+  await hurried(page, "act", 1, n * 3);
+  await hurried(page, "frames", n === 2 ? 20 : 80);
+  await sweep();
+  await page.setViewportSize({ width: height, height: width });
+  await page.evaluate(() => new Promise((done) => setTimeout(done, 100)));
+}
+
+/** Plays links, and tries the controls in some of them. */
+async function read(page, links, seed) {
+  for (const [n, [link, end]] of links.entries()) {
+    await hurried(page, "go", link);
+    await hurried(page, "playTo", end, 1);
+    if (n % 5 === 0) await hurried(page, "poke", seed * 1_000 + n, 20);
+  }
+  for (const link of ODD_LINKS) await hurried(page, "go", link);
+  // The next visit offers the last run.
+  await page.goto(page.url().replace(/#.*/, ""));
+  await page.locator(".offer > button:last-child").click();
+  await hurried(page, "frames", 3);
+}
+
+/** Tries each way to a tool. The code up to the wait for it is the reader's. */
+async function knock(page) {
+  await page.locator("#rule-step .primary").click();
+  await page.locator("#rule-step input").fill("voters +");
+  await page.locator("#question").pressSequentially("a b");
+  for (const key of ["ArrowDown", "Escape", "Tab", ..."?", "Escape", ..."/!:lrso'[x", "Escape"]) await page.keyboard.press(key);
+  await page.evaluate(async () => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(["raft 1"], "a.raft"));
+    for (const type of ["dragover", "drop"]) dispatchEvent(new DragEvent(type, { dataTransfer }));
+    document.querySelector("#question").dispatchEvent(new ClipboardEvent("paste", { clipboardData: dataTransfer }));
+    const click = async (selector) => {
+      for (const button of document.querySelectorAll(selector)) await window.hurried.frames(1).then(() => button.click());
+    };
+    await click("[role=tab], button[aria-haspopup=dialog], .rules-off button");
+    await window.hurried.go("#demo=slow-disk-leader");
+    await click(".lesson-head .small");
+    await window.hurried.go("#logs=1_1");
+  });
+}
+
+/** Starts at the calm start, and goes through lessons. */
+async function learn(page, names, seed) {
+  await hurried(page, "ask", "speed", { value: 0.5 });
+  await hurried(page, "act", 5, 0);
+  await hurried(page, "poke", seed, 15);
+  for (const [n, name] of names.entries()) {
+    await hurried(page, "go", `#lesson=${name}`);
+    await hurried(page, "learn", seed === 1 && n === 0 ? null : 2);
+    await hurried(page, "poke", seed * 1_000 + n, 6);
+  }
+}
+
+/** A figure whose page gets its messages, as an embedding page does. */
+function figure(options, n) {
+  const viewport = { width: n % 2 === 0 ? 420 : 900, height: 700 };
+  return { query: `?embed=1${options}`, hash: n === 0 ? SHARE_LINK : "", viewport };
+}
+
+async function watch(page, links, seed) {
+  await page.evaluate(() => (window.opener = window));
+  await hurried(page, "poke", seed, 10);
+  for (const [n, [link, end]] of links.entries()) {
+    await hurried(page, "ask", "load", { link });
+    await hurried(page, "playTo", end, 1);
+    await hurried(page, "poke", seed * 1_000 + n, 8);
+  }
+  const commands = [["load", { text: randomScenario(SEEDS[0]) }], ["step", { n: 3 }], ["seek", { t: 1e6 }], ["load", { text: "wrong" }], ["seek", {}], ["what"]];
+  for (const command of commands) await hurried(page, "ask", ...command);
+  await page.setViewportSize({ width: 700, height: 500 });
+  await page.evaluate(() => (location.hash = `#src=${document.querySelector("script[data-scenarios]").dataset.scenarios}1.json`));
+  await page.locator(".notice[role=alert]", { hasText: "{" }).waitFor();
+}
