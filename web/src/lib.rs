@@ -52,7 +52,7 @@
 //! - **Three parts of code.** A release loads the code of the tools only for those who open one. A new dialog, card,
 //!   panel or task waits for it by itself; any other way into a tool needs `dom/loading.rs`. Readers get the texts of
 //!   scenarios from `Page::shipped`.
-//! - **Files that load late** report a failure in the place of their part, with `widgets::not_loaded`: the name of the
+//! - **Files that load late** report a failure in the place of their part, with `<NotLoaded>`: the name of the
 //!   file, and *Try again*. A browser remembers a failed module by its address, so the next attempt adds a query.
 //!   `boot.js` has a card of its own for `later.css`.
 //! - **Two editors.** Programs have CodeMirror, and scenarios a text field of our own (`web/src/editor`). CodeMirror

@@ -105,7 +105,9 @@ fn pictures(model: &mut Model, page: Page, turn: Turn, real: u64, anew: bool, al
         is_new |= page.cluster.with_untracked(|known| known.servers != cluster.servers);
         page.cluster.set_if_new(cluster);
     }
-    let (has_logs, has_servers) = (turn.of(Turn::Logs), turn.of(Turn::Rest));
+    // While the parts take turns, entries scroll faster than anyone reads, so the logs change as often as other texts.
+    let has_logs = turn.of(Turn::Logs) && is_due(&mut model.logs_due, turn != Turn::Logs, real);
+    let has_servers = turn.of(Turn::Rest);
     stage::paint::paint(
         model,
         page,

@@ -233,6 +233,7 @@ pub struct Model {
     pub(crate) reduced_motion: bool,
     pub(crate) moment_due: u64,
     pub(crate) diagram_due: u64,
+    pub(crate) logs_due: u64,
     /// A jump that takes more than one frame.
     pub(crate) jump: Option<Time>,
     /// The time of the next jump.
