@@ -50,7 +50,7 @@ pub mod text;
 
 pub use marks::Picture;
 pub use moment::Moment;
-pub use parts::{Layer, draw, samples};
+pub use parts::{Layer, draw, move_crowd, samples};
 pub use seating::Seating;
 pub use view::{Arrangement, View};
 

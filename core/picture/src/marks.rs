@@ -22,6 +22,8 @@ pub struct Picture {
     pub messages: Vec<(u64, Rect)>,
     /// The indexes that have a column.
     pub columns: Columns,
+    /// The areas that its messages had to avoid.
+    pub(crate) obstacles: crate::parts::Obstacles,
 }
 
 /// The part of the logs that has one column for each index.

@@ -81,6 +81,13 @@ impl Screen {
     /// Shows a moment.
     pub fn show(&mut self, moment: &Moment<'_>, view: &View<'_>, mut pass: Pass) {
         let was_sliding = self.slide.is_some();
+        if !(was_sliding || pass.has_logs || pass.has_servers)
+            && let Some(canvas) = &mut self.canvas
+            && let Some(before) = raft_sim_picture::move_crowd(moment, view, &mut self.picture)
+        {
+            let n = Layer::Messages as usize;
+            return canvas.paint_one(n, &self.picture.marks[n], Some(&before));
+        }
         let seating = self.seating(Seating::of(moment, view), pass);
         let has_moved = was_sliding || seating != self.picture.seating;
         if has_moved {

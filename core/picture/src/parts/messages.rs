@@ -17,7 +17,7 @@ use crate::moment::{Load, MessageState};
 use crate::text;
 
 /// The number of messages above which single ones cannot be followed, so that they have no words and no trails.
-const CROWD: usize = 48;
+pub const CROWD: usize = 48;
 
 /// The number of messages above which only one of those at the same place is drawn.
 const OVERLAPPING: usize = 400;

@@ -76,9 +76,10 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
         facts::draw_bracket(&mut sheet, grid);
     }
     key::draw(&mut sheet, columns.as_ref());
-    let mut messages = Vec::new();
+    let (mut messages, mut obstacles) = (Vec::new(), Obstacles::default());
     if view.arrangement != Arrangement::Logs {
         network::draw_links(&mut sheet);
+        obstacles = Obstacles { solid: sheet.solid.clone(), taken: sheet.taken.clone() };
         messages = messages::draw(&mut sheet);
     }
     let layer = |(marks, (layer, name))| {
@@ -87,7 +88,28 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
         Mark::from(Group { opacity: opacity * opacity, ..Group::part(name, marks) })
     };
     let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer).collect();
-    Picture { marks, messages, columns: columns.map(|grid| grid.columns).unwrap_or_default(), seating }
+    Picture { marks, messages, columns: columns.map(|grid| grid.columns).unwrap_or_default(), seating, obstacles }
+}
+
+/// Draws only the messages of a picture again, and returns their earlier layer. That is possible in a crowd, whose
+/// messages have neither words nor trails: otherwise the result is `None`, and the picture stays as it is.
+pub fn move_crowd(moment: &Moment<'_>, view: &View<'_>, picture: &mut Picture) -> Option<Mark> {
+    if moment.messages.len().min(picture.messages.len()) <= messages::CROWD {
+        return None;
+    }
+    let mut sheet = Sheet::new(moment, view, &picture.seating);
+    Obstacles { solid: sheet.solid, taken: sheet.taken } = picture.obstacles.clone();
+    picture.messages = messages::draw(&mut sheet);
+    let at = Layer::Messages as usize;
+    let layer = Group::part(Layer::ALL[at].1, core::mem::take(&mut sheet.layers[at]));
+    Some(core::mem::replace(picture.marks.get_mut(at)?, layer.into()))
+}
+
+/// The areas of a [`Sheet`] before its messages.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct Obstacles {
+    solid: Vec<Solid>,
+    taken: Vec<Rect>,
 }
 
 /// A picture in the making.
@@ -105,6 +127,7 @@ struct Sheet<'s> {
 }
 
 /// An area that no message may cover.
+#[derive(Clone, PartialEq, Debug)]
 struct Solid {
     area: Rect,
     /// The radius of its corners.
