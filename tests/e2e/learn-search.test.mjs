@@ -55,7 +55,7 @@ test("the arrow keys choose another answer", async (t) => {
 test("a line of a log opens its run, with the fix and the reader's own numbers beside it", async (t) => {
   const page = await openPage(t);
   const answers = await ask(page, LINE);
-  assert.match(await answers.getByRole("option").first().innerText(), /^A server is dead/);
+  assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused/);
   await page.keyboard.press("Enter");
   await button(page, "Compare with the fix").click();
   const dialog = page.getByRole("dialog", { name: "Compare two runs" });
@@ -101,7 +101,7 @@ test("a pasted log is found by the line that says most, and can be checked", asy
   const answers = await ask(page, "");
   const log = `S1 became follower at term 5\n${LINE}\nS1 became leader at term 6`;
   await paste(page, log);
-  assert.match(await answers.getByRole("option").first().innerText(), /^A server is dead/);
+  assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused/);
   await answers.getByRole("option", { name: "Check this log for violations" }).click();
   await page.getByRole("dialog", { name: "Check your own Raft's log" }).waitFor();
 });

@@ -122,6 +122,17 @@ fn key(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
             let chosen = asked.with_untracked(|asked| asked.offers[asked.chosen].opens.clone());
             open(page, asked, chosen);
         }
+        // A quick reader presses Enter before the search has loaded.
+        "Enter" if !loading::has_tools() => {
+            event.prevent_default();
+            let text = asked.with_untracked(|asked| asked.text.clone());
+            loading::with_tools(move || {
+                let is_same = asked.try_with_untracked(|asked| asked.text == text) == Some(true);
+                if let Some(first) = offers_for(page, &text).into_iter().next().filter(|_| is_same) {
+                    open(page, asked, first.opens);
+                }
+            });
+        }
         // A second Escape closes the dialog around the field.
         "Escape" if asked.with_untracked(|asked| !asked.text.is_empty()) => {
             event.prevent_default();
