@@ -35,8 +35,18 @@ function isWanted(name) {
   return isLibrary ? name.startsWith("core::ptr::") || !RARE.test(name) : OF_READERS.test(name) && !RARE.test(name);
 }
 
+/** Adds the code that copies shared data. A write needs it only after a checkpoint, which depends on its moment. */
+function withCopying(graph, recorded) {
+  const copying = new Set([...recorded].filter((number) => graph.functions[number].name.endsWith("::make_mut")));
+  for (const number of copying) {
+    for (const next of graph.functions[number].calls) if (!/panic|fmt::/.test(graph.functions[next].name)) copying.add(next);
+  }
+  return new Set([...recorded, ...copying]);
+}
+
 /** Returns the part of each function, by its number. `first` and `reader` are the numbers that the recordings entered. */
-export function partsOf(graph, { first, reader }) {
+export function partsOf(graph, { first: visited, reader }) {
+  const first = withCopying(graph, visited);
   const [reached, things] = [new Set([...first, ...reader]), new Set()];
   for (const number of reached) {
     const { calls, places, things: own } = graph.functions[number];
