@@ -102,7 +102,10 @@ async function visit(page, n) {
   const pause = () => page.locator("[data-early] .play").dispatchEvent("click");
   await pause().then(pause);
   await hurried(page, "act", 1, n * 3);
-  await hurried(page, "frames", n === 2 ? 20 : 80);
+  // The number of frames until all servers have the value depends on the speed of the machine.
+  const isApplied = () => [...document.querySelectorAll(".picture .value")].every((value) => value.textContent === "x=2");
+  for (let turn = 0; turn < 20 && !(await page.evaluate(isApplied)); turn++) await hurried(page, "frames", 20);
+  await hurried(page, "frames", 60);
   await sweep();
   await page.setViewportSize({ width: height, height: width });
   await page.evaluate(() => new Promise((done) => setTimeout(done, 100)));
