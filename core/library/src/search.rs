@@ -37,7 +37,7 @@ const ASKING: &str = "why what when how who which where can could do does is are
 /// The most words of a text that only names a subject.
 const SUBJECT_WORDS: usize = 4;
 
-/// What a scenario needs to fit a kind of text, beside the words of this text.
+/// The conditions under which a scenario fits a kind of text, beside the words of this text.
 #[derive(Clone, Copy)]
 struct Demand {
     /// The least [`Ranked::sameness`].
@@ -128,10 +128,13 @@ impl Library {
 fn demand(small: &str) -> Demand {
     let first = small.split_whitespace().next().unwrap_or_default();
     let asks = small.contains('?') || small.contains("how to ") || ASKING.split(' ').any(|word| word == first);
-    let is_subject = small.split_whitespace().count() <= SUBJECT_WORDS;
+    let count = small.split_whitespace().count();
+    let is_subject = count <= SUBJECT_WORDS;
     match (asks, has_any(small, &SERVERS), fails(small)) {
         (true, true, true) => STATEMENT,
         (true, ..) => QUESTION,
+        // Two words name a subject, such as "packet loss", and report nothing.
+        (false, false, true) if count <= 2 => STATEMENT,
         (false, _, true) => REPORT,
         (false, true, false) if is_subject => STATEMENT,
         (false, true, false) => REPORT,

@@ -115,7 +115,8 @@ pub fn denies(text: &str) -> bool {
     // The last one is the end of `won't`.
     const DENIALS: [&str; 7] = ["no", "not", "never", "nobody", "cannot", "unable", "t"];
     let is_denial = |word: &str| DENIALS.iter().any(|denial| word.eq_ignore_ascii_case(denial));
-    text.split(|c: char| !c.is_alphanumeric()).any(is_denial)
+    // A no-op denies nothing.
+    text.split(|c: char| !c.is_alphanumeric() && c != '-').any(is_denial)
 }
 
 /// Returns each two and three words that stand together as one word: `next index` is `nextindex`.

@@ -120,7 +120,7 @@ pub(super) struct Ranked<'a> {
     pub answer: Option<&'a Answer>,
     /// False if it is only near the question.
     pub fits: bool,
-    /// How nearly one of its lines says the same as the question: 1 if neither has a further word.
+    /// The likeness of its nearest line to the question: 1 if neither has a further word.
     pub sameness: f32,
     /// The number of the question's words that it has, without the names of products.
     pub shared: usize,
