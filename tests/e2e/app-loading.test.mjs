@@ -159,6 +159,13 @@ describe("the reader's part", { skip: DRAFT }, () => {
     assert.deepEqual(ofCode(fetched), ["reader"]);
   });
 
+  test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
+    const { page } = await openCounting(t, { query: "?embed=1" });
+    const { ok, error } = await command(page, "load", { link: "#demo=figure-8&servers=3" });
+    assert.equal(ok, false);
+    assert.match(error, /S[45]/);
+  });
+
   test("lets a figure load a scenario, and keeps the order of its commands", async (t) => {
     const { page, fetched, bring } = await openCounting(t, { query: "?embed=1", held: ["figure-7"] });
     const replies = Promise.all([command(page, "load", { link: "#demo=figure-7" }), command(page, "seek", { t: 50_000 })]);

@@ -95,8 +95,8 @@ type Reply = Box<dyn FnOnce(Result<JsValue, String>)>;
 
 fn obey(page: Page, request: Request, reply: Reply) {
     match request {
-        Request::LoadText(text) => return opened(page, page.dispatch(Task::OpenText(text, View::default())), reply),
-        Request::LoadLink(link) => return opened(page, page.dispatch(Task::OpenLink(link)), reply),
+        Request::LoadText(text) => return load(page, Task::OpenText(text, View::default()), reply),
+        Request::LoadLink(link) => return load(page, Task::OpenLink(link), reply),
         Request::Play => page.play(),
         Request::Pause => page.pause(),
         Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
@@ -110,16 +110,16 @@ fn obey(page: Page, request: Request, reply: Reply) {
     reply(Ok(state(page)));
 }
 
-/// Pauses after loading a run. If loading failed, replies with the reason from the notice of the page.
-fn opened(page: Page, there: bool, reply: Reply) {
-    if !there {
-        return reply(Err(page
-            .notice
-            .with_untracked(|notice| notice.as_ref().map(|n| n.text.to_string()))
-            .unwrap_or_default()));
-    }
-    // The loader holds later commands back until then.
+/// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.
+fn load(page: Page, task: Task, reply: Reply) {
+    page.notice.set(None);
+    let is_taken = page.dispatch(task);
+    // A scenario of the library opens when its file has come. The loader holds later commands back until then.
     loading::after_scenarios(move |is_loaded| {
+        let refusal = page.notice.get_untracked().filter(|notice| !notice.calm).map(|notice| notice.text.to_string());
+        if !is_taken || refusal.is_some() {
+            return reply(Err(refusal.unwrap_or_default()));
+        }
         page.pause();
         reply(if is_loaded { Ok(state(page)) } else { Err(common::NOT_LOADED.to_owned()) });
     });

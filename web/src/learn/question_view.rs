@@ -85,13 +85,13 @@ fn row_id(field: &str, place: usize) -> String {
 }
 
 fn ask(page: Page, asked: RwSignal<Inquiry>, text: String) {
-    if !loading::has_tools() {
-        asked.set(Inquiry { text, is_open: true, ..Inquiry::default() });
-        return loading::with_tools(move || {
-            asked.try_update(|asked| asked.offers = offers_for(page, &asked.text));
-        });
-    }
-    asked.set(Inquiry { offers: offers_for(page, &text), text, chosen: 0, is_open: true });
+    asked.set(Inquiry { text: text.clone(), is_open: true, ..Inquiry::default() });
+    loading::with_tools(move || {
+        // Of the texts that were typed during a wait, only the last one is searched.
+        if asked.try_with_untracked(|asked| asked.text == text) == Some(true) {
+            asked.update(|asked| asked.offers = offers_for(page, &text));
+        }
+    });
 }
 
 fn offers_for(page: Page, text: &str) -> Vec<Offer> {
@@ -128,7 +128,7 @@ fn key(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
             let text = asked.with_untracked(|asked| asked.text.clone());
             loading::with_tools(move || {
                 let is_same = asked.try_with_untracked(|asked| asked.text == text) == Some(true);
-                if let Some(first) = offers_for(page, &text).into_iter().next().filter(|_| is_same) {
+                if is_same && let Some(first) = offers_for(page, &text).into_iter().next() {
                     open(page, asked, first.opens);
                 }
             });

@@ -16,6 +16,7 @@ use crate::scene::highlight::Fact;
 use crate::state::app_state::use_page;
 use crate::state::sentence::{Sentence, lead_while};
 use crate::state::side_panel::Panel;
+use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 use crate::why::{Line, Reply, about_entry};
@@ -231,7 +232,7 @@ pub fn EntryQuestionButton() -> impl IntoView {
     });
     let press = move |_| {
         if let Some((at, question, _)) = question.get_untracked() {
-            inquiry::ask(page, question, Some(at));
+            page.dispatch(Task::AnswerWhy(question, Some(at)));
         }
     };
     let words = move || question.with_some(|(_, question, so)| common::question(*question, *so));
