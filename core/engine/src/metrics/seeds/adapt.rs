@@ -35,6 +35,12 @@ impl Plan {
 /// A step whose condition never holds waits as long as it does in the original. An impossible `timeout` is left out: it
 /// repeats an election that the server has already won.
 pub(crate) fn adapt(scenario: &mut Scenario, original: &Scenario) -> Vec<(usize, String)> {
+    let can_change = |step: &Step| {
+        matches!(step.trigger, Trigger::When { .. }) || step.actions.iter().any(|it| matches!(it, Action::Timeout(_)))
+    };
+    if !scenario.steps.iter().any(can_change) {
+        return Vec::new();
+    }
     let waits = LazyCell::new(|| waits(original));
     let (mut changed, mut events) = (Vec::new(), 0);
     // Each round removes a condition or an action.
