@@ -28,7 +28,7 @@ const scenarioTexts = new Map();
 let readerHasArrived;
 const readerArrival = new Promise((arrived) => (readerHasArrived = arrived));
 
-/** What `boot.js` lends: `{ files, load, dress, card, said, chosen, complete, Missing, embed, isPacked }`. */
+/** The things that `boot.js` lends: `{ files, load, dress, card, said, chosen, complete, Missing, embed, isPacked }`. */
 let host;
 
 /**

@@ -15,7 +15,7 @@ const WITH_ONE_NUMBER = new Set([0x02, 0x03, 0x04, 0x0c, 0x0d, 0x20, 0x21, 0x22,
 const PLAIN = new Set([0x00, 0x01, 0x05, 0x0b, 0x0f, 0x1a, 0x1b, 0xd1]);
 const [FIRST_ARITHMETIC, LAST_ARITHMETIC] = [0x45, 0xc4];
 
-/** How many numbers follow each instruction with the prefix. */
+/** The count of the numbers that follow each instruction with the prefix. */
 const AFTER_PREFIX = [0, 0, 0, 0, 0, 0, 0, 0, 2, 1, 2, 1, 2, 1, 2, 1, 1, 1];
 
 /** Returns the functions that a body calls, its constants and offsets of 32 bits, and its constants of 64 bits. */

@@ -105,27 +105,23 @@ pub fn trunk() -> Outcome<Command> {
 
 /// A cargo command that finds cargo-mutants. Installs cargo-mutants.
 pub fn cargo_mutants() -> Outcome<Command> {
-    with_tool(&CARGO_MUTANTS)
+    with_tool(&CARGO_MUTANTS, cargo())
 }
 
 /// A cargo command that finds cargo-deny. Installs cargo-deny.
 pub fn cargo_deny() -> Outcome<Command> {
-    with_tool(&CARGO_DENY)
+    with_tool(&CARGO_DENY, cargo())
 }
 
 /// A leptosfmt command. Installs leptosfmt.
 pub fn leptosfmt() -> Outcome<Command> {
-    let path: Vec<PathBuf> = provide(&LEPTOSFMT)?.into_iter().collect();
-    let mut leptosfmt = command(LEPTOSFMT.program);
-    with_path(&mut leptosfmt, &path);
-    Ok(leptosfmt)
+    with_tool(&LEPTOSFMT, command(LEPTOSFMT.program))
 }
 
-fn with_tool(tool: &Tool) -> Outcome<Command> {
+fn with_tool(tool: &Tool, mut command: Command) -> Outcome<Command> {
     let path: Vec<PathBuf> = provide(tool)?.into_iter().collect();
-    let mut cargo = cargo();
-    with_path(&mut cargo, &path);
-    Ok(cargo)
+    with_path(&mut command, &path);
+    Ok(command)
 }
 
 /// Installs the missing targets of the compiler.

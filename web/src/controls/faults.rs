@@ -212,7 +212,7 @@ pub fn NetworkCard() -> impl IntoView {
                         name="Lost messages, in percent"
                         most=100
                         value=move || loss.get().into()
-                        set=move |n| change(Change::Loss(n.min(100) as u32))
+                        set=move |n| change(Change::Loss(n as u32))
                     /> " %"
                 </label>
                 <label>
@@ -221,7 +221,7 @@ pub fn NetworkCard() -> impl IntoView {
                         name="Duplicated messages, in percent"
                         most=100
                         value=move || twice.get().into()
-                        set=move |n| change(Change::Duplicate(n.min(100) as u32))
+                        set=move |n| change(Change::Duplicate(n as u32))
                     /> " %"
                 </label>
             </div>
@@ -232,7 +232,7 @@ pub fn NetworkCard() -> impl IntoView {
                         name=say::BANDWIDTH
                         most=1_000_000
                         value=move || rate.get().into()
-                        set=move |n| change(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000))
+                        set=move |n| change(Change::Bandwidth(n as u32 * 1_000))
                     /> {t(common::RATE)}
                 </label>
             </div>

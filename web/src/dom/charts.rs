@@ -6,31 +6,38 @@ use raft_sim_scenario::text::Text;
 use super::flow::Repeat;
 use crate::text::language::{Say, t};
 
-/// A table under its name. The number of its rows can change, and its children are the row at a position.
+/// A heading and its table, whose rows are the children. `heads` are the names of the columns; a corner has none.
+#[component]
+pub fn NamedTable(name: &'static str, heads: Vec<String>, children: Children) -> impl IntoView {
+    let head = |name: String| match name.is_empty() {
+        true => view! { <td /> }.into_any(),
+        false => view! { <th scope="col">{t(name)}</th> }.into_any(),
+    };
+    view! {
+        <h3>{t(name)}</h3>
+        <table class="grid-table" aria-label=t(name)>
+            <thead>
+                <tr>{heads.into_iter().map(head).collect_view()}</tr>
+            </thead>
+            <tbody>{children()}</tbody>
+        </table>
+    }
+}
+
+/// A [`NamedTable`] that follows signals. The number of its rows can change, and its children are the row at a position.
 #[component]
 pub fn GridTable<V: IntoView + 'static>(
     name: &'static str,
-    /// The names of the columns; a corner has none.
-    #[prop(into)]
-    heads: Vec<&'static str>,
+    #[prop(into)] heads: Vec<&'static str>,
     rows: impl Fn() -> usize + Send + Sync + 'static,
-    children: impl Fn(usize) -> V + 'static,
+    children: impl Fn(usize) -> V + Send + 'static,
 ) -> impl IntoView {
-    let head = |name| match name {
-        "" => view! { <td /> }.into_any(),
-        name => view! { <th scope="col">{t(name)}</th> }.into_any(),
-    };
+    let heads = heads.into_iter().map(String::from).collect();
     view! {
         <div>
-            <h3>{t(name)}</h3>
-            <table class="grid-table" aria-label=t(name)>
-                <thead>
-                    <tr>{heads.into_iter().map(head).collect_view()}</tr>
-                </thead>
-                <tbody>
-                    <Repeat count=rows children=children />
-                </tbody>
-            </table>
+            <NamedTable name heads>
+                <Repeat count=rows children=children />
+            </NamedTable>
         </div>
     }
 }

@@ -58,7 +58,7 @@ pub fn NumberField(
     most: u64,
     /// Returns the number that it shows.
     value: impl Fn() -> u64 + Send + 'static,
-    /// Receives each valid number.
+    /// Receives each whole number, and `most` for a greater one.
     set: impl Fn(u64) + 'static,
     #[prop(optional)] class: Option<&'static str>,
 ) -> impl IntoView {
@@ -70,7 +70,7 @@ pub fn NumberField(
             max=most.to_string()
             aria-label=t(name)
             prop:value=move || value().to_string()
-            on:change=on_number(set)
+            on:change=on_number(move |number| set(number.min(most)))
         />
     }
 }

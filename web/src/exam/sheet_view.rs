@@ -7,11 +7,12 @@ use raft_sim_classroom::possible_logs::exam::{Question, Sheet};
 
 use super::paper_view::{ExamPaper, ExamQuestion, lettered};
 use super::text as says;
-use crate::dom::flow::{Anew, When};
+use crate::dom::browser;
+use crate::dom::flow::When;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::storage::{self, Refusal, Value};
 use crate::dom::take_away::CopyField;
-use crate::dom::{browser, storage_text};
+use crate::dom::versions::StorageWarning;
 use crate::state::app_state::{Page, use_page};
 use crate::state::modal::Modal;
 use crate::text::language::t;
@@ -78,23 +79,13 @@ fn OpenQuestion(answers: Answers, number: usize, question: Question) -> impl Int
 /// The notes about the stored answers.
 #[component]
 fn SheetNotes(answers: Answers) -> impl IntoView {
-    // A figure has no warning: it rarely has a storage.
-    let is_figure = browser::root().has_attribute("data-embed");
-    let warning = move || {
-        let why = answers.refusal.get().filter(|_| !is_figure)?;
-        Some(view! {
-            <p class="editor-card warm" role="alert">
-                {t(storage_text::refused(why))}
-            </p>
-        })
-    };
     let take = move |_| {
         answers.take_stored();
         browser::focus("sheet-link");
     };
     view! {
         <div class="versions sheet-notes">
-            <Anew view=warning />
+            <StorageWarning refusal=move || answers.refusal.get() />
             <When holds=move || answers.followed.get()>
                 <div class="editor-card" role="status">
                     <p>{t(says::FOLLOWS)}</p>

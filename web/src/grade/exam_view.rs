@@ -4,10 +4,11 @@ use leptos::prelude::*;
 use raft_sim_classroom::class_list::Count;
 use raft_sim_classroom::exam_files;
 
-use super::results_view::{ResultsTable, SaveResults};
+use super::results_view::SaveResults;
 use super::view::with_class;
 use super::{Assignment, text as says};
 use crate::dom::browser;
+use crate::dom::charts::NamedTable;
 use crate::dom::take_away::save_file;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
@@ -76,9 +77,9 @@ fn FilledTable(name: &'static str, heads: [&'static str; 5], rows: Vec<AnyView>)
     (!rows.is_empty()).then(|| {
         view! {
             <div class="wide" tabindex="0">
-                <ResultsTable name heads=heads.map(String::from).into()>
+                <NamedTable name heads=heads.map(String::from).into()>
                     {rows}
-                </ResultsTable>
+                </NamedTable>
             </div>
         }
     })

@@ -10,6 +10,7 @@ use raft_sim_explain::export;
 use super::beside_view::{ChosenRows, ChosenTexts, CompareButton};
 use super::view::with_class;
 use super::{Assignment, text as says};
+use crate::dom::charts::NamedTable;
 use crate::dom::take_away::save_file;
 use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
@@ -35,9 +36,9 @@ pub fn ExerciseResults() -> impl IntoView {
             <div hidden=move || chosen.is_open()>
                 <div class="wide">
                     <div>
-                        <ResultsTable name=says::RESULTS heads>
+                        <NamedTable name=says::RESULTS heads>
                             {(0..count).map(|row| view! { <StudentRow chosen row /> }).collect_view()}
-                        </ResultsTable>
+                        </NamedTable>
                     </div>
                 </div>
                 <SaveResults />
@@ -45,21 +46,6 @@ pub fn ExerciseResults() -> impl IntoView {
             <ChosenTexts chosen />
         </div>
     })
-}
-
-/// A heading and its table. Its children are the rows, which never change.
-#[component]
-pub fn ResultsTable(name: &'static str, heads: Vec<String>, children: Children) -> impl IntoView {
-    let head = |name| view! { <th scope="col">{t(name)}</th> };
-    view! {
-        <h3>{t(name)}</h3>
-        <table class="grid-table" aria-label=t(name)>
-            <thead>
-                <tr>{heads.into_iter().map(head).collect_view()}</tr>
-            </thead>
-            <tbody>{children()}</tbody>
-        </table>
-    }
 }
 
 /// The button that saves the results as a table.

@@ -49,8 +49,8 @@ fn DirectionSettings(from: ServerId, to: ServerId) -> impl IntoView {
     let loss = page.setting(move |settings| settings.loss_percent(from, to));
     let bandwidth = page.setting(move |settings| settings.bandwidth(from, to).div_ceil(1_000));
     let set = move |change: Change| _ = page.act(Action::Set(Set { change, on: Scope::Link { from, to } }));
-    let set_loss = move |n: u64| set(Change::Loss(n.min(100) as u32));
-    let set_rate = move |n: u64| set(Change::Bandwidth(n.min(1_000_000) as u32 * 1_000));
+    let set_loss = move |n: u64| set(Change::Loss(n as u32));
+    let set_rate = move |n: u64| set(Change::Bandwidth(n as u32 * 1_000));
     view! {
         <fieldset class="way">
             <legend>{t(say::way(from, to))}</legend>

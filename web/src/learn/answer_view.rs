@@ -145,27 +145,17 @@ fn CommonBelief(answer: &'static str) -> impl IntoView {
 #[component]
 fn ToLessonButton(told: Told) -> impl IntoView {
     let page = use_page();
-    if let Some(left) = told.lesson {
-        let back = move |_| course_view::go_back(page, left);
-        return Some(
-            view! {
-                <button class="primary" on:click=back>
-                    {t(lesson_text::BACK)}
-                </button>
-            }
-            .into_any(),
-        );
-    }
-    let lesson = told.taught?;
-    let go = move |_| course_view::go(page, lesson);
-    Some(
-        view! {
-            <button class="primary" on:click=go>
-                {t(lesson_text::open(lesson))}
-            </button>
-        }
-        .into_any(),
-    )
+    let lesson = told.lesson.map(|left| left.0).or(told.taught)?;
+    let words = if told.lesson.is_some() { t(lesson_text::BACK) } else { t(lesson_text::open(lesson)) };
+    let go = move |_| match told.lesson {
+        Some(left) => course_view::go_back(page, left),
+        None => course_view::go(page, lesson),
+    };
+    Some(view! {
+        <button class="primary" on:click=go>
+            {words}
+        </button>
+    })
 }
 
 /// The answer as a notice, in the layout with all tools.

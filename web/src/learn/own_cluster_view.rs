@@ -17,7 +17,7 @@ use crate::dom::loading::WithTools;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::widgets::{CloseButton, OuterLink};
+use crate::dom::widgets::{CloseButton, Expander, OuterLink};
 use crate::state::app_state::{Page, use_page};
 use crate::state::layout::Layout;
 use crate::state::tasks::Task;
@@ -56,7 +56,6 @@ pub fn OwnClusterCard() -> impl IntoView {
         let is_open = RwSignal::new(page.layout.get_untracked() == Layout::Answer && has_numbers);
         let is_closed = RwSignal::new(false);
         let compare = move |_| _ = page.dispatch(Task::CompareBranch(Some(0)));
-        let toggle = move |_| is_open.update(|is_open| *is_open = !*is_open);
         Some(view! {
             <section class="lesson" hidden=move || is_closed.get() aria-label=t(words::TITLE)>
                 <div class="lesson-head">
@@ -64,14 +63,7 @@ pub fn OwnClusterCard() -> impl IntoView {
                     <button class="small" on:click=compare>
                         {t(words::FIX)}
                     </button>
-                    <button
-                        class="small"
-                        id="own-numbers"
-                        aria-expanded=move || is_open.get().to_string()
-                        on:click=toggle
-                    >
-                        {t(words::NUMBERS)}
-                    </button>
+                    <Expander name=words::NUMBERS open=is_open class="small" />
                     <CloseButton name=words::CLOSE close=move || is_closed.set(true) />
                 </div>
                 <When holds=move || is_open.get()>

@@ -45,7 +45,7 @@ pub fn range_fields(
     });
     let field = |name: Text, end: usize| {
         let change = move |n: u64| {
-            ends.update(|ends| ends[end] = n.min(10_000));
+            ends.update(|ends| ends[end] = n);
             let [low, high] = sorted();
             set(whole_milliseconds(low, high));
         };
