@@ -1,5 +1,6 @@
 //! The catalogue: each shipped scenario with its title, its topic and the sections of the paper that it shows.
 
+use raft_core::compact;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario::{self as scenario, Action, Scenario};
 
@@ -201,7 +202,7 @@ pub fn questions(scenario: &Scenario) -> usize {
 /// Returns the sections of all entries: those of the paper, those of the dissertation, and the figures.
 pub fn sections(entries: &[Entry]) -> Vec<&'static str> {
     let mut all: Vec<&str> = entries.iter().flat_map(|entry| entry.sections.iter().copied()).collect();
-    all.sort_by_key(|section| order(section));
+    compact::sort_by_key(&mut all, |section| order(section));
     all.dedup();
     all
 }

@@ -182,7 +182,7 @@ impl Node {
     /// Becomes the leader, and proposes all entries after its commit index again, in its own term.
     fn lead(&mut self, Candidate { votes, preferred, .. }: Candidate, rules: &Rules, out: &mut Outbox) {
         let (term, first, own) = (self.term(), self.commit.next(), self.log().last_index());
-        let last = preferred.last_key_value().map_or(own, |(index, _)| own.max(*index));
+        let last = preferred.last().map_or(own, |(index, _)| own.max(*index));
         out.note(|| Common::Leads { term, votes });
         let (mut entries, mut renewed) = (Vec::new(), first);
         for index in Index::all(first..=last) {

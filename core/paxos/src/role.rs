@@ -1,8 +1,8 @@
 //! The roles of a server, each with the data that only this role has.
 
-use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{Entry, Index, Progress, ReadId, ServerId, Token};
 
 /// The role of a server in its term.
@@ -24,9 +24,9 @@ pub(crate) struct Candidate {
     /// The voters whose votes are complete.
     pub(crate) votes: Vec<ServerId>,
     /// The votes of which a part has arrived.
-    pub(crate) incomplete: BTreeMap<ServerId, PartialVote>,
+    pub(crate) incomplete: SortedMap<ServerId, PartialVote>,
     /// The entries of votes that it prefers to those of its own log.
-    pub(crate) preferred: BTreeMap<Index, Entry>,
+    pub(crate) preferred: SortedMap<Index, Entry>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

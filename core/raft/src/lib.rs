@@ -76,6 +76,8 @@ mod fields;
 pub mod ids;
 pub mod chunked;
 mod grouped;
+#[doc(hidden)]
+pub mod compact;
 pub mod log;
 pub mod membership;
 pub mod message;

@@ -6,6 +6,7 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use crate::compact;
 use crate::ids::{Index, Position, ServerId};
 use crate::log::{Log, Payload};
 
@@ -85,7 +86,7 @@ impl Membership {
 
 fn sorted_servers(servers: impl IntoIterator<Item = ServerId>) -> Vec<ServerId> {
     let mut servers: Vec<ServerId> = servers.into_iter().collect();
-    servers.sort_unstable();
+    compact::sort(&mut servers);
     servers.dedup();
     servers
 }

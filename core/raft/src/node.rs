@@ -5,6 +5,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::ops::Range;
 
+use crate::compact;
 use crate::durable::{Durable, HardState, Storage, Token};
 use crate::ids::{Index, Position, ServerId, Term, Time};
 use crate::log::{Batch, Entry, Log};
@@ -530,7 +531,7 @@ impl Node {
         let memberships = self.storage.memberships();
         let mut all = memberships.latest().all();
         all.extend(memberships.at(self.commit).all());
-        all.sort_unstable();
+        compact::sort(&mut all);
         all.dedup();
         all.retain(|server| *server != self.id);
         all

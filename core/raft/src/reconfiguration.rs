@@ -4,6 +4,7 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use crate::compact;
 use crate::ids::{Index, Position, ServerId, Term};
 use crate::log::{Entry, Payload};
 use crate::membership::Membership;
@@ -189,7 +190,7 @@ impl Node {
                 followers.push(progress);
             }
         }
-        followers.sort_unstable_by_key(|progress| progress.server);
+        compact::sort_by_key(followers, |progress| progress.server);
         // Only a voter can become leader. The leader waits only for servers in the configuration.
         if let Some(to) = transfer.take_if(|to| !members.votes(*to)) {
             out.push(Effect::Disarm(Timer::Transfer));

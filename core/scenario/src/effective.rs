@@ -1,8 +1,8 @@
 //! The current settings: the global ones, and the overrides for links and servers.
 
-use alloc::collections::{BTreeMap, BTreeSet};
 use core::ops::Range;
 
+use raft_core::compact::{SortedMap, SortedSet};
 use raft_core::{ServerId, Time};
 
 pub use super::settings::Settings;
@@ -14,8 +14,8 @@ use crate::operation::Sessions;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Scoped {
     all: Settings,
-    links: BTreeMap<(ServerId, ServerId), Override>,
-    servers: BTreeMap<ServerId, Override>,
+    links: SortedMap<(ServerId, ServerId), Override>,
+    servers: SortedMap<ServerId, Override>,
 }
 
 /// The settings of one direction of a link, or of one server.
@@ -23,7 +23,7 @@ pub struct Scoped {
 struct Override {
     settings: Settings,
     /// The names of the overridden settings.
-    own: BTreeSet<&'static str>,
+    own: SortedSet<&'static str>,
 }
 
 impl Override {
@@ -43,7 +43,7 @@ impl Scoped {
 
     /// Applies a change. Ignores it if the setting has no such scope.
     pub fn apply(&mut self, set: &Set) {
-        let follows = || Override { settings: self.all.clone(), own: BTreeSet::new() };
+        let follows = || Override { settings: self.all.clone(), own: SortedSet::default() };
         match (set.on, set.change.setting().scopes) {
             (Scope::All, _) => {
                 self.all.apply(&set.change);
@@ -53,8 +53,8 @@ impl Scoped {
                     }
                 }
             }
-            (Scope::Link { from, to }, Scopes::Links) => self.links.entry((from, to)).or_insert_with(follows).set(set),
-            (Scope::Server(server), Scopes::Servers) => self.servers.entry(server).or_insert_with(follows).set(set),
+            (Scope::Link { from, to }, Scopes::Links) => self.links.get_or_insert_with((from, to), follows).set(set),
+            (Scope::Server(server), Scopes::Servers) => self.servers.get_or_insert_with(server, follows).set(set),
             (Scope::Link { .. } | Scope::Server(_), _) => {}
         }
     }

@@ -5,6 +5,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_core::compact;
+
 use super::highlighting::{SMALL, TEXTS, picks_messages, takes_text};
 use super::keywords::{FIELDS, KINDS, RESERVED, STATES};
 use super::parse::{ACTIONS, HEADER, TRIGGERS};
@@ -70,7 +72,7 @@ pub fn textmate() -> String {
 
 /// Returns an expression for one of these words. The longest word comes first, so that no other word hides it.
 fn any_of(mut words: Vec<&'static str>) -> String {
-    words.sort_unstable_by_key(|word| (core::cmp::Reverse(word.len()), *word));
+    compact::sort_by_key(&mut words, |word| (core::cmp::Reverse(word.len()), *word));
     words.dedup();
     words.join("|")
 }

@@ -1,6 +1,7 @@
 //! The card with the protocol settings: a control for each row of the table of settings that has a title.
 
 use leptos::prelude::*;
+use raft_core::compact;
 use raft_sim_scenario::Change;
 use raft_sim_scenario::settings::{Setting, TABLE, Takes};
 use raft_sim_scenario::text::Text;
@@ -20,7 +21,7 @@ pub fn ProtocolCard() -> impl IntoView {
     let is_shown = |setting: &&Setting| !setting.title.is_empty() && is_possible(page, setting, 1);
     let mut settings: Vec<&'static Setting> = TABLE.iter().filter(is_shown).collect();
     // First the choices, then the switches, then the fields.
-    settings.sort_by_key(|setting| match setting.takes {
+    compact::sort_by_key(&mut settings, |setting| match setting.takes {
         Takes::OneOf(_) => 0,
         Takes::Switch(_) => 1,
         _ => 2,

@@ -4,6 +4,7 @@
 use std::ops::Range;
 
 use raft_core::Time;
+use raft_core::compact;
 use raft_sim_engine::timeline::election_sampling::Election;
 use raft_sim_scenario::Settings;
 
@@ -155,7 +156,7 @@ pub struct Summary {
 pub fn summary(found: &[Election]) -> Summary {
     let mut times: Vec<Option<Time>> = found.iter().map(|election| election.took).collect();
     // Runs without a leader come last.
-    times.sort_by_key(|took| took.unwrap_or(Time(u64::MAX)));
+    compact::sort_by_key(&mut times, |took| took.unwrap_or(Time(u64::MAX)));
     let at = |percent: usize| times.get((times.len() * percent).div_ceil(100).saturating_sub(1)).copied().flatten();
     Summary {
         runs: found.len(),

@@ -1,5 +1,6 @@
 //! The runs of a figure that replaces a frame of RaftScope. They have the times of RaftScope.
 
+use raft_core::compact;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
@@ -47,7 +48,7 @@ pub fn next_candidates(world: &World, count: usize) -> Vec<ServerId> {
     }
     let up = world.servers().iter().filter(|server| server.condition() == Condition::Up);
     let mut timers: Vec<_> = up.filter_map(|server| Some((server.election_timer()?.1, server.id))).collect();
-    timers.sort_unstable();
+    compact::sort(&mut timers);
     timers.into_iter().take(count).map(|(_, id)| id).collect()
 }
 

@@ -11,6 +11,7 @@ mod results_view;
 pub(crate) mod view;
 pub mod text;
 
+use raft_core::compact;
 use raft_sim_classroom::class_list::{
     ClassList, Results, Solution, Submission, account_of, of_each_student, of_student, student_of,
 };
@@ -117,7 +118,7 @@ pub fn submissions(files: &[(String, String)]) -> Vec<Submission> {
     }
     let mut files: Vec<&(String, String)> = files.iter().filter(|(path, _)| !is_hidden(path)).collect();
     // The order of `raftlab grade`: folder by folder.
-    files.sort_by(|(a, _), (b, _)| a.split('/').cmp(b.split('/')));
+    compact::sort_by(&mut files, |(a, _), (b, _)| a.split('/').cmp(b.split('/')));
     let of_file = |(path, text): &(String, String)| {
         let account = account_of(owner(path)).to_owned();
         let found = of_student(ClassList::of_file(path, text).submissions, student_of(owner(path)));

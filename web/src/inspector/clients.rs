@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use raft_core::compact;
 use raft_core::{Index, Payload, Position, Time};
 use raft_sim_engine::checks::linearizability::{Asked, Check, Verdict};
 use raft_sim_engine::world::client::{Call, Client, Verdict as Told};
@@ -289,7 +290,7 @@ fn places(history: &[Asked], order: &[usize]) -> Vec<Step> {
         all.push((at, *n));
     }
     // The operations of one key are already in order, and a stable sort keeps it.
-    all.sort_by_key(|(at, _)| *at);
+    compact::sort_by_key(&mut all, |(at, _)| *at);
     let placed = all.into_iter().map(|(_, n)| steps[n].clone()).collect::<Vec<_>>();
     steps.retain(|step| step.place == Place::Never);
     // An initial entry without an answer to a client is irrelevant.

@@ -1,6 +1,7 @@
 //! A step of the course in which the reader writes rules: the typed rule, its hints and the answer of the page. Plain
 //! data; `rule_course_view` shows it.
 
+use raft_core::compact;
 use raft_sim_scenario::rule::{EditedRule, Rule, Type};
 use raft_sim_scenario::text::Text;
 
@@ -28,7 +29,7 @@ pub struct Work {
 /// Returns the runs of a question in alphabetical order, so that their place tells nothing.
 pub fn choices(nearly: &Nearly) -> Vec<String> {
     let mut runs = nearly.runs.clone();
-    runs.sort();
+    compact::sort(&mut runs);
     runs
 }
 

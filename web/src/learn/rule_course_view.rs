@@ -2,10 +2,10 @@
 //! in which it fails, or shows that it is right.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_core::compact::SortedMap;
 use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
@@ -37,7 +37,7 @@ const NEXT: &str = "rule-next";
 #[derive(Default)]
 struct CourseWork {
     /// The rules that the reader has typed in the other steps.
-    drafts: RefCell<BTreeMap<&'static str, String>>,
+    drafts: RefCell<SortedMap<&'static str, String>>,
     /// The work stays while the page shows other runs of the same step.
     step: RwSignal<Work>,
 }
@@ -49,7 +49,9 @@ fn work(page: Page) -> RwSignal<Work> {
 /// Begins the work on a step, with the rule that the reader has typed there before.
 fn begin(page: Page, step: &'static str) {
     let (left, mut drafts) = (work(page).get_untracked(), page.state::<CourseWork>().drafts.borrow_mut());
-    drafts.extend(left.draft.map(|draft| (left.step, draft)));
+    if let Some(draft) = left.draft {
+        drafts.insert(left.step, draft);
+    }
     work(page).set(Work { step, draft: drafts.get(step).cloned(), ..Work::default() });
 }
 

@@ -4,6 +4,7 @@
 pub(crate) mod view;
 pub mod text;
 
+use raft_core::compact;
 use raft_core::{Index, Membership, Position, RoleName, Rules, ServerId, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
@@ -107,7 +108,7 @@ fn copies(world: &World, at: Position) -> Vec<ServerId> {
         return holders(world, at);
     }
     let mut all: Vec<ServerId> = same_command(world, at).flat_map(|at| holders(world, at)).collect();
-    all.sort_unstable();
+    compact::sort(&mut all);
     all.dedup();
     all
 }
@@ -166,7 +167,7 @@ pub fn safety(world: &World, first: u64, last: u64) -> Vec<Safety> {
         let mut terms: Vec<Term> = world.servers().iter().filter_map(|server| server.log().term(index)).collect();
         // Term 0 is a hole of Multi-Paxos.
         terms.retain(|term| *term > Term(0));
-        terms.sort_unstable();
+        compact::sort(&mut terms);
         terms.dedup();
         for term in terms {
             found.push(safety_of(world, members, Position { term, index }));

@@ -11,6 +11,7 @@ pub(crate) mod offer_view;
 pub mod text;
 
 use core::fmt;
+use raft_core::compact;
 use raft_sim_scenario::text::Text;
 
 use raft_sim_engine::share_link;
@@ -180,7 +181,7 @@ impl Book {
                 merged.new += 1;
             }
         }
-        self.runs.sort_by_key(|run| core::cmp::Reverse(run.at));
+        compact::sort_by_key(&mut self.runs, |run| core::cmp::Reverse(run.at));
         self.done.join(&file.done);
         merged
     }

@@ -1,9 +1,9 @@
 //! The places where a fact appears: a fact that is selected in one picture is highlighted in the others and in the
 //! story. Plain data.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
+use raft_core::compact::{self, SortedMap};
 use raft_core::{Index, Note, Payload, Position, ServerId, Term, Time};
 use raft_paxos::Note::{Promises, Replaces, TakesOver};
 use raft_sim_engine::timeline::is_routine;
@@ -248,7 +248,7 @@ impl Highlight {
     }
 
     fn records(&mut self, fact: Fact, world: &World, asked: &Asked, records: &[Record], place: usize) {
-        let mut commits = BTreeMap::new();
+        let mut commits = SortedMap::new();
         // The message that caused the current event, and the selected message.
         let mut came: Option<(u64, Trip)> = None;
         let mut sent: Option<Trip> = match fact {
@@ -317,7 +317,7 @@ impl Highlight {
 
     fn tidy(&mut self) {
         fn one_each<T: Ord + Copy>(all: &mut Vec<T>) {
-            all.sort_unstable();
+            compact::sort(all);
             all.dedup();
         }
         one_each(&mut self.servers);
@@ -438,7 +438,7 @@ struct Span {
 impl Span {
     /// Returns the entries of a record. `trip` is the message that caused the event, and `commits` has the commit index
     /// of each server.
-    fn of(record: &Record, trip: Option<Trip>, commits: &mut BTreeMap<ServerId, Index>) -> Option<Span> {
+    fn of(record: &Record, trip: Option<Trip>, commits: &mut SortedMap<ServerId, Index>) -> Option<Span> {
         let (whose, first, last, term) = match &record.what {
             What::Decided(id, note) => match note {
                 Note::AppendsCommand { at }

@@ -4,8 +4,8 @@
 //! that the reader can see the later part and return to it. An action in the past removes the later part.
 
 use std::borrow::Borrow;
-use std::collections::BTreeMap;
 
+use raft_core::compact::SortedMap;
 use raft_core::{Note, ServerId, Term, Time};
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::{Record, What};
@@ -137,7 +137,7 @@ impl History {
         }
         let Some(span) = self.marks.last().map(|mark| mark.at.0 / PLACES + 1) else { return };
         if self.marks.len() > MOST_MARKS {
-            let mut latest = BTreeMap::new();
+            let mut latest = SortedMap::new();
             self.marks.retain(|mark| latest.insert(mark.sign, mark.at.0 / span) != Some(mark.at.0 / span));
         }
         if self.leaders.len() > MOST_MARKS {

@@ -1,6 +1,7 @@
 //! The selection of a lens. The content of each lens is in `lenses`.
 
 use raft_core::ServerId;
+use raft_core::compact;
 
 /// An additional view of the pictures.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,7 +20,7 @@ impl Lens {
         match self {
             Lens::Quorum(chosen) => {
                 super::toggle(chosen, id);
-                chosen.sort_unstable();
+                compact::sort(chosen);
             }
             Lens::Knowledge(of) => *of = id,
             Lens::Commit => return false,

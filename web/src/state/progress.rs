@@ -1,7 +1,7 @@
 //! The reader's progress in the scenarios of the library. The browser stores it. If the browser refuses, it lasts as
 //! long as the page.
 
-use std::collections::BTreeSet;
+use raft_core::compact::SortedSet;
 
 use super::scenarios;
 #[cfg(target_arch = "wasm32")]
@@ -40,7 +40,7 @@ impl Tried {
 
 /// The completed scenarios of the library. They are stored as names with spaces between them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Done(BTreeSet<String>);
+pub struct Done(SortedSet<String>);
 
 impl Done {
     /// Reads stored names, and omits names that the library does not contain.
@@ -100,5 +100,5 @@ pub fn take_in(other: &Done) -> bool {
 /// Adds a completed scenario.
 #[cfg(target_arch = "wasm32")]
 pub fn add(name: &str) {
-    take_in(&Done([name.to_owned()].into()));
+    take_in(&Done(SortedSet::from_iter([name.to_owned()])));
 }

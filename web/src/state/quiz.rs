@@ -1,5 +1,6 @@
 //! The reasons why the run waits for the reader: a text of the scenario, a question, or a violation.
 
+use raft_core::compact;
 use raft_core::{ServerId, Time};
 use raft_sim_classroom::prediction::Prediction;
 use raft_sim_scenario::text::Text;
@@ -81,7 +82,7 @@ impl Asked {
         let listed = self.quiz.answers.listed();
         let mut shown: Vec<usize> = (0..listed.len()).collect();
         if let Answers::Order(_) = &self.quiz.answers {
-            shown.sort_by_key(|place| &listed[*place].text);
+            compact::sort_by_key(&mut shown, |place| &listed[*place].text);
             if shown.is_sorted() {
                 shown.reverse();
             }

@@ -1,5 +1,6 @@
 //! The description of a moment in a few sentences, for readers who do not see the picture.
 
+use raft_core::compact;
 use raft_core::{Index, RoleName, ServerId};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
@@ -60,7 +61,7 @@ fn sides(cluster: &ClusterState) -> Vec<Vec<ServerId>> {
     let cuts = cluster.cuts.iter().filter(|cut| cut.both).flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]);
     let servers: Vec<ServerId> = cluster.servers.iter().map(|server| server.id).collect();
     let mut sides = partition::sides(&cuts.collect::<Vec<_>>(), &servers);
-    sides.sort_unstable();
+    compact::sort(&mut sides);
     sides
 }
 

@@ -6,6 +6,8 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use raft_core::compact;
+
 use super::{Solution, Submission};
 
 /// Names that forms write for everyone who is not logged in.
@@ -112,7 +114,7 @@ pub fn account_of(name: &str) -> &str {
 pub fn of_student(found: Vec<Submission>, student: &str) -> Vec<Submission> {
     let mut names: Vec<String> =
         found.iter().map(|one| comparable(&one.name)).filter(|name| !name.is_empty()).collect();
-    names.sort_unstable();
+    compact::sort(&mut names);
     names.dedup();
     let solutions: Vec<Solution> = found.iter().flat_map(|submission| submission.solutions.iter().cloned()).collect();
     if names.len() > 1 && solutions.len() > 1 {

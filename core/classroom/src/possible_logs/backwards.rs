@@ -18,6 +18,7 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::cell::RefCell;
 
+use raft_core::compact;
 use raft_core::{Index, Position, Term};
 
 /// The maximum number of servers.
@@ -111,7 +112,7 @@ pub(super) fn common(one: &[Term], other: &[Term]) -> usize {
 /// Returns the ends of the needed logs, in ascending order.
 fn ends(moment: &Needs) -> Vec<Position> {
     let mut ends: Vec<Position> = moment.needs.iter().copied().filter(|need| *need != EMPTY).collect();
-    ends.sort_unstable();
+    compact::sort(&mut ends);
     ends.dedup();
     ends
 }
@@ -128,7 +129,7 @@ pub(super) fn chains(logs: &[Vec<Term>]) -> Vec<Chain> {
             }
         }
     }
-    chains.sort_unstable_by_key(|chain| chain.term);
+    compact::sort_by_key(&mut chains, |chain| chain.term);
     chains
 }
 
@@ -201,7 +202,7 @@ impl ElectionSearch<'_> {
         // Which server needs which log makes no difference, unless something else is known about the servers.
         let is_equal = !self.no_op && self.until.iter().all(Option::is_none);
         let mut needs = moment.needs;
-        needs.sort_unstable();
+        compact::sort(&mut needs);
         let here = ([place, now, more], needs);
         if is_equal && self.failed.borrow().contains(&here) {
             return None;

@@ -2,6 +2,7 @@
 
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Position, ServerId, Term};
 use raft_sim_scenario::text::Text;
 
@@ -71,7 +72,7 @@ impl Logs {
             self.servers.iter().map(|row| self.candidate(row.server, end(&row.log))).collect();
         let logs = self.servers.iter().flat_map(|row| (1..=row.log.len()).map(|length| end(&row.log[..length])));
         let mut entries: Vec<Position> = logs.collect();
-        entries.sort_unstable_by_key(|entry| (entry.index, entry.term));
+        compact::sort_by_key(&mut entries, |entry| (entry.index, entry.term));
         entries.dedup();
         let view = SearchInput::new(self);
         let next = candidates.iter().filter(|candidate| candidate.can_win).map(|candidate| candidate.server);

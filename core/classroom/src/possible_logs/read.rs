@@ -5,6 +5,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt;
 
+use raft_core::compact;
 use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_scenario::{MAX_SERVER_NUMBER, units};
 
@@ -51,7 +52,7 @@ impl Logs {
             let text = format!("{server} cannot vote for {vote}: {vote} has no log here");
             return Err(ReadError { place, word: vote.to_string(), text });
         }
-        servers.sort_unstable_by_key(|log| log.server);
+        compact::sort_by_key(&mut servers, |log| log.server);
         Ok(Logs { servers, ..Logs::default() })
     }
 

@@ -7,6 +7,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
+use raft_core::compact;
 use raft_core::{Index, Position, Term};
 use raft_sim_scenario::text::Text;
 
@@ -146,7 +147,7 @@ impl ScenarioWriter<'_> {
     fn lose_until(&mut self, last: Term, winner: Option<&Election>) {
         let mut terms: Vec<Term> =
             self.logs.servers.iter().filter(|row| row.vote.is_some()).filter_map(|row| row.term).collect();
-        terms.sort_unstable();
+        compact::sort(&mut terms);
         terms.dedup();
         for term in terms.into_iter().filter(|term| *term <= last) {
             let wins = |candidate| winner.is_some_and(|winner| winner.term == term && winner.leader == candidate);
@@ -229,7 +230,7 @@ impl ScenarioWriter<'_> {
         let no_op = u64::from(self.logs.no_op);
         let mut length = start.index.0 + no_op;
         let mut commits: Vec<Position> = facts.committed.iter().copied().filter(|entry| entry.term == term).collect();
-        commits.sort_unstable();
+        compact::sort(&mut commits);
         for commit in commits {
             let has_it = copies.iter().filter(|(_, last)| last.index >= commit.index);
             let group: Vec<usize> = has_it.map(|(server, _)| *server).collect();

@@ -12,7 +12,7 @@
 
 mod asked;
 
-use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::sync::Arc;
 use alloc::vec;
@@ -20,6 +20,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use raft_core::Time;
+use raft_core::compact::{self, SortedMap, SortedSet};
 use raft_sim_scenario::text::Text;
 
 pub use self::asked::Asked;
@@ -68,9 +69,9 @@ pub struct Check {
 impl Check {
     /// Creates a check of this history that gives up after `most` units of work.
     pub fn new(history: Vec<Asked>, most: usize) -> Check {
-        let mut keys: BTreeMap<&Arc<str>, Vec<usize>> = BTreeMap::new();
+        let mut keys: SortedMap<&Arc<str>, Vec<usize>> = SortedMap::new();
         for (place, asked) in history.iter().enumerate() {
-            keys.entry(asked.operation.key()).or_default().push(place);
+            keys.get_or_default(asked.operation.key()).push(place);
         }
         let keys = keys.into_values().rev().collect();
         Check { history, keys, search: None, order: Vec::new(), most, left: most }
@@ -113,12 +114,12 @@ fn shortest(history: &[&Asked], mut budget: usize) -> Vec<Asked> {
         )
     };
     let mut answers: Vec<Time> = history.iter().filter_map(|asked| asked.told.as_ref().map(|(at, _)| *at)).collect();
-    answers.sort_unstable();
+    compact::sort(&mut answers);
     // If a prefix has no order, every longer prefix has none. A binary search therefore finds the first answer that
     // makes it impossible.
     let cut = answers.partition_point(|at| !broken(&beginning(history, *at)));
     let mut short = beginning(history, answers.get(cut).copied().unwrap_or(Time(u64::MAX)));
-    short.sort_by_key(|asked| asked.invoked);
+    compact::sort_by_key(&mut short, |asked| asked.invoked);
     let mut place = 0;
     while place < short.len() && short.len() <= 1_000 {
         let mut fewer = short.clone();
@@ -164,9 +165,9 @@ struct PrefixState {
     /// All answered operations before this position are in the prefix.
     low: usize,
     /// Later answered operations that are in the prefix, too.
-    ahead: BTreeSet<usize>,
+    ahead: SortedSet<usize>,
     /// The operations without an answer that are in the prefix.
-    open: BTreeSet<usize>,
+    open: SortedSet<usize>,
     value: Option<Arc<str>>,
 }
 
@@ -186,8 +187,8 @@ impl OrderSearch {
                 None => open.push((place, asked.clone())),
             }
         }
-        told.sort_by_key(|(_, asked, ..)| asked.invoked);
-        let start = PrefixState { low: 0, ahead: BTreeSet::new(), open: BTreeSet::new(), value: None };
+        compact::sort_by_key(&mut told, |(_, asked, ..)| asked.invoked);
+        let start = PrefixState { low: 0, ahead: SortedSet::default(), open: SortedSet::default(), value: None };
         let stack = vec![UntriedBranch { length: 0, place: None, state: start }];
         OrderSearch { told, open, stack, seen: BTreeSet::new(), order: Vec::new() }
     }

@@ -12,6 +12,7 @@
 
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Index, Membership, Rules, ServerId, Time};
 use raft_sim_scenario::{Network, Replication};
 
@@ -147,7 +148,7 @@ impl World {
     fn known_voters(&self) -> Vec<ServerId> {
         let views = self.servers.iter().filter_map(Server::view);
         let mut voters: Vec<ServerId> = views.flat_map(|view| view.members.all_voters()).collect();
-        voters.sort_unstable();
+        compact::sort(&mut voters);
         voters.dedup();
         voters
     }
@@ -162,7 +163,7 @@ impl World {
                 circle.push(*id);
             }
         }
-        circle.sort_unstable();
+        compact::sort(&mut circle);
         circle
     }
 

@@ -1,10 +1,10 @@
 //! Evaluates the predicates of a scenario. For a predicate that does not hold, describes the actual state.
 
-use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
+use raft_core::compact::{self, SortedMap};
 use raft_core::{Index, Position, RoleName, Rules, ServerId, Term};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Compare, Field, Got, On, Predicate, State, Who};
@@ -51,7 +51,9 @@ impl World {
                 compare.holds(&server.store().and_then(|store| store.value(key)), &Some(&**value))
             }),
             Predicate::Got(client, got) => self.client(*client).is_some_and(|client| has_got(client, got)),
-            Predicate::Holds(client, key) => self.client(*client).is_some_and(|client| client.tokens.contains_key(key)),
+            Predicate::Holds(client, key) => {
+                self.client(*client).is_some_and(|client| client.tokens.get(key).is_some())
+            }
             Predicate::Quiet => self.flights().is_empty(),
             Predicate::Safe => self.checker.violations().is_empty() && self.problem().is_none(),
             Predicate::Linearizable => matches!(self.linearize(), linearizability::Verdict::Linearizable(_)),
@@ -87,7 +89,7 @@ impl World {
     fn config_of_is(&self, who: Who, compare: Compare, voters: &[Who], outgoing: &[Who]) -> bool {
         let resolved = |all: &[Who]| {
             let mut ids = self.resolve_all(all).ok()?;
-            ids.sort_unstable();
+            compact::sort(&mut ids);
             Some(ids)
         };
         let (Some(voters), Some(outgoing)) = (resolved(voters), resolved(outgoing)) else { return false };
@@ -184,12 +186,12 @@ impl World {
 /// Counts the votes of each candidate in the newest term. The most votes come first.
 pub(crate) fn votes_of(servers: impl Iterator<Item = (Term, Option<ServerId>)> + Clone) -> Vec<u64> {
     let newest = servers.clone().map(|(term, _)| term).max();
-    let mut votes: BTreeMap<ServerId, u64> = BTreeMap::new();
+    let mut votes: SortedMap<ServerId, u64> = SortedMap::new();
     for candidate in servers.filter(|(term, _)| Some(*term) == newest).filter_map(|(_, vote)| vote) {
-        *votes.entry(candidate).or_default() += 1;
+        *votes.get_or_default(candidate) += 1;
     }
     let mut votes: Vec<u64> = votes.into_values().collect();
-    votes.sort_unstable_by(|a, b| b.cmp(a));
+    compact::sort_by(&mut votes, |a, b| b.cmp(a));
     votes
 }
 

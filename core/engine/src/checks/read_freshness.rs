@@ -3,10 +3,10 @@
 //!
 //! This is the cheap part of linearizability, so it is checked in every run. It compares log indexes and not histories.
 
-use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 
 use raft_core::Index;
+use raft_core::compact::{SortedMap, SortedSet};
 
 use crate::world::kv_store::{ClientId, Operation, Request};
 
@@ -14,15 +14,15 @@ use crate::world::kv_store::{ClientId, Operation, Request};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Freshness {
     /// The latest write of each client that a server applied.
-    written: BTreeMap<ClientId, (u64, Arc<str>, Index)>,
+    written: SortedMap<ClientId, (u64, Arc<str>, Index)>,
     /// The latest answered read of each client, with the index of the write that it returned.
-    read: BTreeMap<ClientId, (u64, Arc<str>, Index)>,
+    read: SortedMap<ClientId, (u64, Arc<str>, Index)>,
     /// The applied writes of each key, without those before the latest write that a client knows.
-    applied: BTreeMap<Arc<str>, BTreeSet<Index>>,
+    applied: SortedMap<Arc<str>, SortedSet<Index>>,
     /// The latest write of each key that a client knows, because it was acknowledged or read.
-    known: BTreeMap<Arc<str>, Index>,
+    known: SortedMap<Arc<str>, Index>,
     /// The open read of each client, with the latest write of its key that was known before.
-    asked: BTreeMap<ClientId, (u64, Index)>,
+    asked: SortedMap<ClientId, (u64, Index)>,
 }
 
 impl Freshness {
@@ -35,7 +35,7 @@ impl Freshness {
         // Only the first time counts: a repeated command changes nothing (thesis §6.3).
         if self.written.get(client).is_none_or(|(latest, ..)| latest < serial) {
             self.written.insert(*client, (*serial, operation.key().clone(), index));
-            self.applied.entry(operation.key().clone()).or_default().insert(index);
+            self.applied.get_or_default(operation.key().clone()).insert(index);
         }
     }
 
@@ -43,10 +43,10 @@ impl Freshness {
     pub(crate) fn told(&mut self, client: ClientId, serial: u64) {
         for of in [&self.written, &self.read] {
             let Some((_, key, index)) = of.get(&client).filter(|(latest, ..)| *latest == serial) else { continue };
-            let known = self.known.entry(key.clone()).or_default();
+            let known = self.known.get_or_default(key.clone());
             *known = (*known).max(*index);
             if let Some(applied) = self.applied.get_mut(key) {
-                *applied = applied.split_off(known);
+                applied.remove_below(known);
             }
         }
     }
@@ -62,7 +62,7 @@ impl Freshness {
     /// Records the answer to a read by a server that has applied entries up to an index. Returns the write that the
     /// answer misses.
     pub(crate) fn answers(&mut self, client: ClientId, serial: u64, key: &Arc<str>, applied: Index) -> Option<Index> {
-        let shown = self.applied.get(key).and_then(|writes| writes.range(..=applied).next_back());
+        let shown = self.applied.get(key).and_then(|writes| writes.highest_up_to(&applied));
         if let Some(shown) = shown {
             self.read.insert(client, (serial, key.clone(), *shown));
         }

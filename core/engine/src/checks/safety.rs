@@ -7,10 +7,10 @@
 //! In Multi-Paxos, an entry gets a new term from each new leader. Its entries are therefore compared by index and command,
 //! and Leader Append-Only and Log Matching do not apply.
 
-use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{
     Chunked, Entry, Envelope, Index, Log, Membership, Payload, Position, ServerId, Term, Time, clone_by_field,
 };
@@ -148,7 +148,7 @@ pub struct Checker {
     /// For each index, the entry that was applied first.
     committed: Chunked<CommittedEntry>,
     /// For each last index of a snapshot, the digest of its first image.
-    images: BTreeMap<Index, u64>,
+    images: SortedMap<Index, u64>,
     /// For each client in order, the index at which each serial number took effect first; 0 if nowhere.
     done: Vec<(ClientId, Chunked<Index>)>,
     /// Rarely changes, so copies of the world share it.
@@ -405,7 +405,7 @@ impl Checker {
 
     /// Records a server's snapshot with the digest of its image.
     pub(crate) fn imaged(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
-        let first = *self.images.entry(last.index).or_insert(image);
+        let first = *self.images.get_or_insert_with(last.index, || image);
         let entry = self.committed_at(last.index).map(|committed| committed.entry.term);
         if first != image || entry.is_none_or(|term| term != last.term && !self.terms_change()) {
             self.violate(now, Conflict::StatesDiffer { index: last.index, server });

@@ -10,6 +10,7 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Index, ServerId, Time};
 use raft_sim_scenario::Scenario;
 
@@ -177,7 +178,7 @@ pub fn differences(first: &World, second: &World) -> Vec<Difference> {
     differ(None, Aspect::Leader, worlds.map(|world| world.leader().map_or("–".into(), |id| id.to_string())));
     differ(None, Aspect::Promises, worlds.map(broken));
     let mut ids: Vec<ServerId> = worlds.iter().flat_map(|world| world.servers()).map(|server| server.id).collect();
-    ids.sort_unstable();
+    compact::sort(&mut ids);
     ids.dedup();
     for id in ids {
         let of = Some(Owner::Server(id));

@@ -4,6 +4,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
+use raft_core::compact;
 use raft_core::{Index, Input, ServerId, Time, Timer, View, Way};
 use raft_sim_scenario::programs::contract::Feature;
 use raft_sim_scenario::text::Text;
@@ -491,7 +492,7 @@ impl World {
         let there = |flight: &&Arc<Flight>| flight.lost.is_none() && fits(flight);
         let all = self.network.held.iter().chain(self.queue.arrivals()).filter(there);
         let mut ids: Vec<u64> = all.map(|flight| flight.id).collect();
-        ids.sort_unstable();
+        compact::sort(&mut ids);
         ids
     }
 

@@ -1,9 +1,10 @@
 //! Clients. Each client sends one operation after another, finds the leader, and retries.
 
-use alloc::collections::{BTreeMap, VecDeque};
+use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{Chunked, Index, ServerId, Time};
 
 use super::event_queue::Event;
@@ -36,7 +37,7 @@ pub struct Client {
     pub(crate) leader: Option<ServerId>,
     pub(crate) history: Chunked<Call>,
     /// The keys that it set with a time to live: their fencing tokens and values.
-    pub(crate) tokens: BTreeMap<Arc<str>, (Index, Option<Arc<str>>)>,
+    pub(crate) tokens: SortedMap<Arc<str>, (Index, Option<Arc<str>>)>,
     /// The events that wait while it is paused; `None` while it runs.
     pub(crate) inbox: Option<Vec<Event>>,
 }
@@ -114,7 +115,7 @@ impl Client {
             current: None,
             leader: None,
             history: Chunked::default(),
-            tokens: BTreeMap::new(),
+            tokens: SortedMap::new(),
             inbox: None,
         }
     }

@@ -1,10 +1,10 @@
 //! The encoding of a store as the bytes of a snapshot (§7), with its client sessions (thesis §6.3).
 
-use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
+use raft_core::compact::SortedMap;
 use raft_core::{Image, Index, Time};
 
 use super::kv_store::{Answered, ClientId, Limit, Outcome, Session, Store};
@@ -49,12 +49,12 @@ impl Store {
     pub fn image(&self) -> Image {
         let mut bytes = Vec::from([if self.limits.is_empty() { VERSION } else { WITH_LIMITS }]);
         number(&mut bytes, self.values.len() as u64);
-        for (key, value) in &*self.values {
+        for (key, value) in self.values.iter() {
             text(&mut bytes, key);
             text(&mut bytes, value);
         }
         number(&mut bytes, self.sessions.len() as u64);
-        for (client, session) in &*self.sessions {
+        for (client, session) in self.sessions.iter() {
             number(&mut bytes, client.0.into());
             number(&mut bytes, session.serial);
             let (tag, value) = match session.answer.as_ref().map(|answer| &answer.outcome) {
@@ -79,7 +79,7 @@ impl Store {
         if !self.limits.is_empty() {
             number(&mut bytes, self.limits.len() as u64);
         }
-        for (key, Limit { ttl, token, written }) in &*self.limits {
+        for (key, Limit { ttl, token, written }) in self.limits.iter() {
             text(&mut bytes, key);
             [ttl.0, token.0, written.0].into_iter().for_each(|n| number(&mut bytes, n));
         }
@@ -93,7 +93,7 @@ impl Store {
             Some((version @ (&VERSION | &WITH_LIMITS), rest)) => (*version, rest),
             Some((version, _)) => return Err(ImageError::Version(*version)),
         };
-        let (mut values, mut sessions, mut limits) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let (mut values, mut sessions, mut limits) = (SortedMap::new(), SortedMap::new(), SortedMap::new());
         for _ in 0..take_number(&mut rest)? {
             let (key, value) = (take_text(&mut rest)?, take_text(&mut rest)?);
             add(&mut values, key, value)?;
@@ -123,8 +123,8 @@ impl Store {
 }
 
 /// Adds a key and its value. Keys must be ascending and unique, so that each store has exactly one encoding.
-fn add<K: Ord, V>(map: &mut BTreeMap<K, V>, key: K, value: V) -> Result<(), ImageError> {
-    if map.last_key_value().is_some_and(|(last, _)| *last >= key) {
+fn add<K: Ord, V>(map: &mut SortedMap<K, V>, key: K, value: V) -> Result<(), ImageError> {
+    if map.last().is_some_and(|(last, _)| *last >= key) {
         return Err(ImageError::Content);
     }
     map.insert(key, value);

@@ -1,10 +1,10 @@
 //! The replicated state machine: a small key-value store with client sessions (§8, thesis §6.3).
 
-use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{Command, Index, Time};
 
 pub use raft_sim_scenario::operation::{ClientId, Operation, Outcome, Sessions, Token};
@@ -27,10 +27,10 @@ pub struct Request {
 /// Clones share their memory until one of them changes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Store {
-    pub(crate) values: Arc<BTreeMap<Arc<str>, Arc<str>>>,
-    pub(crate) sessions: Arc<BTreeMap<ClientId, Session>>,
+    pub(crate) values: Arc<SortedMap<Arc<str>, Arc<str>>>,
+    pub(crate) sessions: Arc<SortedMap<ClientId, Session>>,
     /// The keys that expire.
-    pub(crate) limits: Arc<BTreeMap<Arc<str>, Limit>>,
+    pub(crate) limits: Arc<SortedMap<Arc<str>, Limit>>,
 }
 
 /// The time to live of a key.
@@ -137,7 +137,7 @@ impl Store {
     fn keep(&mut self, index: Index, request: &Request, outcome: Outcome) {
         let Some(client) = request.client.filter(|_| request.sessions != Sessions::Off) else { return };
         let sessions = Arc::make_mut(&mut self.sessions);
-        let session = sessions.entry(client).or_insert(Session { serial: 0, answer: None });
+        let session = sessions.get_or_insert_with(client, || Session { serial: 0, answer: None });
         if session.serial < request.serial {
             *session = Session { serial: request.serial, answer: Some(Answered { outcome, used: index }) };
         } else if let Some(answer) = &mut session.answer {
@@ -172,7 +172,7 @@ impl Store {
 
     /// Returns the keys that expire.
     pub fn limits(&self) -> impl Iterator<Item = (&Arc<str>, &Limit)> {
-        self.limits.iter()
+        self.limits.iter().map(|(key, limit)| (key, limit))
     }
 
     /// Returns all keys and values in order.

@@ -38,10 +38,11 @@ pub mod run;
 pub use raft_sim_scenario::clock;
 
 use alloc::boxed::Box;
-use alloc::collections::{BTreeMap, VecDeque};
+use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::{self, SortedMap};
 use raft_core::{
     Answer, Config, Durable, Effect, Entry, Envelope, Index, Input, Log, Membership, Node, Payload, Position,
     ProposalId, ServerId, Term, Time, Timer, Write, clone_by_field,
@@ -137,7 +138,7 @@ impl World {
         let members = Membership::with_learners(scenario.servers.iter().copied(), scenario.learners.iter().copied());
         let mut ids: Vec<ServerId> = members.all();
         ids.extend(scenario.spares.iter().filter(|id| !members.contains(**id)));
-        ids.sort_unstable();
+        compact::sort(&mut ids);
         ids.dedup();
         let not_started = |id: &ServerId| {
             let host = Host::Down(Durable::default());
@@ -304,7 +305,7 @@ impl World {
     pub fn flights(&self) -> Vec<&Flight> {
         let moving = self.queue.arrivals();
         let mut flights: Vec<&Flight> = moving.chain(&self.network.held).map(|flight| &**flight).collect();
-        flights.sort_unstable_by_key(|flight| flight.id);
+        compact::sort_by_key(&mut flights, |flight| flight.id);
         flights
     }
 
@@ -437,9 +438,9 @@ impl World {
             disk: Disk { durable: disk, unsynced: VecDeque::new() },
             timers: Timers::default(),
             store: Store::default(),
-            waiting: BTreeMap::new(),
+            waiting: SortedMap::new(),
             applied: Index(0),
-            reads: BTreeMap::new(),
+            reads: SortedMap::new(),
         };
         if let Some(server) = self.server_mut(id) {
             server.host = Host::Up(Box::new(process));

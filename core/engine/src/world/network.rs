@@ -2,10 +2,11 @@
 //!
 //! The page draws the deliveries of the world's event queue. There is no second list of messages.
 
-use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{Envelope, Message, ServerId, Time, clone_by_field};
 use raft_paxos::Vote;
 use raft_sim_scenario::MessageKind;
@@ -209,9 +210,9 @@ pub struct Network {
     /// The held messages in sending order.
     pub held: Vec<Arc<Flight>>,
     /// The time until which a lane of a link is busy with earlier messages.
-    busy: BTreeMap<(Place, Place, Lane), Time>,
+    busy: SortedMap<(Place, Place, Lane), Time>,
     /// The arrival of the last message on each lane that keeps its order.
-    last_arrivals: BTreeMap<(Place, Place, Lane), Time>,
+    last_arrivals: SortedMap<(Place, Place, Lane), Time>,
     /// The time of the last messages, with the number of messages on each link at that time. It gives several messages
     /// on one link at one time different random numbers.
     sent_at: Time,
@@ -251,7 +252,7 @@ impl Network {
     /// Returns the time at which a message has left that takes this long to send: after all earlier messages on its
     /// lane.
     pub(crate) fn queue_up(&mut self, from: Place, to: Place, lane: Lane, now: Time, takes: Time) -> Time {
-        let free = self.busy.entry((from, to, lane)).or_default();
+        let free = self.busy.get_or_default((from, to, lane));
         *free = now.max(*free) + takes;
         *free
     }
@@ -267,7 +268,7 @@ impl Network {
         if !is_ordered && lane != Lane::Stream {
             return due;
         }
-        let last = self.last_arrivals.entry((from, to, lane)).or_default();
+        let last = self.last_arrivals.get_or_default((from, to, lane));
         *last = due.max(*last);
         *last
     }
@@ -307,7 +308,10 @@ pub fn links_between(groups: &[Vec<ServerId>]) -> BTreeSet<(ServerId, ServerId)>
     let group_of = |id: &ServerId| groups.iter().position(|group| group.contains(id));
     let all = || groups.iter().flatten().copied();
     let links = all().flat_map(|from| all().map(move |to| (from, to)));
-    links.filter(|(from, to)| group_of(from) != group_of(to)).collect()
+    // `collect` would bring the code of a sort into the page.
+    let mut cut = BTreeSet::new();
+    cut.extend(links.filter(|(from, to)| group_of(from) != group_of(to)));
+    cut
 }
 
 impl Place {

@@ -1,10 +1,11 @@
 //! The host of a server: a process that is up, paused or down, with its disk and its timers.
 
 use alloc::boxed::Box;
-use alloc::collections::{BTreeMap, VecDeque};
+use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{
     Durable, Index, Log, ReadId, RoleName, ServerId, Term, Time, Timer, Token, View, Write, clone_by_field,
 };
@@ -78,7 +79,7 @@ pub struct Process {
     pub(crate) timers: Timers,
     pub(crate) store: Store,
     /// The clients that wait for an entry to be applied, by the index of the entry.
-    pub waiting: BTreeMap<Index, Waiting>,
+    pub waiting: SortedMap<Index, Waiting>,
     /// The last applied index of the store. The node may learn of it a moment later.
     pub applied: Index,
     /// The reads without an answer.
@@ -98,7 +99,7 @@ pub struct Waiting {
 }
 
 /// The reads of a server that have no answer yet.
-pub(crate) type Reads = BTreeMap<ReadId, Reading>;
+pub(crate) type Reads = SortedMap<ReadId, Reading>;
 
 /// A client's read at a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -7,6 +7,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Time;
+use raft_core::compact;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::Place;
 
@@ -44,7 +45,7 @@ impl ShivizLog {
         let mut sends: Vec<Trip> = records.iter().filter_map(|record| Some(*record.what.ended_trip()?.0)).collect();
         let first = records.first().map_or(Time::ZERO, |record| record.at);
         sends.retain(|trip| trip.sent >= first);
-        sends.sort_by_key(|trip| (trip.sent, trip.id));
+        compact::sort_by_key(&mut sends, |trip| (trip.sent, trip.id));
         sends.dedup_by_key(|trip| trip.id);
         ShivizLog { out: String::new(), clocks: BTreeMap::new(), sends: sends.into(), carried: BTreeMap::new() }
     }

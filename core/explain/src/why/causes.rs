@@ -5,6 +5,7 @@ use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 use raft_core::Time;
+use raft_core::compact;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 
@@ -64,7 +65,7 @@ impl Cone {
             }
         }
         for all in [&mut cone.past, &mut cone.future, &mut cone.messages] {
-            all.sort_unstable();
+            compact::sort(all);
             all.dedup();
         }
         cone

@@ -247,7 +247,7 @@ pub(super) fn stored(view: &View<'_>, id: ServerId) -> Index {
 }
 
 fn to_answer(world: &World, id: ClientId) -> u32 {
-    let waits = world.servers().iter().filter_map(Server::process).flat_map(|process| &process.waiting);
+    let waits = world.servers().iter().filter_map(Server::process).flat_map(|process| process.waiting.iter());
     let index = waits.filter(|(_, waiting)| waiting.client == id).map(|(index, _)| *index).max();
     match index {
         Some(index) if world.servers().iter().all(|server| server.commit() < index) => to_commit(world, index),

@@ -2,6 +2,7 @@
 
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Election, Note, RoleName, RuleSet, ServerId, Term, Time, View};
 use raft_paxos::Note::{AsksForRest, Promises};
 use raft_sim_engine::world::event_log::What;
@@ -76,7 +77,7 @@ impl Past<'_> {
         }
         let mut reasons: Vec<Reason> = self.world.servers().iter().filter_map(|server| self.out(server)).collect();
         reasons.extend(self.last_leader_lost());
-        reasons.sort_by_key(when);
+        compact::sort_by_key(&mut reasons, when);
         let members = self.latest_members();
         let runs = |id| self.world.server(id).is_some_and(Server::runs);
         reasons.extend(self.counts(members, Counted::Up, runs));

@@ -113,7 +113,7 @@ impl Past<'_> {
         let Some(process) = server.process() else { return reasons };
         // An earlier attempt can have left an entry that is replaced by now.
         let mine = process.waiting.iter().filter(|(_, w)| w.client == id && w.serial == client.serial);
-        let mine = mine.filter(|(index, _)| **index > process.applied).max_by_key(|(_, waiting)| waiting.tries);
+        let mine = mine.filter(|(index, _)| *index > process.applied).max_by_key(|(_, waiting)| waiting.tries);
         let reading = process.reads.values().find(|read| read.client == id && read.serial == client.serial);
         if let Some((index, waiting)) = mine {
             let applied = process.applied;

@@ -9,6 +9,7 @@ use core::cmp::Reverse;
 use core::hash::{Hash, Hasher};
 
 use raft_core::Time;
+use raft_core::compact;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::network::{Flight, Parcel};
@@ -203,7 +204,7 @@ fn fingerprint(world: &World) -> u64 {
         (view.commit, view.applied, view.in_touch, view.transfer, view.followers).hash(&mut all);
         (view.members_index, view.reads, view.stream).hash(&mut all);
         let mut votes = view.votes.to_vec();
-        votes.sort_unstable();
+        compact::sort(&mut votes);
         votes.hash(&mut all);
     }
     world.network().cuts.hash(&mut all);

@@ -7,6 +7,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_core::compact;
+
 use super::super::highlighting::picks_messages;
 use super::super::keywords::{KINDS, STATES};
 use super::super::lex::{CURSOR, Line, Roster};
@@ -61,7 +63,7 @@ pub fn complete(text: &str, at: usize) -> Help {
         }
     }
     // The current word comes first, because choosing it changes nothing.
-    offers.sort_by_key(|offer| (offer.word != typed, named(&offer.word, 'S').is_some()));
+    compact::sort_by_key(&mut offers, |offer| (offer.word != typed, named(&offer.word, 'S').is_some()));
     Help { word, offers, hint }
 }
 

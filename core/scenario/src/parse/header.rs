@@ -3,6 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Index, ServerId, Term};
 
 use super::super::ast::{Goal, Scenario, Site, Start};
@@ -318,7 +319,7 @@ fn site(line: &mut Line<'_>, names: &Roster) -> Result<Site> {
         }
         servers.push(server);
         if line.peek().is_none() {
-            servers.sort_unstable();
+            compact::sort(&mut servers);
             return Ok(Site { name: String::from(name.text), servers });
         }
     }
@@ -337,7 +338,7 @@ fn others(line: &mut Line<'_>, known: &Roster) -> Result<Vec<ServerId>> {
         }
         more.push(server);
         if line.peek().is_none() {
-            more.sort_unstable();
+            compact::sort(&mut more);
             return Ok(more);
         }
     }

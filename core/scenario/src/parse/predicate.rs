@@ -5,6 +5,7 @@ use alloc::format;
 use alloc::vec;
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Index, Position, Term, Time};
 
 use super::super::error::{ParseError, Problem};
@@ -315,7 +316,7 @@ fn votes(line: &mut Line<'_>) -> Result<Predicate> {
         }
         votes.push(line.number_of(word, word.text, WHAT, 1, most)?);
     }
-    votes.sort_unstable_by(|a, b| b.cmp(a));
+    compact::sort_by(&mut votes, |a, b| b.cmp(a));
     Ok(Predicate::Votes(compare, votes))
 }
 

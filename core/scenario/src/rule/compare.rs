@@ -5,6 +5,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
+use raft_core::compact;
 use raft_core::{Index, Position, Term};
 
 use super::super::message_kind::MessageKind;
@@ -162,7 +163,7 @@ fn numbers_of(expression: &Expression, found: &mut Vec<u64>) {
 fn small(kind: Type, inputs: usize, more: &[u64]) -> Vec<Value> {
     let most = [20, 20, 12, 7][inputs.min(3)];
     let mut numbers: Vec<u64> = (0..=most).chain(more.iter().copied()).collect();
-    numbers.sort_unstable();
+    compact::sort(&mut numbers);
     numbers.dedup();
     match kind {
         Type::None => vec![Value::None],

@@ -1,0 +1,285 @@
+//! A map, a set and a sort that compile to little code.
+//!
+//! The standard library brings several kilobytes for each type in a B-tree or in a sort, and every reader of the page
+//! loads them. Insertion and removal move the later items, so a collection that grows large in random order stays a
+//! B-tree.
+
+use alloc::vec::Vec;
+use core::borrow::Borrow;
+use core::cmp::Ordering;
+use core::fmt::{self, Debug};
+use core::ops::Deref;
+
+/// A map as a list in the order of its keys.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub struct SortedMap<K, V>(Vec<(K, V)>);
+
+impl<K, V> SortedMap<K, V> {
+    /// Creates an empty map.
+    pub const fn new() -> Self {
+        SortedMap(Vec::new())
+    }
+
+    /// Returns the values.
+    pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> {
+        self.0.iter().map(|(_, value)| value)
+    }
+
+    /// Returns the values, to change them.
+    pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
+        self.0.iter_mut().map(|(_, value)| value)
+    }
+
+    /// Takes the values.
+    pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
+        self.0.into_iter().map(|(_, value)| value)
+    }
+
+    /// Keeps the pairs for which a function is true.
+    pub fn retain(&mut self, mut is_kept: impl FnMut(&K, &V) -> bool) {
+        self.0.retain(|(key, value)| is_kept(key, value));
+    }
+
+    /// Removes the pair with the lowest key.
+    pub fn pop_first(&mut self) -> Option<(K, V)> {
+        (!self.0.is_empty()).then(|| self.0.remove(0))
+    }
+}
+
+impl<K: Ord, V> SortedMap<K, V> {
+    fn place_of<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    where
+        K: Borrow<Q>,
+    {
+        self.0.binary_search_by(|(own, _)| own.borrow().cmp(key))
+    }
+
+    /// Returns the value of a key.
+    pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
+    where
+        K: Borrow<Q>,
+    {
+        self.place_of(key).ok().map(|place| &self.0[place].1)
+    }
+
+    /// Returns the value of a key, to change it.
+    pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
+    where
+        K: Borrow<Q>,
+    {
+        self.place_of(key).ok().map(|place| &mut self.0[place].1)
+    }
+
+    /// Returns the value of a key. A new key gets the result of `new` first.
+    pub fn get_or_insert_with(&mut self, key: K, new: impl FnOnce() -> V) -> &mut V {
+        let place = self.place_of(&key).unwrap_or_else(|place| {
+            self.0.insert(place, (key, new()));
+            place
+        });
+        &mut self.0[place].1
+    }
+
+    /// Returns the value of a key. A new key gets the default first.
+    pub fn get_or_default(&mut self, key: K) -> &mut V
+    where
+        V: Default,
+    {
+        self.get_or_insert_with(key, V::default)
+    }
+
+    /// Sets the value of a key, and returns the old one.
+    pub fn insert(&mut self, key: K, value: V) -> Option<V> {
+        match self.place_of(&key) {
+            Ok(place) => Some(core::mem::replace(&mut self.0[place].1, value)),
+            Err(place) => {
+                self.0.insert(place, (key, value));
+                None
+            }
+        }
+    }
+
+    /// Removes a key, and returns its value.
+    pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
+    where
+        K: Borrow<Q>,
+    {
+        self.place_of(key).ok().map(|place| self.0.remove(place).1)
+    }
+}
+
+impl<K, V> Default for SortedMap<K, V> {
+    fn default() -> Self {
+        SortedMap::new()
+    }
+}
+
+impl<K, V> Deref for SortedMap<K, V> {
+    type Target = [(K, V)];
+
+    fn deref(&self) -> &[(K, V)] {
+        &self.0
+    }
+}
+
+impl<K: Debug, V: Debug> Debug for SortedMap<K, V> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.debug_map().entries(self.iter().map(|(key, value)| (key, value))).finish()
+    }
+}
+
+/// A set as a list in ascending order.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct SortedSet<T>(Vec<T>);
+
+impl<T: Ord> SortedSet<T> {
+    /// Returns true if the set has this item.
+    pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
+    where
+        T: Borrow<Q>,
+    {
+        self.0.binary_search_by(|own| own.borrow().cmp(item)).is_ok()
+    }
+
+    /// Adds an item. Returns true if it is new.
+    pub fn insert(&mut self, item: T) -> bool {
+        self.0.binary_search(&item).map_err(|place| self.0.insert(place, item)).is_err()
+    }
+
+    /// Removes an item. Returns true if it was there.
+    pub fn remove(&mut self, item: &T) -> bool {
+        self.0.binary_search(item).map(|place| self.0.remove(place)).is_ok()
+    }
+
+    /// Removes the items below this one.
+    pub fn remove_below(&mut self, lowest: &T) {
+        self.0.drain(..self.0.partition_point(|own| own < lowest));
+    }
+
+    /// Returns the highest item that is not above this one.
+    pub fn highest_up_to(&self, limit: &T) -> Option<&T> {
+        self.0[..self.0.partition_point(|own| own <= limit)].last()
+    }
+}
+
+impl<T> Default for SortedSet<T> {
+    fn default() -> Self {
+        SortedSet(Vec::new())
+    }
+}
+
+impl<T: Ord> Extend<T> for SortedSet<T> {
+    fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
+        items.into_iter().for_each(|item| _ = self.insert(item));
+    }
+}
+
+impl<T: Ord> FromIterator<T> for SortedSet<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
+        let mut set = SortedSet::default();
+        set.extend(items);
+        set
+    }
+}
+
+impl<T> Deref for SortedSet<T> {
+    type Target = [T];
+
+    fn deref(&self) -> &[T] {
+        &self.0
+    }
+}
+
+impl<T: Debug> Debug for SortedSet<T> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.debug_set().entries(self.iter()).finish()
+    }
+}
+
+/// Sorts a list in ascending order.
+pub fn sort<T: Ord>(items: &mut [T]) {
+    sort_by(items, T::cmp);
+}
+
+/// Sorts a list by a key. Items with equal keys keep their order.
+pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
+    sort_by(items, |one, other| key(one).cmp(&key(other)));
+}
+
+/// Sorts a list by a comparison. Equal items keep their order.
+pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+    for (place, other) in swaps(items.len(), &|one, other| compare(&items[one], &items[other])).iter().enumerate() {
+        items.swap(place, *other);
+    }
+}
+
+/// Returns the place with which each place is swapped in turn. It knows no type, so all sorts share its code.
+fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+    if (1..count).all(|place| compare(place - 1, place).is_le()) {
+        return Vec::new();
+    }
+    let mut sources: Vec<usize> = (0..count).collect();
+    sources.sort_unstable_by(|one, other| compare(*one, *other).then(one.cmp(other)));
+    for place in 0..count {
+        // An earlier swap has moved the item of an earlier place.
+        while sources[place] < place {
+            sources[place] = sources[sources[place]];
+        }
+    }
+    sources
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::collections::{BTreeMap, BTreeSet};
+
+    use super::*;
+
+    fn numbers(seed: u64, below: u64) -> impl Iterator<Item = u64> {
+        let next = |n: &u64| Some(n.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1));
+        core::iter::successors(Some(seed), next).skip(2).map(move |n| (n >> 33) % below)
+    }
+
+    #[test]
+    fn the_sort_agrees_with_the_stable_sort_of_the_library() {
+        for count in 0..200 {
+            let mut ours: Vec<_> = numbers(count as u64, 20).zip(0..count).collect();
+            let mut theirs = ours.clone();
+            sort_by_key(&mut ours, |(key, _)| *key);
+            theirs.sort_by_key(|(key, _)| *key);
+            assert_eq!(ours, theirs);
+        }
+    }
+
+    #[test]
+    fn the_map_agrees_with_a_b_tree() {
+        let (mut ours, mut theirs) = (SortedMap::new(), BTreeMap::new());
+        for (n, (key, action)) in numbers(1, 30).zip(numbers(2, 6)).take(2_000).enumerate() {
+            match action {
+                0 | 1 => assert_eq!(ours.insert(key, n), theirs.insert(key, n)),
+                2 => assert_eq!(ours.get_or_default(key), theirs.entry(key).or_default()),
+                3 => assert_eq!(ours.remove(&key), theirs.remove(&key)),
+                4 => assert_eq!(ours.pop_first(), theirs.pop_first()),
+                _ => assert_eq!(ours.get(&key), theirs.get(&key)),
+            }
+            assert_eq!(alloc::format!("{ours:?}"), alloc::format!("{theirs:?}"));
+        }
+    }
+
+    #[test]
+    fn the_set_agrees_with_a_b_tree() {
+        let (mut ours, mut theirs) = (SortedSet::default(), BTreeSet::new());
+        for (item, action) in numbers(3, 30).zip(numbers(4, 8)).take(2_000) {
+            match action {
+                0 => assert_eq!(ours.remove(&item), theirs.remove(&item)),
+                1 => assert_eq!(ours.contains(&item), theirs.contains(&item)),
+                2 => assert_eq!(ours.highest_up_to(&item), theirs.range(..=item).next_back()),
+                3 => {
+                    ours.remove_below(&item);
+                    theirs = theirs.split_off(&item);
+                }
+                _ => assert_eq!(ours.insert(item), theirs.insert(item)),
+            }
+            assert_eq!(alloc::format!("{ours:?}"), alloc::format!("{theirs:?}"));
+        }
+    }
+}
