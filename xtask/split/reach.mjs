@@ -30,23 +30,32 @@ const RARE = anyOf(
   "fmt::Debug|flt2dec|serde_json",
 );
 
+const isLibrary = (name) => !name.includes("raft_") || /^(core::ptr::drop_in_place|raft_core::compact)/.test(name);
+
 function isWanted(name) {
-  const isLibrary = !name.includes("raft_") || name.startsWith("core::ptr::drop_in_place");
-  return isLibrary ? name.startsWith("core::ptr::") || !RARE.test(name) : OF_READERS.test(name) && !RARE.test(name);
+  return isLibrary(name) ? name.startsWith("core::ptr::") || !RARE.test(name) : OF_READERS.test(name) && !RARE.test(name);
 }
 
-/** Adds the code that copies shared data. A write needs it only after a checkpoint, which depends on its moment. */
-function withCopying(graph, recorded) {
-  const copying = new Set([...recorded].filter((number) => graph.functions[number].name.endsWith("::make_mut")));
-  for (const number of copying) {
-    for (const next of graph.functions[number].calls) if (!/panic|fmt::/.test(graph.functions[next].name)) copying.add(next);
-  }
-  return new Set([...recorded, ...copying]);
+/** A function of so many bytes weighs little more than the stub that would stand in its place. */
+const SMALL = 100;
+
+/**
+ * Adds library code that a visit needs only by chance, such as a list that wraps around: the small functions, and the
+ * copying of shared data, which depends on the moment of the last checkpoint.
+ */
+function withChance(graph, recorded) {
+  const all = new Set(recorded);
+  const copying = new Set([...recorded].filter((number) => /::(make_mut|unwrap_or_clone)$/.test(graph.functions[number].name)));
+  const callees = (number) => graph.functions[number].calls.filter((next) => !/panic|fmt::|_fail|handle_error/.test(graph.functions[next].name));
+  for (const number of copying) for (const next of callees(number)) [copying, all].forEach((set) => set.add(next));
+  const isSmall = ({ name, size }) => size <= SMALL && isLibrary(name);
+  for (const number of all) for (const next of callees(number)) if (isSmall(graph.functions[next])) all.add(next);
+  return all;
 }
 
 /** Returns the part of each function, by its number. `first` and `reader` are the numbers that the recordings entered. */
 export function partsOf(graph, { first: visited, reader }) {
-  const first = withCopying(graph, visited);
+  const first = withChance(graph, visited);
   const [reached, things] = [new Set([...first, ...reader]), new Set()];
   for (const number of reached) {
     const { calls, places, things: own } = graph.functions[number];

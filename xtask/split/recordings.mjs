@@ -12,7 +12,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 const STILL = { reducedMotion: "reduce" };
 const WIDE = { viewport: { width: 1920, height: 1080 }, colorScheme: "dark", ...STILL };
 
-/** First visits that differ in what they run. Some code runs only if the page starts at once, by its `clock`. */
+/** First visits, each recorded twice. Some code runs only if the page starts at once, by its `clock`. */
 const VISITS = [{}, { ...WIDE, clock: 1 }, PHONE, { viewport: { width: 320, height: 568 }, touch: true, ...STILL }];
 
 /** The pages with links and lessons. Each plays its share of them. */
@@ -62,7 +62,7 @@ export async function record(folder) {
   links.push(...[...SEEDS.map(randomScenario), BUSY].map((text, n) => [asLink(text, n), endOf(text)]));
   const share = (list, count, n) => list.filter((_, place) => place % count === n);
   try {
-    const first = await inTurns(VISITS.map((options, n) => () => use(early, options, (page) => visit(page, n))));
+    const first = await inTurns([...VISITS, ...VISITS].map((options, n) => () => use(early, options, (page) => visit(page, n))));
     const reader = await inTurns([
       ...PAGES.map((options, n) => () => use(reading, { ...options, ...STILL, hash: SHARE_LINK }, (page) => read(page, share(links, PAGES.length, n), n))),
       ...PAGES.map((options, n) => () => use(reading, options, (page) => learn(page, share(lessons(), PAGES.length, n), n))),
@@ -101,7 +101,7 @@ async function visit(page, n) {
   await sweep();
   const pause = () => page.locator("[data-early] .play").dispatchEvent("click");
   await pause().then(pause);
-  await hurried(page, "act", 1, n * 3);
+  await hurried(page, "act", 1, n);
   // The number of frames until all servers have the value depends on the speed of the machine.
   const isApplied = () => [...document.querySelectorAll(".picture .value")].every((value) => value.textContent === "x=2");
   for (let turn = 0; turn < 20 && !(await page.evaluate(isApplied)); turn++) await hurried(page, "frames", 20);
