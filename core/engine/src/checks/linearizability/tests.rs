@@ -1,5 +1,6 @@
 //! Tables of histories with their expected verdicts.
 
+use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 
 use super::*;

@@ -114,7 +114,7 @@ fn the_latest_snapshots_are_remembered() {
     let mut checker = applied(&vec![(1, 1); 2 * KEPT_IMAGES]);
     (1..=2 * KEPT_IMAGES as u64).for_each(|index| checker.imaged(Time::ZERO, ServerId(1), at(index, 1), index));
     assert_eq!((checker.images.len(), promises(&checker)), (KEPT_IMAGES, vec![]));
-    assert_eq!(checker.images.first_key_value(), Some((&Index(KEPT_IMAGES as u64 + 1), &(KEPT_IMAGES as u64 + 1))));
+    assert_eq!(checker.images.first(), Some(&(Index(KEPT_IMAGES as u64 + 1), KEPT_IMAGES as u64 + 1)));
 }
 
 /// A checker that starts late accepts everything before its start as committed, and checks everything after it.
