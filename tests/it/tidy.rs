@@ -70,7 +70,7 @@ const LAYERS: [(&str, &[&str]); 9] = [
     ("explore", &["scenario", "engine", "explain"]),
     ("suite", &["scenario", "engine", "explain"]),
     ("traces", &["scenario", "engine"]),
-    ("classroom", &["scenario", "engine", "explain"]),
+    ("classroom", &["scenario", "engine", "picture", "explain"]),
     ("sim", &["scenario", "engine", "explain", "explore", "suite", "traces", "classroom"]),
 ];
 
@@ -101,10 +101,10 @@ fn every_source_file_opens_with_a_module_doc() {
 }
 
 /// A file that implements the paper names its sections. The exceptions are the contract, the notes, the view for
-/// pictures and the copying of fields.
+/// pictures, the copying of fields and the collections.
 #[test]
 fn every_file_of_the_protocol_names_its_sections() {
-    let without = ["fields.rs", "step.rs", "note.rs", "rules.rs", "view.rs"];
+    let without = ["fields.rs", "compact.rs", "step.rs", "note.rs", "rules.rs", "view.rs"];
     let mut found = Vec::new();
     for (path, text) in files("core/raft/src", &[".rs"]) {
         let doc: String = text.lines().take_while(|line| line.starts_with("//!")).collect();
