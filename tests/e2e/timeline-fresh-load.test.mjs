@@ -237,9 +237,15 @@ async function look(page, view) {
   if (view.last) await click(page, view.last);
   await frames(page);
   await page.evaluate(() => document.activeElement?.blur());
-  if (await page.locator(".story").count()) await timers(page);
-  await frames(page);
-  return shown(page);
+  // A timer can start another one: a late update of the story shows its visible lines first.
+  for (let before = await shown(page), turn = 0; turn < 10; turn += 1) {
+    await timers(page);
+    await frames(page);
+    const now = await shown(page);
+    if (now.join("\n") === before.join("\n")) return now;
+    before = now;
+  }
+  return assert.fail("the page does not come to rest");
 }
 
 /** Returns what a fresh load shows to a reader who has seen the run as far as on `page`, and is at the same moment. */

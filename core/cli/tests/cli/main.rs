@@ -12,7 +12,7 @@ mod page;
 #[cfg(unix)]
 mod real_etcd;
 
-use std::io::Write;
+use std::io::{ErrorKind, Write};
 use std::process::{Command, Stdio};
 
 struct Answer {
@@ -35,7 +35,9 @@ fn raftlab_in(folder: &str, arguments: &[&str], input: &str) -> Answer {
         .stderr(Stdio::piped())
         .spawn()
         .expect("raftlab starts");
-    child.stdin.take().expect("a pipe").write_all(input.as_bytes()).expect("it reads");
+    let written = child.stdin.take().expect("a pipe").write_all(input.as_bytes());
+    // A command that refuses its arguments can end before it reads.
+    assert!(matches!(written.map_err(|error| error.kind()), Ok(()) | Err(ErrorKind::BrokenPipe)));
     let output = child.wait_with_output().expect("it ends");
     Answer {
         code: output.status.code().expect("it exits by itself"),
