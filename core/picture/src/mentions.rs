@@ -9,7 +9,7 @@ use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::MessageKind;
 
-use crate::moment::{ClientState, MessageState, Moment, ServerState, request_of};
+use crate::moment::{ClientState, MessageState, Moment, RaftPart, ServerState, request_of};
 use crate::text;
 
 /// A thing that a sentence names.
@@ -183,6 +183,7 @@ impl Mention {
             Mention::Server(id) => moment.server(*id).map(|it| Look::Server(*id, it.term, it.role, it.condition)),
             Mention::Client(id) => moment.clients.iter().any(|client| client.id == *id).then_some(Look::Client(*id)),
             Mention::Entries(first, last, _) if first != last => None,
+            Mention::Value(_) | Mention::Entries(..) if !moment.parts.has(RaftPart::Logs) => None,
             Mention::Value(_) | Mention::Entries(..) => self.entry_look(moment),
             Mention::Messages(MessageKind::Heartbeat) | Mention::Role(_) | Mention::Clients => None,
             Mention::Messages(_) => {

@@ -11,7 +11,7 @@ use raft_sim_engine::world::node_host::Condition;
 
 use crate::geometry::{Point, Rect, bounded, mix, point};
 use crate::lettering::Font;
-use crate::moment::{Moment, sides};
+use crate::moment::{Moment, RaftPart, sides};
 use crate::text;
 use crate::view::{Arrangement, View};
 
@@ -123,7 +123,7 @@ impl Seating {
         seating.stack(moment, groups, margins);
         match is_ring {
             true => seating.spread_ring(column),
-            false => seating.line_up(column),
+            false => seating.line_up(column, moment.parts.has(RaftPart::Logs)),
         }
         seating.seat_clients(moment, view);
         seating
@@ -221,11 +221,12 @@ impl Seating {
     }
 
     /// Puts the servers above each other, between the lane and the logs.
-    fn line_up(&mut self, column: f64) {
+    fn line_up(&mut self, column: f64, has_logs: bool) {
         let is_tight = self.width < TIGHT;
         self.lane = match self.arrangement {
             Arrangement::Logs if is_tight => 0.0,
             Arrangement::Logs => 6.0,
+            _ if !has_logs => (self.width - column) * if is_tight { 0.2 } else { 0.36 },
             _ if is_tight => 40.0,
             _ if column > 0.0 => self.width * 0.19,
             _ => self.width * if self.width < 700.0 { 0.14 } else { 0.21 },

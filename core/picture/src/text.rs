@@ -12,7 +12,7 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::programs::contract;
 use raft_sim_scenario::text::Text;
 
-use crate::moment::{ClientState, Counted, MessageState, Standing, request_of};
+use crate::moment::{ClientState, Counted, MessageState, RaftPart, ShownParts, Standing, request_of};
 
 pub(crate) const COMMITTED: &str = "committed";
 pub(crate) const IN_CLUSTER: &str = "committed in the cluster";
@@ -27,15 +27,26 @@ pub(crate) const HEARTBEAT: &str = "heartbeat";
 pub(crate) const OLD: &str = "old";
 pub(crate) const NEW: &str = "new";
 
+// A disk.
+pub(crate) const DISK: &str = "its disk";
+pub(crate) const WRITING: &str = "still writing";
+pub(crate) const EMPTY_DISK: &str = "no value";
+
 // The key.
 pub(crate) const STORED: &str = "stored";
 pub(crate) const UNSAVED: &str = "not on disk yet";
-pub(crate) const KNOWN: &str = "this server knows it is committed";
-pub(crate) const KNOWN_SHORT: &str = "known as committed";
 pub(crate) const NUMBER_IS_TERM: &str = "the number in an entry is its term";
 pub(crate) const REPLY: &str = "reply";
 pub(crate) const TIMER: &str = "election timer";
 pub(crate) const STREAM: &str = "open stream";
+
+/// Returns the meaning of a filled entry: in long words, and in short ones.
+pub(crate) fn known(parts: ShownParts) -> [Text; 2] {
+    match parts.has(RaftPart::Commits) {
+        true => ["this server knows it is committed".into(), "known as committed".into()],
+        false => ["this server counts it as saved".into(), "counted as saved".into()],
+    }
+}
 
 /// Returns the word for a server's role, or for its fault.
 pub fn role(role: RoleName, condition: Condition) -> &'static str {
@@ -135,8 +146,10 @@ pub(crate) fn majority(count: Counted) -> [Text; 2] {
     }
 }
 
-pub(crate) fn standing(standing: Standing, copies: Counted) -> Text {
+pub(crate) fn standing(standing: Standing, copies: Counted, parts: ShownParts) -> Text {
     match standing {
+        Standing::Committed if !parts.has(RaftPart::Commits) => "saved".into(),
+        Standing::Replaceable if !parts.has(RaftPart::Commits) => "on a majority".into(),
         Standing::Few if copies.old.is_some() => "needs both majorities".into(),
         Standing::Few if copies.voters.need == 1 => "needs 1 copy".into(),
         Standing::Few => text!("needs {n} copies", n = copies.voters.need),
@@ -147,8 +160,11 @@ pub(crate) fn standing(standing: Standing, copies: Counted) -> Text {
     }
 }
 
-pub(crate) fn lost(entry: Text) -> Text {
-    text!("{entry} was committed, and is lost", entry)
+pub(crate) fn lost(entry: Text, parts: ShownParts) -> Text {
+    match parts.has(RaftPart::Commits) {
+        true => text!("{entry} was committed, and is lost", entry),
+        false => text!("{entry} was saved, and is lost", entry),
+    }
 }
 
 pub(crate) fn progress(leader: ServerId) -> Text {
@@ -175,11 +191,15 @@ pub(crate) fn request(kind: MessageKind) -> &'static str {
 }
 
 /// Returns the words on a message, beside its load.
-pub(crate) fn message(message: &MessageState<'_>) -> Text {
+pub(crate) fn message(message: &MessageState<'_>, parts: ShownParts) -> Text {
     if let Some(body) = message.body {
         return Text::verbatim(contract::kind(body));
     }
     Text::from(match (message.kind, message.agrees) {
+        (MessageKind::VoteReply, Some(true)) if !parts.has(RaftPart::Terms) => "I am here",
+        (MessageKind::Vote, _) if !parts.has(RaftPart::Terms) => "Are you there?",
+        (MessageKind::Vote, _) if !parts.has(RaftPart::Names) => "vote request",
+        (MessageKind::Append, _) if !parts.has(RaftPart::Names) && !message.is_routine => "copy",
         (MessageKind::VoteReply, Some(true)) => "vote",
         (MessageKind::PreVoteReply, Some(true)) => "pre-vote",
         (MessageKind::VoteReply | MessageKind::PreVoteReply, Some(false)) => "no vote",
@@ -197,8 +217,11 @@ pub(crate) fn in_flight(names: Text) -> Text {
     text!("in flight: {names}", names)
 }
 
-pub(crate) fn replies(request: Text) -> Text {
-    text!("{request} replies", request)
+pub(crate) fn replies(kind: MessageKind, parts: ShownParts) -> Text {
+    match parts.has(RaftPart::Names) {
+        true => text!("{request} replies", request = Text::from(request(kind))),
+        false => "replies".into(),
+    }
 }
 
 /// Returns the words for a client's operation.
@@ -211,12 +234,14 @@ pub fn operation(operation: &Operation) -> Text {
 }
 
 /// Returns the words for what a client has heard.
-pub fn heard(client: &ClientState<'_>) -> Text {
+pub fn heard(client: &ClientState<'_>, parts: ShownParts) -> Text {
     let Some(operation) = client.operation else { return "no request".into() };
     let found = |found: &Option<Arc<str>>| value(operation.key(), found.as_deref());
     match client.verdict {
         None => "waiting".into(),
-        Some(Verdict::Ok(Outcome::Value(read))) if client.is_wronged => text!("stale: {value}", value = found(read)),
+        Some(Verdict::Ok(Outcome::Value(read))) if client.is_wronged && parts.has(RaftPart::Names) => {
+            text!("stale: {value}", value = found(read))
+        }
         Some(Verdict::Ok(Outcome::Value(read))) => text!("hears {value}", value = found(read)),
         Some(Verdict::Ok(Outcome::Mismatch(other))) => text!("refused: {value}", value = found(other)),
         Some(Verdict::Ok(Outcome::OldToken)) => "refused".into(),

@@ -266,7 +266,7 @@ fn has_got(client: &Client, got: &Got) -> bool {
         (Got::Failed, Verdict::Failed | Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken)) => true,
         (Got::Unknown, Verdict::Unknown) => true,
         (Got::Expired, Verdict::Expired) => true,
-        (Got::Value(expected), Verdict::Ok(Outcome::Value(value))) => value.as_ref() == Some(expected),
+        (Got::Value(expected), Verdict::Ok(Outcome::Value(value))) => value.as_deref().unwrap_or("none") == &**expected,
         _ => false,
     }
 }

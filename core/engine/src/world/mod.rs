@@ -305,7 +305,8 @@ impl World {
     pub fn flights(&self) -> Vec<&Flight> {
         let moving = self.queue.arrivals();
         let mut flights: Vec<&Flight> = moving.chain(&self.network.held).map(|flight| &**flight).collect();
-        compact::sort_by_key(&mut flights, |flight| flight.id);
+        // Each frame sorts them, so speed counts more than bytes.
+        flights.sort_unstable_by_key(|flight| flight.id);
         flights
     }
 

@@ -40,6 +40,7 @@ impl<'a> Moment<'a> {
             rules: Some(&world.in_force().rules),
             history: Some(world.checker()),
             caption: None,
+            parts: super::ShownParts::default(),
         };
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
         moment.add_replaced(world, records);
@@ -66,7 +67,7 @@ impl<'a> Moment<'a> {
 }
 
 /// Returns the share of a whole time that has passed, at most 1.
-fn share(part: Time, whole: Time) -> f64 {
+pub(super) fn share(part: Time, whole: Time) -> f64 {
     (part.0 as f64 / whole.0.max(1) as f64).min(1.0)
 }
 

@@ -4,12 +4,13 @@
 //! and fills in what it knows.
 
 mod from_world;
+mod shown;
 mod standing;
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Log, Membership, Payload, Position, RoleName, ServerId, Tally, Term};
+use raft_core::{Entry, Index, Log, Membership, Payload, Position, RoleName, ServerId, Tally, Term, Time};
 use raft_sim_engine::checks::safety::Checker;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
@@ -19,6 +20,7 @@ use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::{MessageKind, Protocol, Site};
 
 pub use from_world::members;
+pub use shown::{RaftPart, ShownParts};
 pub(crate) use standing::{Counted, Standing};
 
 /// A moment of a cluster.
@@ -49,6 +51,8 @@ pub struct Moment<'a> {
     pub history: Option<&'a Checker>,
     /// Returns the text of an entry in a log of another implementation; `None` for the entries of the simulator.
     pub caption: Option<fn(&Payload) -> String>,
+    /// The parts of Raft that the picture shows: see [`Moment::show_only`].
+    pub parts: ShownParts,
 }
 
 /// A server at a moment.
@@ -110,6 +114,11 @@ impl ServerState<'_> {
             progress: None,
             replaced: None,
         }
+    }
+
+    /// Lets its timer run out in the time `left`, if this is less than `span`.
+    pub fn shorten_timer(&mut self, left: Time, span: Time) {
+        self.timer = self.timer.map(|timer| timer * from_world::share(left, span));
     }
 
     /// Returns true if it is the leader of its term, running or paused.

@@ -11,7 +11,7 @@ use super::{Line, Sheet};
 use crate::geometry::{Point, Rect, draw};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
-use crate::moment::{Load, MessageState};
+use crate::moment::{Load, MessageState, ShownParts};
 use crate::text;
 
 /// The greatest number of entries that a capsule shows one by one.
@@ -52,12 +52,12 @@ impl Capsule {
                 let at = line.make_room(2.0, 12.0);
                 line.marks.push(if agrees { YES } else { NO }.lined(at, ink, 2.0));
             }
-            let words = sheet.view.say(text::message(message));
+            let words = sheet.view.say(text::message(message, sheet.moment.parts));
             if !words.is_empty() {
                 add_centred(&mut line, 4.0, label("kind", words, 150.0, ink));
             }
         }
-        for (words, own) in load(message, detail) {
+        for (words, own) in load(message, detail, sheet.moment.parts) {
             let words = sheet.view.say(words);
             match own.filter(|_| detail != Detail::Brief) {
                 Some(own) => {
@@ -93,13 +93,16 @@ fn add_centred(line: &mut Line, gap: f64, label: Label) {
 }
 
 /// Returns the pieces of a message's load. An entry has the colour of its own term.
-fn load(message: &MessageState<'_>, detail: Detail) -> Vec<(Text, Option<Colour>)> {
+fn load(message: &MessageState<'_>, detail: Detail, parts: ShownParts) -> Vec<(Text, Option<Colour>)> {
     let one = |words| Vec::from([(words, None)]);
     match message.load {
         Load::Nothing | Load::Entries(_, []) => Vec::new(),
         Load::Entries(first, entries) => {
             let (last, most) = (first.0 + entries.len() as u64 - 1, if detail == Detail::Brief { 1 } else { LISTED });
-            let listed = entries.iter().take(most).map(|entry| (text::caption(entry), Some(Colour::of(entry.term))));
+            let listed = entries
+                .iter()
+                .take(most)
+                .map(|entry| (text::caption(entry), Some(Colour::of(parts.term_of_entry(entry.term)))));
             let listed: Vec<_> = listed.filter(|(caption, _)| !caption.is_empty()).collect();
             match detail {
                 _ if listed.len() == entries.len() => listed,

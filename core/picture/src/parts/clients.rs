@@ -70,7 +70,7 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     let before = if sign.is_some() { 16.0 } else { 0.0 };
 
     // In one line, the answer takes its room first.
-    let heard = view.say(text::heard(client));
+    let heard = view.say(text::heard(client, sheet.moment.parts));
     let room = right - before - if is_tall { left } else { after_name };
     let font = Font { size: if is_tall { 17.0 } else { size }, is_bold: client.operation.is_some() };
     let font = font.shrunk(&heard, room, view.smallest());
@@ -78,11 +78,14 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     let heard_at = point(if is_tall { left + before } else { right - font.width(&heard) }, lower);
     let room = if is_tall { right } else { heard_at.x - before - 5.0 } - after_name;
     let asked = client.operation.and_then(|operation| {
+        // The answer to a read names its key.
+        let is_read_out = matches!(client.verdict, Some(Verdict::Ok(Outcome::Value(_))));
         let server = client.asked.filter(|_| !sheet.seating.has_client_column);
         let choices = [text::operation(operation), Text::verbatim(operation)].map(|words| view.say(words));
         let with_server = server.map(|server| choices.clone().map(|words| alloc::format!("{words} → {server}")));
         let mut all = with_server.into_iter().flatten().chain(choices.clone());
-        all.find(|words| Font::regular(size).width(words) <= room).or(choices.into_iter().next_back())
+        all.find(|words| Font::regular(size).width(words) <= room)
+            .or(choices.into_iter().next_back().filter(|_| !is_read_out))
     });
     let asked = Font::regular(size).fit_pair(asked.unwrap_or_default(), room);
 

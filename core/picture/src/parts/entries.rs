@@ -11,7 +11,7 @@ use super::columns::Grid;
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::Replaced;
+use crate::moment::{RaftPart, Replaced};
 use crate::text;
 
 /// Returns the shape of an entry. A pale entry keeps its kind of line, so it is no third state.
@@ -38,17 +38,20 @@ pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
 
 /// Returns an entry at a position. `caption` is its content, if the columns show that.
 pub fn entry(sheet: &Sheet<'_>, grid: &Grid, at: Position, caption: Text, state: EntryState, is_lit: bool) -> Group {
+    let (parts, shown_term) = (sheet.moment.parts, sheet.moment.parts.term_of_entry(at.term));
     let ink = match (is_lit, state) {
         (true, EntryState::Committed) => Colour::On,
         (false, _) if !sheet.mentions.is_empty() => Colour::Soft,
-        _ => Colour::of(at.term),
+        _ => Colour::of(shown_term),
     };
     let area = Rect::around(Point::default(), grid.width, grid.height);
     let mut marks = Vec::with_capacity(3);
-    marks.push(plate(area, crate::marks::hue(at.term), state, is_lit).into());
+    marks.push(plate(area, crate::marks::hue(shown_term), state, is_lit).into());
     let (room, small) = (grid.width - if grid.step < 52.0 { 2.0 } else { 5.0 }, Font::regular(sheet.view.smallest()));
     let number = |room| small.fit(at.term.0.to_string(), room);
-    if !grid.shows_content() || caption.is_empty() {
+    if !parts.has(RaftPart::EntryTerms) {
+        marks.push(content(sheet, caption, Point::default(), 19.0, room, ink, is_lit).into());
+    } else if !grid.shows_content() || caption.is_empty() {
         let term = term_words(sheet, at.term, room).unwrap_or_else(|| number(grid.width));
         marks.push(Label::new("num", Point::default(), term, small, ink).into());
     } else if grid.height >= 34.0 {

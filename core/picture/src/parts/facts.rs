@@ -12,7 +12,7 @@ use super::{Layer, Line, Sheet};
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::{Counted, ServerState, Standing};
+use crate::moment::{Counted, RaftPart, ServerState, Standing};
 use crate::seating::Island;
 use crate::text;
 
@@ -26,10 +26,14 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
         return;
     }
     if let Some(((_, entry), island)) = moment.lost().last().zip(seating.islands.last()) {
-        let (font, words) = (Font::bold(sheet.view.smallest()), sheet.view.say(text::lost(text::caption(entry))));
+        let (font, words) =
+            (Font::bold(sheet.view.smallest()), sheet.view.say(text::lost(text::caption(entry), moment.parts)));
         let at = point(grid.right, island.rows_bottom + island.foot - 13.0);
         let label = Label::new("lost", at, font.fit(words, grid.right - 12.0), font, Colour::Fault);
         sheet.offer(Layer::Facts, label.anchored(Anchor::End));
+    }
+    if !moment.parts.has(RaftPart::Counts) {
+        return;
     }
     let mut counted = Vec::new();
     let led = |has_leader: bool| {
@@ -104,7 +108,7 @@ fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tal
 
 fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count) {
     let (view, x, font) = (sheet.view, grid.middle(at.index.0), Font::bold(sheet.view.smallest()));
-    let (mut line, colour) = (Line::default(), Colour::of(at.term));
+    let (mut line, colour) = (Line::default(), Colour::of(sheet.moment.parts.term_of_entry(at.term)));
     // The band under the column also names the entry.
     if count.copies.old.is_none() || sheet.seating.width >= 600.0 {
         line.add_text(
@@ -116,7 +120,7 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position,
         add_copies(&mut line, sheet, text::OLD, old, colour);
     }
     add_copies(&mut line, sheet, count.copies.old.map_or("", |_| text::NEW), count.copies.voters, colour);
-    let standing = view.say(text::standing(count.standing, count.copies));
+    let standing = view.say(text::standing(count.standing, count.copies, sheet.moment.parts));
     let standing = Label::new("standing", Point::default(), standing, font, Colour::Ink);
     // The count of a committed entry stands below the bracket, which reaches its column.
     let is_in_column = count.standing != Standing::Committed
@@ -149,7 +153,9 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position,
 /// Draws the bracket under the entries that are committed in the cluster.
 pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
     let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
-    let Some(history) = moment.history.filter(|_| view.has_facts) else { return };
+    let Some(history) = moment.history.filter(|_| view.has_facts && moment.parts.has(RaftPart::Commits)) else {
+        return;
+    };
     let last = moment.lost().next().map_or(history.committed(), |(lost, _)| lost.index.previous());
     let Some(entry) = history.committed_entry(last) else { return };
     // Of the islands that have these entries, it stands under the one with the most copies.

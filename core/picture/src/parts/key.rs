@@ -14,8 +14,9 @@ use super::{Layer, Line, Sheet, entries, logs, servers};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::ServerState;
+use crate::moment::{RaftPart, ServerState};
 use crate::text;
+use crate::view::Arrangement;
 
 /// A sign in the key.
 #[derive(Clone, Copy)]
@@ -53,6 +54,7 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, [Text; 2])> {
     let (moment, mut items) = (sheet.moment, Vec::new());
     let mut add = |sign, words: Text| items.push((sign, [words.clone(), words]));
     match grid {
+        None if sheet.view.arrangement != Arrangement::Ring => {}
         None => {
             add(Sign::Timer, text::TIMER.into());
             add(Sign::Token(Token::Dot), text::HEARTBEAT.into());
@@ -65,13 +67,13 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, [Text; 2])> {
             if let Some(leader) = moment.leader().filter(|_| sheet.view.has_progress && moment.servers.len() > 1) {
                 add(Sign::Progress, text::progress(leader.id));
             }
-            if grid.step < 52.0 || grid.height < 34.0 {
+            if (grid.step < 52.0 || grid.height < 34.0) && moment.parts.has(RaftPart::EntryTerms) {
                 add(Sign::Nothing, text::NUMBER_IS_TERM.into());
             }
             // The signs that come and go stand last, so that they move nothing.
             items.reverse();
             items.insert(0, (Sign::Entry(EntryState::Stored), [text::STORED.into(), text::STORED.into()]));
-            items.insert(1, (Sign::Entry(EntryState::Committed), [text::KNOWN.into(), text::KNOWN_SHORT.into()]));
+            items.insert(1, (Sign::Entry(EntryState::Committed), text::known(moment.parts)));
         }
         Some(_) => {}
     }

@@ -53,8 +53,8 @@ fn draw_names_above(sheet: &mut Sheet<'_>) {
         return;
     };
     let name = match latest.body {
-        None if latest.is_reply() => text::replies(text::request(latest.kind).into()),
-        _ => text::message(latest),
+        None if latest.is_reply() => text::replies(latest.kind, sheet.moment.parts),
+        _ => text::message(latest, sheet.moment.parts),
     };
     let (font, top) =
         (Font::regular(sheet.view.smallest()), sheet.seating.islands.first().map_or(0.0, |it| it.rows_top));

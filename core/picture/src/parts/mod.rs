@@ -5,6 +5,7 @@ mod servers;
 mod clients;
 mod columns;
 mod logs;
+mod disks;
 mod entries;
 mod facts;
 mod network;
@@ -19,7 +20,7 @@ use alloc::vec::Vec;
 use crate::geometry::{Point, Rect};
 use crate::marks::{Anchor, Group, Label, Mark, Picture};
 use crate::mentions::{Look, Mention};
-use crate::moment::Moment;
+use crate::moment::{Moment, RaftPart};
 use crate::seating::Seating;
 use crate::view::{Arrangement, View};
 
@@ -63,8 +64,12 @@ impl Layer {
 /// and [`Layer::Logs`] stay empty, for a caller that keeps them from an earlier picture.
 pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bool) -> Picture {
     let mut sheet = Sheet::new(moment, view, &seating);
-    let columns = (view.arrangement != Arrangement::Ring).then(|| columns::Grid::of(&sheet));
+    let has_rows = view.arrangement != Arrangement::Ring;
+    let columns = (has_rows && moment.parts.has(RaftPart::Logs)).then(|| columns::Grid::of(&sheet));
     servers::draw(&mut sheet);
+    if has_rows && has_logs && columns.is_none() && moment.parts.has(RaftPart::Disks) {
+        disks::draw(&mut sheet);
+    }
     clients::draw(&mut sheet);
     network::draw_ground(&mut sheet);
     if let Some(grid) = columns.as_ref().filter(|_| has_logs) {

@@ -13,7 +13,7 @@ use super::{Layer, Sheet, glyphs};
 use crate::geometry::{Curve, Point, Rect, draw, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
-use crate::moment::{Counted, Moment};
+use crate::moment::{Counted, Moment, RaftPart};
 use crate::seating::{Island, WALL};
 use crate::text;
 
@@ -79,7 +79,8 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
 /// Writes under each island how many of the voters run in it.
 pub fn draw_majorities(sheet: &mut Sheet<'_>) {
     let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
-    for island in seating.islands.iter().filter(|_| seating.islands.len() > 1) {
+    for island in seating.islands.iter().filter(|_| seating.islands.len() > 1 && moment.parts.has(RaftPart::Majorities))
+    {
         let Some(first) = island.servers.first().and_then(|id| seating.seat(*id)) else { continue };
         let Some(count) = running_voters(moment, island) else { continue };
         let is_large = island.foot > 40.0 && seating.word_size >= 15.0;

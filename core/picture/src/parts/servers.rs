@@ -12,7 +12,7 @@ use super::{Layer, Sheet, Solid, entries};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::ServerState;
+use crate::moment::{RaftPart, ServerState};
 use crate::seating::{Seat, TERM_COLUMN};
 use crate::text;
 
@@ -183,10 +183,17 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
     ];
     let room = if sheet.seating.has_one_line() { TERM_COLUMN - 3.0 } else { sheet.seating.words.x };
     let term = entries::term_words(sheet, server.term, room).unwrap_or_else(|| server.term.0.to_string());
-    let mut lines = Vec::from([role, plain("term", term, colour)]);
+    let (has_role, has_term) =
+        (is_fault || sheet.moment.parts.has(RaftPart::Roles), sheet.moment.parts.has(RaftPart::Terms));
+    let mut lines = Vec::with_capacity(4);
+    lines.extend([has_role.then_some(role), has_term.then(|| plain("term", term, colour))].into_iter().flatten());
     lines.extend(more.into_iter().flatten());
     let room = ((sheet.seating.words.y / line_height(sheet)) as usize).max(2);
-    if is_follower && (lines.len() > room || !sheet.seating.is_round && sheet.seating.pitch < 44.0) {
+    if is_follower
+        && has_role
+        && has_term
+        && (lines.len() > room || !sheet.seating.is_round && sheet.seating.pitch < 44.0)
+    {
         lines.remove(0);
     } else if lines.len() > room && matches!(lines[2], Words::Votes(..) | Words::Text { name: "note", .. }) {
         // Pips and the tint already say that it is a candidate.

@@ -1,0 +1,113 @@
+//! The parts of Raft that a picture shows. A lesson leaves out those that its reader does not know yet.
+
+use raft_core::{RoleName, Term};
+use raft_sim_scenario::MessageKind;
+
+use super::{MessageState, Moment, request_of};
+
+/// A part of Raft that a picture can leave out. Servers, their values, clients and walls are always there.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum RaftPart {
+    /// The values on the disk of each server, where the picture has no logs.
+    Disks,
+    /// The messages with entries.
+    Copies,
+    /// The leader and its followers.
+    Roles,
+    /// The logs, and the replies that reject an entry.
+    Logs,
+    /// The election timers and the heartbeats.
+    Timers,
+    /// The count of copies, and all requests and replies that are counted.
+    Counts,
+    /// The words that say if a side of a partition is a majority.
+    Majorities,
+    /// The candidates, their votes, and the terms of the servers.
+    Terms,
+    /// The terms of the entries.
+    EntryTerms,
+    /// The word "committed". Without it, the picture says "saved".
+    Commits,
+    /// The paper's names of the messages, and the word "stale".
+    Names,
+}
+
+impl RaftPart {
+    /// All parts, each with its word in a lesson.
+    pub const ALL: [(RaftPart, &str); 11] = [
+        (RaftPart::Disks, "disks"),
+        (RaftPart::Copies, "copies"),
+        (RaftPart::Roles, "roles"),
+        (RaftPart::Logs, "logs"),
+        (RaftPart::Timers, "timers"),
+        (RaftPart::Counts, "counts"),
+        (RaftPart::Majorities, "majorities"),
+        (RaftPart::Terms, "terms"),
+        (RaftPart::EntryTerms, "entry-terms"),
+        (RaftPart::Commits, "commits"),
+        (RaftPart::Names, "names"),
+    ];
+}
+
+/// A set of parts. The default has all of them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct ShownParts {
+    hidden: u16,
+}
+
+impl ShownParts {
+    /// The empty set.
+    pub const NONE: ShownParts = ShownParts { hidden: (1 << RaftPart::ALL.len()) - 1 };
+
+    /// Returns the set with one more part.
+    #[must_use]
+    pub fn with(self, part: RaftPart) -> ShownParts {
+        ShownParts { hidden: self.hidden & !(1 << part as u16) }
+    }
+
+    /// Returns true if the set has a part.
+    pub fn has(self, part: RaftPart) -> bool {
+        self.hidden & (1 << part as u16) == 0
+    }
+
+    /// Returns the term whose colour an entry of this term has.
+    pub fn term_of_entry(self, term: Term) -> Term {
+        if self.has(RaftPart::EntryTerms) { term } else { ONE_COLOUR }
+    }
+
+    fn has_message(self, message: &MessageState<'_>) -> bool {
+        let is_between_servers = message.from.server().and(message.to.server()).is_some();
+        let needs = match (request_of(message.kind), message.agrees) {
+            _ if !is_between_servers => return true,
+            (MessageKind::Vote | MessageKind::PreVote, _) => RaftPart::Counts,
+            (_, Some(false)) => RaftPart::Logs,
+            _ if message.is_routine => RaftPart::Timers,
+            (_, Some(true)) => RaftPart::Counts,
+            (_, None) => RaftPart::Copies,
+        };
+        self.has(needs)
+    }
+}
+
+/// The term whose colour everything has while the picture shows no terms.
+const ONE_COLOUR: Term = Term(1);
+
+impl Moment<'_> {
+    /// Leaves out all parts but these.
+    pub fn show_only(&mut self, parts: ShownParts) {
+        self.parts = parts;
+        self.messages.retain(|message| parts.has_message(message));
+        for server in &mut self.servers {
+            server.timer = server.timer.filter(|_| parts.has(RaftPart::Timers));
+            if !parts.has(if server.role == RoleName::Leader { RaftPart::Roles } else { RaftPart::Terms }) {
+                (server.role, server.votes) = (RoleName::Follower, None);
+            }
+        }
+        if !parts.has(RaftPart::Terms) {
+            self.servers.iter_mut().for_each(|server| server.term = ONE_COLOUR);
+            let between_servers = self.messages.iter_mut().filter(|message| message.term > Term(0));
+            between_servers.for_each(|message| message.term = ONE_COLOUR);
+        }
+    }
+}
