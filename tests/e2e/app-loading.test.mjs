@@ -124,8 +124,8 @@ describe("the reader's part", { skip: DRAFT }, () => {
     const ways = [
       [{ hash: SHARE_LINK }, []],
       [{ hash: "#demo=figure-8" }, ["figure-8"]],
-      [{ hash: "#lesson=terms" }, ["terms"]],
-      [{ hash: "#lesson=4" }, ["4"]],
+      [{ hash: "#lesson=terms" }, ["lesson-terms"]],
+      [{ hash: "#lesson=4" }, ["lesson-4"]],
       [{ query: "?embed=1", hash: "#demo=figure-8", layout: "tools" }, ["figure-8"]],
     ];
     for (const [options, scenarios] of ways) {
@@ -154,7 +154,7 @@ describe("the reader's part", { skip: DRAFT }, () => {
     const { page, fetched } = await openCounting(t, { hash: "#lesson=terms" });
     for (const name of lessons()) {
       await hurried(page, "go", `#lesson=${name}`);
-      await hurried(page, "learn", 2);
+      await hurried(page, "learn", 0.3);
     }
     assert.deepEqual(ofCode(fetched), ["reader"]);
   });
@@ -177,14 +177,14 @@ describe("the reader's part", { skip: DRAFT }, () => {
   });
 
   test("keeps its lesson while the next one does not come, and tries again", async (t) => {
-    const refused = new Set(["split-vote"]);
+    const refused = new Set(["lesson-split-vote"]);
     const { page } = await openCounting(t, { hash: "#lesson=terms", refused, allow: /ERR_FAILED/ });
     await openLink(page, "#lesson=split-vote");
     await failure(page).waitFor();
-    assert.match(await page.locator("#lesson-name").innerText(), /\b2\b/);
+    assert.match(await page.locator("#lesson-name").innerText(), /^Chapter 8 /);
     refused.clear();
     await button(failure(page), "Try again").click();
-    await page.locator("#lesson-name", { hasText: /\b3\b/ }).waitFor();
+    await page.locator("#lesson-name", { hasText: /^Extra 2 / }).waitFor();
   });
 });
 

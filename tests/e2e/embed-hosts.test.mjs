@@ -168,6 +168,6 @@ test("the frames in the docs replace those of older pages", async (t) => {
     await frame.contentFrame().getByRole("button", { name }).first().click();
   };
   await shown("Raft: five servers with their logs", "Pause");
-  await shown("Raft: a course", "Continue");
+  await shown("Raft: a course", "Write x=1");
   await shown("Raft: an election", "Play: First election");
 });

@@ -140,19 +140,6 @@ describe("a phone shows five servers with their logs, the sentence and the butto
       await says(page, /x=2.*S\d|S\d.*x=2/);
       await check(page, [".says", "button.primary"]);
     });
-    test(`at each text of a lesson${query}`, { timeout: 180_000 }, async (t) => {
-      const page = await openPage(t, { viewport: PHONE, touch: true, query, hash: "#lesson=minority-leader-and-heal" });
-      await command(page, "speed", { value: 2 });
-      let checked = 0;
-      while ((await page.locator("#lesson-main").count()) === 0) {
-        await page.locator("#lesson-go-on").tap();
-        const { servers } = await until(page, "a text", ({ playing }) => !playing, 60_000);
-        // A question with long answers scrolls.
-        const text = (await page.locator(".answers").count()) > 0 ? "#stop-says" : ".talk-text";
-        if (servers.every(({ log }) => log.length > 1)) checked += 1, await check(page, [text, ".talk-buttons"]);
-      }
-      assert.ok(checked >= 4, `${checked} texts`);
-    });
   }
 });
 
@@ -169,9 +156,9 @@ describe("a notice covers neither a server nor the sentence", () => {
     }
   }
   test("in a lesson", async (t) => {
-    const page = await openPage(t, { hash: "#lesson=first-election" });
-    await page.keyboard.press("c");
-    await page.getByText("This action is not possible now.").waitFor();
+    const page = await openPage(t, { hash: "#lesson=write-and-commit" });
+    await command(page, "load", { link: "#lesson=none" });
+    await page.getByRole("alert").getByText("No lesson has this name.").waitFor();
     await page.waitForTimeout(300);
     assert.deepEqual(await hidden(page, [".talk-text", ".talk-buttons"]), []);
   });

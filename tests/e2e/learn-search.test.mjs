@@ -108,10 +108,10 @@ test("a pasted log is found by the line that says most, and can be checked", asy
 
 test("an answer stands beside its run without all tools, and leads back to the lesson where it was", async (t) => {
   const page = await openPage(t, { layout: "start", hash: "#lesson=split-vote" });
-  await button(page, "Continue").click();
-  const lesson = page.getByRole("region", { name: /^Lesson 3 of 11/ });
+  await button(page, /^Let the timers/).click();
+  const lesson = page.getByRole("region", { name: "Extra 2 · Split vote" });
   const { t: left } = await until(page, "the first text", (now) => now.t > 0 && !now.playing);
-  const text = await lesson.getByRole("status").first().innerText();
+  const text = await lesson.locator(".stop-heading").innerText();
   await page.getByRole("combobox", { name: /^Ask a question/ }).fill("what is a term");
   await page.keyboard.press("Enter");
   const answer = page.getByRole("region", { name: "Answer" });
@@ -130,8 +130,8 @@ test("an answer leads to the lesson that explains it", async (t) => {
   const answer = page.getByRole("region", { name: "Answer" });
   await answer.getByRole("button", { name: "Show why not" }).click();
   await answer.getByText(/^Here a leader counts the copies/).waitFor();
-  await answer.getByRole("button", { name: "Open lesson 9" }).click();
-  await page.getByRole("region", { name: /^Lesson 9 of 11/ }).waitFor();
+  await answer.getByRole("button", { name: "Open chapter 12" }).click();
+  await page.getByRole("region", { name: /^Chapter 12 of 12/ }).waitFor();
 });
 
 test("a pasted log of etcd fills the numbers of the cluster, and the page names settings that fit", async (t) => {

@@ -48,7 +48,7 @@ const STATES = {
   "an exercise and a text": { hash: "#demo=two-leaders&at=0ms", act: stops(1) },
   "a solved exercise": { hash: `${text("title A leader", "about Elect a leader.", "goal leader within 2s")}&at=1s` },
   "a lesson": { hash: "#lesson=9" },
-  "a lesson and a text": { hash: "#lesson=10", act: stops(1) },
+  "a lesson and a question": { hash: "#lesson=old-leader&stop=4" },
   "nine servers and a lens": {
     hash: `${text("servers 9", "clients 3", "at 1s write x=1")}&at=1.2s`,
     act: async (page) => {
@@ -128,7 +128,7 @@ test("the course is found by its name", async (t) => {
   const page = await openPage(t);
   await page.getByRole("banner").getByRole("button", { name: /^Course and scenarios/ }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Start the course" }).click();
-  await page.getByRole("region", { name: /^Lesson 1 of 11/ }).waitFor();
+  await page.getByRole("region", { name: /^Chapter 1 of 12/ }).waitFor();
   await openLink(page, CRASH);
-  await page.getByRole("region", { name: /^Lesson 1 of 11/ }).waitFor({ state: "detached" });
+  await page.getByRole("region", { name: /^Chapter 1 of 12/ }).waitFor({ state: "detached" });
 });

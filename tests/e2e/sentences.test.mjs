@@ -62,17 +62,12 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
     test("the text of a lesson, while the run waits", async (t) => {
       const page = await openPage(t, { query, hash: "#lesson=write-and-commit" });
       const sentence = page.locator("#stop-says");
-      await page.locator("#lesson-go-on").click();
-      await waits(page);
-      await points(page, sentence, ["S1"]);
+      await points(page, sentence, ["S3"]);
       await isInLanguage(sentence);
       await axe(page);
-      // The reason of the answer names S2, too.
-      await page.locator("#lesson-go-on").click();
-      await points(page, page.locator(".answered"), ["S1", "S2"]);
       await command(page, "speed", { value: 0.001 });
       await page.locator("#lesson-go-on").click();
-      await lights(page, ["S1", "S2", "S3"]);
+      await lights(page, ["S1", "S2", "S3", "S4", "S5"]);
     });
 
     test("the answer to a question of the reader", async (t) => {

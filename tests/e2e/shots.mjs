@@ -62,15 +62,10 @@ const results = async (page) => {
   await page.getByText("of 4 solved").waitFor();
 };
 const CRASH = "#demo=leader-crash&at=585ms";
-/** Goes on to the first question with one answer, and answers it. */
+/** Answers the question of a stop, and waits for the verdict. */
 const answered = async (page) => {
-  const goOn = page.locator("#lesson-go-on");
-  const answers = page.locator(".talk .answers button");
-  for (let n = 0; n < 20; n += 1) {
-    await until(page, "it waits", ({ playing }) => !playing, 60_000);
-    if ((await answers.count()) === 3) return answers.nth(1).click();
-    await goOn.click();
-  }
+  await page.locator(".prediction button").first().click();
+  await page.locator(".stop-verdict:not(:empty)").waitFor();
 };
 /** A file of an exam. */
 const printed = (form) => ({
@@ -95,9 +90,9 @@ const STATES = {
       await page.getByText(/^S\d has stored x=2/).waitFor({ timeout: 60_000 });
     },
   },
-  lesson: { screens: BOTH, layout: "start", hash: "#lesson=write-and-commit" },
-  "lesson-reason": { screens: BOTH, layout: "start", hash: "#lesson=write-and-commit", act: answered },
-  "lesson-chinese": { screens: BOTH, layout: "start", query: "?lang=zh-Hans", hash: "#lesson=write-and-commit", act: answered },
+  lesson: { screens: BOTH, layout: "start", hash: "#lesson=a-majority&stop=11" },
+  "lesson-reason": { screens: BOTH, layout: "start", hash: "#lesson=write-and-commit&stop=2", act: answered },
+  "lesson-chinese": { screens: BOTH, layout: "start", query: "?lang=zh-Hans", hash: "#lesson=write-and-commit&stop=2", act: answered },
   "first-chinese": { screens: BOTH, layout: "start", query: "?lang=zh-Hans" },
   ask: { screens: BOTH, layout: "start", act: (page) => page.locator("#question").fill("why is votedFor on disk") },
   "ask-chinese": {
@@ -236,7 +231,7 @@ const STATES = {
     hash: "#demo=paxos-old-log&at=1.200s&compare=protocol.raft.multi-paxos",
     act: (page) => page.getByRole("region", { name: "Multi-Paxos" }).waitFor(),
   },
-  "paxos-lesson": { screens: BOTH, layout: "start", hash: "#lesson=raft-or-paxos", act: answered },
+  "paxos-lesson": { screens: BOTH, layout: "start", hash: "#lesson=raft-or-paxos&stop=5", act: answered },
   "possible-logs": { screens: BOTH, hash: "#logs=1.2.4_1.2_1.2_1_1.3", wait: ".logs-future" },
   "impossible-logs": { screens: BOTH, hash: "#logs=1.1.2_1_2.2.2", wait: ".logs-answer" },
   exam: { screens: BOTH, hash: "#exam=mixed.hard.8.7", wait: ".exam fieldset" },

@@ -9,15 +9,15 @@ import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { watchPicture } from "./lib/picture.mjs";
 import { SHARE_LINK } from "./lib/random-scenarios.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
-import { lessons, shippedScenarios } from "./lib/shipped.mjs";
+import { course, shippedScenarios } from "./lib/shipped.mjs";
 
 const texts = shippedScenarios();
-const longest = (names) => names.reduce((a, b) => (texts.get(b).length > texts.get(a).length ? b : a));
-const [demo, lesson] = [longest([...texts.keys()]), longest(lessons())];
+const longest = (all) => [...all].reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
+const [demo, lesson] = [longest(texts), longest(course().map(({ name, texts: own }) => [name, [...own.values()].join("")]))];
 const play = (name) => (page) => hurried(page, "playTo", endOf(texts.get(name)), 0.4);
 
 /** The limit of the ways that miss their goal: they must not grow. */
-const TODAY = 810_000;
+const TODAY = 775_000;
 
 /** The ways in. A way without an `act` ends with its first picture. */
 const WAYS = [

@@ -41,9 +41,9 @@ export function loadParts(given) {
   const hasAllTools = isLocal() || (!embed && chosen("layout") === "tools");
   // The first part neither translates, nor sends messages to a parent or an opener.
   const isRead = embed || location.hash.length > 1 || chosen("last") || document.documentElement.lang !== "en" || parent !== self || opener;
-  const [, linked] = /#(?:demo|lesson)=([\w-]+)/.exec(location.hash) ?? [];
+  const [, kind, linked] = /#(demo|lesson)=([\w-]+)/.exec(location.hash) ?? [];
   // The page reports an unknown name, and asks again for a known one.
-  const text = linked && !hasAllTools && loadScenario(linked).catch(() => {});
+  const text = linked && !hasAllTools && loadScenario(kind === "lesson" ? `lesson-${linked}` : linked).catch(() => {});
   const needed = Promise.all([hasAllTools ? loadTools() : isRead && loadReader(), text]);
 
   const waiting = createWaiting(host);

@@ -1,4 +1,4 @@
-// The static pages beside the playground: one head, one frame, no script.
+// The static pages beside the playground: one head, one frame, and no script that a reader needs.
 
 export const escaped = (text) =>
   text.replace(/[&<>"]/g, (sign) => ({ "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" })[sign]);
@@ -30,13 +30,15 @@ export function cardOf({ title, description, folder, name }) {
  * - head: more lines of markup for its head.
  * - kind: a class for its style, beside that of all such pages.
  * - frames: true if it shows runs of the playground.
+ * - script: the file of a script that adds to the page.
+ * - lang: the tag of its language.
  * - files: the names of the playground's `styles` and `icon`.
  */
-export const pageOf = ({ title, body, head = [], kind = "", frames = false, files }) => `<!doctype html>
-<html lang="en">
+export const pageOf = ({ title, body, head = [], kind = "", frames = false, script, lang = "en", files }) => `<!doctype html>
+<html lang="${lang}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${POLICY}${frames ? "; frame-src 'self'" : ""}">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}${frames ? "; frame-src 'self'" : ""}${script ? "; script-src 'self'" : ""}">
 <title>${escaped(title)} · Raft Playground</title>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
@@ -44,7 +46,7 @@ ${head.map((line) => `${line}\n`).join("")}<link rel="icon" type="image/svg+xml"
 <link rel="stylesheet" href="../${files.styles}">
 <link rel="stylesheet" href="../later.css">
 <link rel="stylesheet" href="../pages.css">
-</head>
+${script ? `<script type="module" src="${script}"></script>\n` : ""}</head>
 <body class="card-page${kind && ` ${kind}`}">
 <main>
 <p><a href="../">Raft Playground</a></p>

@@ -1,6 +1,6 @@
 // Makes a built page ready for any static host: its policy, the headers that a host may send, and a
 // page of its own for each scenario and each answer, with a picture, for those who meet its address in a
-// chat, and the reference pages.
+// chat, the course as one page, and the reference pages.
 // Usage: node publish/main.mjs FOLDER [ADDRESS], where it will lie; without it addresses are relative, and
 // there is nothing for oEmbed, which knows no relative ones
 
@@ -12,6 +12,7 @@ import { launch, open } from "../../tests/e2e/lib/browser.mjs";
 import { command } from "../../tests/e2e/lib/play.mjs";
 import { servePage } from "../../tests/e2e/lib/server.mjs";
 import { pageOfAnswer, pageOfQuestions, readAnswers } from "./answer.mjs";
+import { writeCourse } from "./course.mjs";
 import { forAssistants, references } from "./docs.mjs";
 import { escaped, pageOf } from "./html.mjs";
 import { pageOfScenario, readScenario } from "./scenario.mjs";
@@ -84,6 +85,7 @@ write("s/index.html", pageOf({ title: "Scenarios", body: `<h1>Scenarios</h1>\n<u
 for (const answer of answers) write(`a/${answer.name}.html`, pageOfAnswer(answer, answers, { address, files }));
 write("a/index.html", pageOfQuestions(answers, files));
 copyFileSync(fileURLToPath(new URL("../../www/pages.css", import.meta.url)), join(folder, "pages.css"));
+await writeCourse(folder, files);
 mkdirSync(join(folder, "docs"));
 for (const { name, html } of references(files, address)) write(`docs/${name}.html`, html);
 forAssistants(folder);

@@ -12,17 +12,17 @@ const modules = (parent, names) => `${parent}::(${names.replaceAll(" ", "|")})`;
 const OF_READERS = anyOf(
   "raft_(core|paxos|sim_scenario|sim_engine|sim_picture)::",
   modules("raft_sim_explain", "narration intervals state"),
-  modules("raft_sim_classroom", "exercise prediction possible_logs::(?!exam|read|outlook)"),
-  modules("raft_web", "dom text scene state stage story embed spacetime inspector rules::violation_card saved::offer_view"),
+  modules("raft_sim_classroom", "lesson exercise prediction possible_logs::(?!exam|read|outlook)"),
+  modules("raft_web", "dom text scene state stage story embed spacetime inspector rules::violation_card rules::ViolationFacts saved::offer_view"),
   modules("raft_web::timeline", "scrubber transport landmarks preview"),
-  modules("raft_web::learn", "lesson quiz course exercise next_step"),
+  modules("raft_web::learn", "lesson quiz course found_rules exercise next_step"),
   modules("raft_web::app", "url pointer commands talk stage notices shell window_events presentation header highlight render"),
 );
 
 /** The exceptions, also in libraries. They are large, and readers hardly ever run what the recordings did not. */
 const RARE = anyOf(
   // Ways into the tools.
-  modules("raft_web::state", "rule_failure library_texts::compiled_text"),
+  modules("raft_web::state", "rule_failure library_texts::compiled_text lesson_files::text"),
   modules("raft_sim_engine", "metrics::(seeds|csv) timeline::(compare|go_to)"),
   // Recordings of programs, repairs of a text, and the link to a text of many kilobytes.
   "::programs::|::outside::|::repair::|deflate::",

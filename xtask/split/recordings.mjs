@@ -39,7 +39,7 @@ ${Array.from({ length: 26 }, (_, n) => `after 30ms ${n % 3 === 2 ? "read x" : "w
 const ODD_LINKS = [
   `${SHARE_LINK}&at=300ms&select=S2&speed=1/20`,
   "#demo=figure-8&event=80&seed=7&servers=7",
-  ...["#lesson=4", "#lesson=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
+  ...["#lesson=4", "#lesson=99", "#lesson=copies&stop=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
 ];
 
 /** Returns the numbers of the entered functions, `{ first, reader }`, for a page whose module is `marked`. */
@@ -153,9 +153,14 @@ async function learn(page, names, seed) {
   await hurried(page, "poke", seed, 15);
   for (const [n, name] of names.entries()) {
     await hurried(page, "go", `#lesson=${name}`);
-    await hurried(page, "learn", seed === 1 && n === 0 ? null : 2);
+    await hurried(page, "learn", seed === 1 && n === 0 ? null : 0.3);
     await hurried(page, "poke", seed * 1_000 + n, 6);
   }
+  // An exercise, and its solution: two servers start an election at once.
+  await hurried(page, "go", "#lesson=one-term-two-leaders");
+  await hurried(page, "playTo", 1_000, 0.01);
+  for (const key of "1t2t") await hurried(page, "press", key);
+  await hurried(page, "playTo", 500_000, 1);
 }
 
 /** A figure whose page gets its messages, as an embedding page does. */
@@ -174,7 +179,9 @@ async function watch(page, links, seed) {
   }
   const commands = [["load", { text: randomScenario(SEEDS[0]) }], ["step", { n: 3 }], ["seek", { t: 1e6 }], ["load", { text: "wrong" }], ["seek", {}], ["what"]];
   for (const command of commands) await hurried(page, "ask", ...command);
+  await hurried(page, "ask", "load", { link: "#lesson=one-server&stop=3" });
+  await hurried(page, "learn", 1);
   await page.setViewportSize({ width: 700, height: 500 });
-  await page.evaluate(() => (location.hash = `#src=${document.querySelector("script[data-scenarios]").dataset.scenarios}1.json`));
+  await page.evaluate(() => (location.hash = `#src=${document.querySelector("script[data-scenarios]").dataset.scenarios}terms.json`));
   await page.locator(".notice[role=alert]", { hasText: "{" }).waitFor();
 }

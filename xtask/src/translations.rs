@@ -70,8 +70,8 @@ const BEFORE: [&str; 25] = [
 
 /// The words before a text in a scenario, in a course, and in an answer.
 const STATEMENTS: [&[&str]; 3] = [
-    &["title ", "about ", "note ", "stop ", "mark ", "because "],
-    &["title ", "about ", "lesson ", "goal ", "do ", "hint "],
+    &["title ", "about ", "note ", "stop ", "mark ", "because ", "press ", "switch "],
+    &["title ", "about ", "lesson ", "extra ", "rule ", "paper ", "hint "],
     &["ask ", "say "],
 ];
 
@@ -174,6 +174,10 @@ fn literals(code: &str) -> impl Iterator<Item = (&str, &str)> {
 
 /// The text of a line such as `after 10ms note S1 is the leader.`, which starts with one of these words.
 fn statement<'a>(line: &'a str, words: &[&str]) -> Option<&'a str> {
+    let line = line.trim_start();
+    let line = line
+        .strip_prefix("only ")
+        .map_or(line, |runs| runs.trim_start_matches(|it: char| it == ' ' || it.is_ascii_digit()));
     let timed = line.starts_with("at ") || line.starts_with("after ");
     let statement = if timed { line.splitn(3, ' ').last()? } else { line };
     words.iter().find_map(|word| statement.strip_prefix(word))

@@ -1,5 +1,6 @@
-//! The material of a class: exercises, exam questions, and the lists with their solutions.
+//! The material of a class: lessons, exercises, exam questions, and the lists with their solutions.
 //!
+//! - [`lesson`]: a scenario with stops, buttons, and replays with another rule.
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.
 //! - `class_list`: the solutions of a class, as spreadsheets, forms and mails list them (feature `class-lists`).
@@ -14,6 +15,7 @@ extern crate alloc;
 #[macro_use]
 extern crate raft_sim_scenario;
 
+pub mod lesson;
 pub mod exercise;
 pub mod prediction;
 pub mod possible_logs;

@@ -1,10 +1,12 @@
 //! `raftlab check`: runs scenarios to their last step and prints the expectations that failed.
 
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::process::ExitCode;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
+use raft_sim_classroom::lesson::{LessonMistake, LessonScript};
 use raft_sim_classroom::possible_logs::Logs;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
@@ -12,7 +14,7 @@ use raft_sim_explain::verdict::Unexpected;
 use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
 
-use crate::input::load;
+use crate::input::{lesson_text, load};
 use crate::outcome::Outcome;
 use crate::output::Output;
 
@@ -125,6 +127,9 @@ impl CheckedFile {
 }
 
 fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
+    if let Some(text) = lesson_text(file) {
+        return check_lesson(file, &text);
+    }
     let loaded = match load(file) {
         Ok(loaded) => loaded,
         Err(errors) => return (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
@@ -146,6 +151,32 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     };
     warnings.extend(warnings_of(&run, &lines));
     (verdict, warnings)
+}
+
+/// Checks the claims of each run of a lesson. Its violations are its subject, so they are no failures.
+fn check_lesson(file: &str, text: &str) -> (FileVerdict, Vec<Warning>) {
+    let script = match LessonScript::read(text) {
+        Ok(script) => script,
+        Err(mistake) => return (FileVerdict::Error { errors: vec![format!("{file}:{mistake}")] }, Vec::new()),
+    };
+    let failure = |(at, claim): &(Time, LessonMistake)| CheckFailure {
+        line: Some(claim.line),
+        text: claim.text.to_string(),
+        at_us: at.0,
+    };
+    let failures: Vec<_> = script.false_claims().iter().map(failure).collect();
+    let unchecked = script.stops().iter().filter(|stop| stop.claims == 0);
+    let warning =
+        |line| Warning { line: Some(line), text: "this stop has no claim: add an \"expect\" to its step".into() };
+    let warnings = unchecked.map(|stop| stop.line).collect::<BTreeSet<_>>().into_iter().map(warning).collect();
+    let Some(last) = script.stops().last().filter(|_| failures.is_empty()) else {
+        return (FileVerdict::Failed { failures }, warnings);
+    };
+    let (run, _) = Run::played(last.run.scenario().clone(), MOST_EVENTS);
+    (
+        FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: run.world().now().0 },
+        warnings,
+    )
 }
 
 /// Warns of lines such as `stop S1`. They show a text to the reader, and many people expect that they stop a server.

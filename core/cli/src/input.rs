@@ -7,6 +7,7 @@ use std::path::Path;
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_library::scenarios;
+use raft_sim_classroom::lesson::is_lesson;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{Source, View};
 use raft_sim_engine::timeline::Timeline;
@@ -91,6 +92,9 @@ pub fn load(file: &str) -> Result<Loaded, String> {
     }
     match scenario::read(&text) {
         Ok(parsed) => Ok(Loaded { parsed, view: View::default() }),
+        Err(_) if is_lesson(&text) => Err(format!(
+            "{file}: \"show\", \"press\", \"switch\" and \"only\" make this a lesson: check its file with \"raftlab check\", or open it in the page"
+        )),
         Err(mistakes) => {
             let mut said: Vec<_> = mistakes.iter().map(|mistake| format!("{file}:{mistake}")).collect();
             if mistakes.len() == MAX_MISTAKES {
@@ -99,6 +103,12 @@ pub fn load(file: &str) -> Result<Loaded, String> {
             Err(said.join("\n"))
         }
     }
+}
+
+/// Returns the text of a file if it is a lesson. Standard input can be read only once, so it is never one.
+pub fn lesson_text(file: &str) -> Option<String> {
+    let bytes = Path::new(file).is_file().then(|| read_bytes(file, 2 * MAX_BYTES).ok())??;
+    Some(decode(&bytes).0.into_owned()).filter(|text| is_lesson(text))
 }
 
 /// Returns advice if a name that is no file is the name of a scenario that comes with the page.

@@ -84,17 +84,16 @@ function hurriedReader(start) {
 
   /** Goes through the open lesson with its own buttons. Without a speed, the lesson chooses it. */
   async function learn(speed) {
-    if (speed) await ask("speed", { value: speed });
-    let isUnsolved = document.querySelector(".talk p.how");
-    for (let turn = 0; !document.querySelector(".talk-end"); turn++) {
-      if (turn > 1_000) throw new Error(`the lesson does not end: ${document.querySelector(".talk")?.textContent}`);
-      const { t, playing } = await ask("get-state");
-      // The exercise of the course: two servers start an election at once.
-      if (isUnsolved && t > 0) for (const key of "1t2t") await press(key);
-      isUnsolved &&= t === 0;
-      if (!playing) await answer(turn).then(() => document.querySelector("#lesson-go-on")?.click());
+    const hasEnded = () => !document.querySelector(".dashes i:not(.shown)") && document.querySelector("#lesson-go-on.primary");
+    for (let turn = 0; !hasEnded(); turn++) {
+      if (turn > 2_000) throw new Error(`the lesson does not end: ${document.querySelector(".talk")?.textContent}`);
+      const buttons = document.querySelectorAll(".prediction button, #lesson-go-on.primary");
+      if (speed && buttons.length > 0) await ask("speed", { value: speed });
+      buttons[turn % buttons.length]?.click();
       await frames(2);
     }
+    // The summary of the course follows the last chapter.
+    if (location.hash.includes("still-lost")) await press("ArrowRight");
   }
 
   async function press(key) {
@@ -165,5 +164,5 @@ function hurriedReader(start) {
     await frames(20);
   }
 
-  window.hurried = { frames, ask, go, playTo, learn, poke, act };
+  window.hurried = { frames, ask, go, playTo, learn, press, poke, act };
 }

@@ -15,6 +15,7 @@ use raft_sim_scenario::{Action, Who};
 
 use super::presentation;
 use crate::dom::browser;
+use crate::learn::course_view;
 use crate::lenses;
 use crate::spacetime::zoom_view;
 use crate::stage::wall_gesture;
@@ -30,6 +31,9 @@ pub fn command(page: Page, command: Command) -> bool {
     let message = page.chosen.get_untracked().and_then(Chosen::message);
     if !page.figure.allows(command) {
         return false;
+    }
+    if let Some(has_effect) = page.has_lesson().then(|| course_view::command(page, command)).flatten() {
+        return has_effect;
     }
     if is_of_tool(command) && !loading::has_tools() {
         loading::with_tools(move || _ = page.command(command));

@@ -39,7 +39,8 @@ pub fn PageHeader(layout: Layout) -> impl IntoView {
             {has_tools.then(|| view! { <ScenarioChooser /> })}
             {(layout == Layout::Lesson).then(|| view! { <LessonHead /> })}
             <span class="space" />
-            <Anew view=safety />
+            // In a lesson, the harm is what a client hears.
+            {(layout != Layout::Lesson).then(|| view! { <Anew view=safety /> })}
             <SearchField id="question" resting=question_text::ASK />
             {has_tools.then(fewer)}
             <button

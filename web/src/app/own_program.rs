@@ -98,8 +98,8 @@ fn setting(page: Page) -> Setting {
     Setting {
         is_played: !is_here(page),
         is_recording: page.read(|playback| playback.is_recording),
-        is_explained: study.is_some_and(|study| study.lesson.is_some()) || page.answer.with_untracked(Option::is_some),
-        is_shipped: study.is_some(),
+        is_explained: page.has_lesson() || page.answer.with_untracked(Option::is_some),
+        is_shipped: study.is_some() || page.has_lesson(),
     }
 }
 

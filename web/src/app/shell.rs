@@ -105,19 +105,19 @@ fn PageParts(layout: Layout) -> impl IntoView {
         Tab::Time => "time",
     };
     let parts = match layout {
-        _ if page.embed => view! { <FigureParts /> }.into_any(),
+        Layout::Tools if page.embed => view! { <FigureParts /> }.into_any(),
         Layout::Start => view! {
             <PageHeader layout />
             <CalmStart />
         }
         .into_any(),
-        Layout::Lesson | Layout::Answer => view! {
+        Layout::Lesson | Layout::Answer if !page.embed => view! {
             <PageHeader layout />
             <Talk />
         }
         .into_any(),
-        // An audience needs no buttons. Screen readers need a heading.
-        Layout::Present => view! {
+        // An audience and a figure need no buttons. Screen readers need a heading.
+        Layout::Present | Layout::Lesson | Layout::Answer => view! {
             <header class="unseen">
                 <h1>{t(common::NAME)}</h1>
             </header>

@@ -1,6 +1,6 @@
-//! The main part of the page: the picture, with a lesson above it and notes under it.
+//! The main part of the page: the picture, with a task above it and notes under it.
 //!
-//! The picture always has at least half of the height. Only the lesson and the notes shrink, and they scroll.
+//! The picture always has at least half of the height. Only the task and the notes shrink, and they scroll.
 
 use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
@@ -10,7 +10,6 @@ use super::text as says;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::learn::exercise_view::ExerciseCard;
-use crate::learn::lesson_view::LessonStrip;
 use crate::learn::next_step_view::HintLine;
 use crate::learn::own_cluster_view::OwnClusterCard;
 use crate::learn::quiz_view::QuizCard;
@@ -22,7 +21,7 @@ use crate::rules::violation_card::{ImpossibleStartCard, RulesOffBanner, StallCar
 use crate::stage::log_tools::LogTools;
 use crate::stage::tools::PictureTools;
 use crate::stage::view::{ClusterPicture, Poster};
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::use_page;
 use crate::state::layout::Layout;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
@@ -41,24 +40,17 @@ pub fn Stage() -> impl IntoView {
             <PictureArea />
             {(!page.embed).then(|| view! { <PictureTools ask=EntryQuestionButton lenses=LENS /> })}
             <StageNotes />
-            <When holds=move || is_lesson(page)>
-                <LessonStrip />
-            </When>
         </main>
     }
-}
-
-/// Returns true if the open scenario is that of a lesson.
-fn is_lesson(page: Page) -> bool {
-    !page.embed && page.study.get().is_some_and(|study| study.lesson.is_some())
 }
 
 /// The picture, with its description for screen readers.
 #[component]
 pub fn PictureArea() -> impl IntoView {
     let page = use_page();
+    let layout = page.layout.get_untracked();
     // With all tools, the controls of the logs are in the row under the picture.
-    let has_log_tools = (page.embed || matches!(page.layout.get_untracked(), Layout::Lesson | Layout::Answer))
+    let has_log_tools = (layout == Layout::Answer || page.embed && layout == Layout::Tools)
         && untrack(|| page.arrangement()) == Arrangement::Rows;
     view! {
         <ClusterPicture>
@@ -107,7 +99,7 @@ fn StageNotes() -> impl IntoView {
                 <LensPanel />
             </When>
             // The task comes before the texts of its run.
-            <ExerciseCard is_hidden=move || is_lesson(page) />
+            <ExerciseCard />
             {(!page.embed).then(|| view! { <NextNote /> })}
             <ViolationCard />
             <StallCard />
@@ -117,13 +109,12 @@ fn StageNotes() -> impl IntoView {
     }
 }
 
-/// The text or question of the scenario while the run waits for the reader, otherwise a suggestion. A lesson has its own
-/// strip.
+/// The text or question of the scenario while the run waits for the reader, otherwise a suggestion.
 #[component]
 fn NextNote() -> impl IntoView {
     let page = use_page();
     // A violation has its own card.
     let waits = Memo::new(move |_| page.waits.with_some(|halt| *halt != Halt::Violated));
     let note = move || if waits.get() { view! { <QuizCard /> }.into_any() } else { view! { <HintLine /> }.into_any() };
-    view! { <Anew view=move || (!is_lesson(page)).then(note) /> }
+    view! { <Anew view=note /> }
 }

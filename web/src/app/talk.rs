@@ -7,6 +7,7 @@ use super::{presentation, text as says};
 use crate::dom::flow::When;
 use crate::dom::widgets::CloseButton;
 use crate::learn::answer_view::{AllToolsButton, AnswerStrip};
+use crate::learn::found_rules_view::FoundRules;
 use crate::learn::lesson_view::LessonStrip;
 use crate::learn::own_cluster_view::OwnClusterCard;
 use crate::learn::quiz_view::QuizCard;
@@ -21,7 +22,7 @@ use crate::timeline::transport::StepButtons;
 pub fn Talk() -> impl IntoView {
     let page = use_page();
     let is_answer = page.layout.get_untracked() == Layout::Answer;
-    let is_lesson = move || page.study.get().is_some_and(|study| study.lesson.is_some());
+    let is_lesson = move || page.lesson.with(Option::is_some);
     let other_strip = move || match is_answer {
         true => view! {
             <AnswerStrip>
@@ -38,6 +39,9 @@ pub fn Talk() -> impl IntoView {
             // The run of an answer can have a fix, and a form for the numbers of the reader's own cluster.
             {is_answer.then(|| view! { <OwnClusterCard /> })}
             <PictureArea />
+            <When holds=is_lesson>
+                <FoundRules />
+            </When>
         </main>
         <When holds=is_lesson fallback=other_strip>
             <LessonStrip />

@@ -11,7 +11,7 @@ pub const CLUSTER: &str = "The cluster";
 /// The name of the list of ways on.
 pub const WAYS_ON: &str = "Ways on";
 /// The way to the course. A way has its name before a colon, and then where it leads.
-pub const LEARN: &str = "Learn: Eleven short lessons";
+pub const LEARN: &str = "Learn: Invent Raft, rule by rule";
 /// The way to the exercises.
 pub const PLAY: &str = "Play: Break a cluster";
 /// The way to the tools for a class.

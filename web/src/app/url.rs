@@ -10,6 +10,7 @@ use leptos::task::spawn_local;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Headers, RequestInit, Response};
 use raft_core::Time;
+use raft_sim_classroom::lesson::is_lesson;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::exam::{EXAM_LINK, SHEET_LINK};
 use raft_sim_engine::share_link::{LinkError, Source, View};
@@ -23,13 +24,12 @@ use wasm_bindgen_futures::JsFuture;
 use crate::dom::{browser, events, js, loading};
 use crate::embed::raftscope_view;
 use crate::exam;
-use crate::learn::course::{Course, in_link};
-use crate::learn::course_view;
+use crate::learn::lesson_link::LessonLink;
+use crate::learn::{course_view, lesson_text, library_text};
 use crate::possible_logs;
 use crate::program;
 use crate::state::app_state::{Chosen, OF_PROGRAM, Page};
 use crate::state::playback::Pace;
-use crate::state::progress::Study;
 use crate::state::scenarios;
 use crate::state::scenarios::Shipped;
 use crate::text::common;
@@ -75,8 +75,14 @@ pub fn open(page: Page, text: &str) -> bool {
     if waits_for(page, text, move || _ = open(page, &link)) {
         return true;
     }
-    if let Some(lesson) = in_link(text) {
-        return course_view::open(page, lesson);
+    match LessonLink::read(text, page.embed) {
+        Some(LessonLink::Stop(number, stop)) => return course_view::open(page, number, stop),
+        Some(LessonLink::Scenario(name)) => return open(page, &["#demo=", name].concat()),
+        Some(LessonLink::Unknown(name)) => {
+            page.tell(library_text::NO_LESSON, lesson_text::NAMED, name);
+            return false;
+        }
+        None => {}
     }
     if is_of_dialog(text) {
         if possible_logs::view::open_link(page, text) {
@@ -120,8 +126,9 @@ fn waits_for(page: Page, link: &str, then: impl FnOnce() + 'static) -> bool {
         loading::with_tools(then);
         return true;
     }
-    let name = match (in_link(link), decoded.map(|link| link.source)) {
-        (Some(lesson), _) => Course::first().scenario_of(lesson),
+    let name = match (LessonLink::read(link, page.embed), decoded.map(|link| link.source)) {
+        (Some(LessonLink::Stop(number, _)), _) => return course_view::waits_for_files(page, number, then),
+        (Some(LessonLink::Scenario(name)), _) => Some(name),
         (None, Some(Source::Demo(name))) => scenarios::name(&name),
         _ => None,
     };
@@ -181,7 +188,7 @@ fn study(page: Page, shipped: &Shipped) {
         let branch = Branch { scenario: Arc::new(fix), from: Time::ZERO, end: SEEN_OF_A_FIX, name };
         page.restore_branches("", std::iter::once(branch));
     }
-    page.study.set(Some(Study { name: shipped.name, lesson: None }));
+    page.study.set(Some(shipped.name));
 }
 
 /// Opens what a user pastes or drops: a scenario or a link.
@@ -196,6 +203,9 @@ pub fn open_given(page: Page, given: &str) -> bool {
 
 /// Opens the text of a scenario.
 pub fn open_text(page: Page, text: &str, view: View) -> bool {
+    if is_lesson(text) {
+        return course_view::open_text(page, text);
+    }
     let repaired = scenario::repaired(text);
     let text = repaired.as_deref().unwrap_or(text);
     editor::view::came_as(page, text);

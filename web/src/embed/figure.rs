@@ -9,6 +9,9 @@ use crate::dom::events::on_window;
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::Page;
 
+/// The height of a figure with a lesson: its picture and its strip.
+const LESSON_HEIGHT: i32 = 680;
+
 /// Sends the preferred height to the embedding page, and watches whether the figure is visible.
 pub fn begin(page: Page) {
     let root = browser::root();
@@ -29,7 +32,7 @@ pub fn begin(page: Page) {
 fn tell_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {
-        post_message::resize(page, page.figure.height(width as i32));
+        post_message::resize(page, if page.has_lesson() { LESSON_HEIGHT } else { page.figure.height(width as i32) });
     }
 }
 

@@ -4,7 +4,6 @@
 use leptos::prelude::*;
 use raft_library::answers::{Answer, answers};
 use raft_library::scenarios::{EXERCISES, Shipped};
-use raft_sim_engine::world::World;
 
 use super::course::Course;
 use super::quiz_view::QuizCard;
@@ -57,12 +56,10 @@ fn show(page: Page, told: Told) {
     }
 }
 
-/// Returns the lesson that the reader is about to leave, or has left for another answer, and the number of its last event.
-fn left(page: Page) -> Option<(usize, u64)> {
-    let lesson = page.study.get_untracked().and_then(|study| study.lesson);
-    let earlier = || page.answer.with_untracked(|told| told.as_ref()?.lesson);
-    let event = || page.world(World::events);
-    lesson.map(|lesson| (lesson, event())).or_else(earlier)
+/// Returns the lesson that the reader is about to leave, or has left for another answer, and the place of its stop.
+fn left(page: Page) -> Option<(usize, usize)> {
+    let open = page.lesson.get_untracked().and_then(|lesson| Some((lesson.number?, lesson.place)));
+    open.or_else(|| page.answer.with_untracked(|told| told.as_ref()?.lesson))
 }
 
 /// The strip under the picture, with the answer or with a question of the run. Its children are the buttons for time.
@@ -146,9 +143,13 @@ fn CommonBelief(answer: &'static str) -> impl IntoView {
 fn ToLessonButton(told: Told) -> impl IntoView {
     let page = use_page();
     let lesson = told.lesson.map(|left| left.0).or(told.taught)?;
-    let words = if told.lesson.is_some() { t(lesson_text::BACK) } else { t(lesson_text::open(lesson)) };
+    let words = if told.lesson.is_some() {
+        t(lesson_text::BACK)
+    } else {
+        t(lesson_text::open(lesson, Course::first().chapters()))
+    };
     let go = move |_| match told.lesson {
-        Some(left) => course_view::go_back(page, left),
+        Some((_, place)) => _ = course_view::open(page, lesson, Some((place + 1).to_string())),
         None => course_view::go(page, lesson),
     };
     Some(view! {

@@ -1,12 +1,13 @@
-//! A course: lessons in order, each with a scenario of the library, and the reader's progress. Its source is a text
-//! file (docs/course.md), so that teachers can edit it.
+//! A course: lessons in order, and the reader's progress. Its source is a text file (docs/course.md), so that teachers can
+//! edit it.
 
 use raft_sim_classroom::exercise::Exercise;
+use raft_sim_classroom::lesson::{LessonMistake, LessonScript};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use crate::state::progress::Done;
-use crate::state::scenarios;
+use crate::state::{lesson_files, scenarios};
 
 /// The source of the page's course.
 pub const FIRST: &str = include_str!("../../../www/course/first.txt");
@@ -21,7 +22,7 @@ pub struct Course {
     pub title: String,
     /// Its description.
     pub about: String,
-    /// The lessons.
+    /// The lessons: the chapters, and then the extras.
     pub lessons: Vec<Lesson>,
 }
 
@@ -30,18 +31,41 @@ pub struct Course {
 pub struct Lesson {
     /// Its name.
     pub title: String,
-    /// The reader's knowledge after the lesson.
-    pub goal: String,
-    /// The name of its scenario.
+    /// True if it follows the chapters as an extra.
+    pub is_extra: bool,
+    /// The name of its scenario, which is also its address.
     pub scenario: String,
-    /// The tasks, in order.
-    pub tasks: Vec<String>,
+    /// The scenarios that follow the first one.
+    pub further: Vec<String>,
+    /// The earlier lessons whose addresses and progress it takes over.
+    pub was: Vec<String>,
+    /// The words that it introduces.
+    pub words: Vec<String>,
+    /// The rule that the reader finds in it.
+    pub rule: String,
+    /// The place and the words of this rule in the paper.
+    pub paper: String,
     /// The hints, from a first thought to nearly the solution.
     pub hints: Vec<String>,
-    /// The sentence to remember, at its end.
-    pub remember: String,
     /// The question after a right rule.
     pub nearly: Nearly,
+}
+
+impl Lesson {
+    /// Returns true if the reader has completed it, or a lesson that it replaces.
+    pub fn is_done(&self, done: &Done) -> bool {
+        done.has(&self.scenario) || self.was.iter().any(|name| done.has(name))
+    }
+
+    /// Returns its stops. `text` returns the text of a scenario.
+    pub fn script(&self, text: &dyn Fn(&str) -> Option<String>) -> Result<LessonScript, LessonMistake> {
+        let read = |name: &str| LessonScript::read(&text(name).unwrap_or_default());
+        let mut script = read(&self.scenario)?;
+        for name in &self.further {
+            script.append(read(name)?);
+        }
+        Ok(script)
+    }
 }
 
 /// A question about a rule that is nearly right: which run fails with it?
@@ -75,33 +99,46 @@ impl Course {
                 _ if !begun => return wrong("a course begins with `course 1`"),
                 ("title", None) => course.title = rest.into(),
                 ("about", None) => course.about = rest.into(),
-                ("lesson", _) => course.lessons.push(Lesson { title: rest.into(), ..Lesson::default() }),
-                ("goal", Some(lesson)) => lesson.goal = rest.into(),
-                ("scenario", Some(lesson)) => lesson.scenario = rest.into(),
-                ("do", Some(lesson)) => lesson.tasks.push(rest.into()),
+                ("lesson", Some(last)) if last.is_extra => return wrong("the extras follow all lessons"),
+                ("lesson" | "extra", _) => {
+                    course.lessons.push(Lesson { title: rest.into(), is_extra: word == "extra", ..Lesson::default() });
+                }
+                ("scenario", _) if !lesson_files::exists(rest) && scenarios::name(rest).is_none() => {
+                    return wrong("no scenario has this name");
+                }
+                ("scenario", Some(lesson)) if lesson.scenario.is_empty() => lesson.scenario = rest.into(),
+                ("scenario", Some(lesson)) => lesson.further.push(rest.into()),
+                ("was", Some(lesson)) => lesson.was.push(rest.into()),
+                ("words", Some(lesson)) => lesson.words.extend(rest.split(',').map(|word| word.trim().to_owned())),
+                ("rule", Some(lesson)) => lesson.rule = rest.into(),
+                ("paper", Some(lesson)) => lesson.paper = rest.into(),
                 ("hint", Some(lesson)) => lesson.hints.push(rest.into()),
-                ("remember", Some(lesson)) => lesson.remember = rest.into(),
                 ("nearly", Some(lesson)) => lesson.nearly.rule = rest.into(),
                 ("run", Some(lesson)) => lesson.nearly.runs.push(rest.into()),
                 ("because", Some(lesson)) => lesson.nearly.because = rest.into(),
                 _ => return wrong("no such word here"),
             }
         }
-        match course.lessons.iter().find(|lesson| scenarios::name(&lesson.scenario).is_none()) {
-            Some(lesson) => Err(format!("lesson `{}` has no scenario that there is", lesson.title)),
+        match course.lessons.iter().find(|lesson| lesson.scenario.is_empty()) {
+            Some(lesson) => Err(format!("lesson `{}` has no scenario", lesson.title)),
             None if course.lessons.is_empty() => Err("a course has lessons".into()),
             None => Ok(course),
         }
     }
 
-    /// Returns the first lesson that is not completed, from 0; `None` if all are completed.
-    pub fn next(&self, done: &Done) -> Option<usize> {
-        self.lessons.iter().position(|lesson| !done.has(&lesson.scenario))
+    /// Returns the number of lessons that are no extras.
+    pub fn chapters(&self) -> usize {
+        self.lessons.iter().filter(|lesson| !lesson.is_extra).count()
     }
 
-    /// Returns the number of completed lessons.
-    pub fn lessons_done(&self, done: &Done) -> usize {
-        self.lessons.iter().filter(|lesson| done.has(&lesson.scenario)).count()
+    /// Returns the first chapter that is not completed, from 0; `None` if all are completed.
+    pub fn next(&self, done: &Done) -> Option<usize> {
+        self.lessons.iter().position(|lesson| !lesson.is_extra && !lesson.is_done(done))
+    }
+
+    /// Returns the number of completed chapters.
+    pub fn chapters_done(&self, done: &Done) -> usize {
+        self.lessons.iter().filter(|lesson| !lesson.is_extra && lesson.is_done(done)).count()
     }
 
     /// Returns the course of the page.
@@ -114,43 +151,15 @@ impl Course {
         Course::read(RULES).unwrap_or_default()
     }
 
-    /// Returns the name of the scenario of a lesson, from 1.
-    pub fn scenario_of(&self, lesson: usize) -> Option<&'static str> {
-        scenarios::name(&self.lessons.get(lesson.checked_sub(1)?)?.scenario)
+    /// Returns a lesson, from 1.
+    pub fn lesson(&self, number: usize) -> Option<&Lesson> {
+        self.lessons.get(number.checked_sub(1)?)
     }
 
-    /// Returns the number of the lesson with this scenario, from 1.
+    /// Returns the number of the lesson that has or replaces this scenario, from 1.
     pub fn number(&self, scenario: &str) -> Option<usize> {
-        self.lessons.iter().position(|lesson| lesson.scenario == scenario).map(|place| place + 1)
-    }
-}
-
-/// The scenarios of the lessons in their first order. Old links name a lesson by its number there.
-const FIRST_ORDER: [&str; 10] = [
-    "terms",
-    "first-election",
-    "leader-crash",
-    "split-vote",
-    "write-and-commit",
-    "minority-leader-and-heal",
-    "longer-log",
-    "figure-7",
-    "figure-8",
-    "one-term-two-leaders",
-];
-
-/// Returns the number of the lesson in a link, from 1: `#lesson=split-vote`, or `#lesson=4` in an old link. Characters
-/// after the name are ignored.
-pub fn in_link(link: &str) -> Option<usize> {
-    let (_, after) = link.split_once("#lesson=")?;
-    let end = after.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(after.len());
-    let name = &after[..end];
-    match name.parse::<usize>() {
-        Ok(old) => {
-            let scenario = old.checked_sub(1).and_then(|place| FIRST_ORDER.get(place));
-            scenario.map_or(Some(old), |scenario| Course::first().number(scenario))
-        }
-        Err(_) => Course::first().number(name),
+        let is_its = |lesson: &Lesson| lesson.scenario == scenario || lesson.was.iter().any(|name| name == scenario);
+        self.lessons.iter().position(is_its).map(|place| place + 1)
     }
 }
 
@@ -170,11 +179,6 @@ impl Watch {
     pub fn of(scenario: Scenario) -> Watch {
         let exercise = Exercise::new(scenario.clone());
         Watch { scenario, exercise, reached: 0, judged: Default::default() }
-    }
-
-    /// Returns true if the scenario is an exercise.
-    pub fn is_exercise(&self) -> bool {
-        self.exercise.is_some()
     }
 
     /// Checks the current run. Returns true if the scenario is now completed.

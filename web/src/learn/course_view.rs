@@ -1,115 +1,187 @@
-//! Opening a lesson, and the reader's progress. The browser stores the progress. If it refuses, the progress lasts as
-//! long as the page.
+//! Opening a lesson, moving between its stops, and the reader's progress.
+
+use std::sync::Arc;
 
 use leptos::prelude::*;
+use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
+use raft_sim_classroom::lesson::{LessonMistake, LessonScript};
 use raft_sim_scenario as scenario;
 
 use super::course::{Course, Watch};
-use super::library_text as words;
+use super::library::Door;
+use super::{lesson_link, lesson_text as words, library_text, library_view};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, loading, scheduler};
+use crate::dom::{browser, js, loading, scheduler};
 use crate::state::app_state::Page;
+use crate::state::keymap::Command;
 use crate::state::layout::Layout;
+use crate::state::open_lesson::OpenLesson;
 use crate::state::playback::Playback;
-use crate::state::progress::{Study, add, done};
-use crate::state::quiz::Halt;
+use crate::state::progress::{add, done};
 use crate::state::side_panel::STORY;
 
-/// Opens a lesson, from 1, at its start. The run waits for the reader. Returns false if the lesson does not exist.
-pub fn open(page: Page, lesson: usize) -> bool {
+/// Loads the files of a lesson, from 1, and then calls a function. Returns false, and calls nothing, if they are there.
+pub fn waits_for_files(page: Page, number: usize, then: impl FnOnce() + 'static) -> bool {
     let course = Course::first();
-    let Some(name) = course.scenario_of(lesson) else {
-        page.tell(words::NO_LESSON, words::so_many(course.lessons.len()), lesson.to_string());
+    let lacking = course.lesson(number).filter(|lesson| page.lesson_text(&lesson.scenario).is_none());
+    lacking.map(|lesson| loading::load_scenario(&["lesson-", &lesson.scenario].concat(), then)).is_some()
+}
+
+/// Opens a lesson of the course, from 1, at the stop that an address names. Returns false if there is no such stop.
+pub fn open(page: Page, number: usize, stop: Option<String>) -> bool {
+    let (course, again) = (Course::first(), stop.clone());
+    if waits_for_files(page, number, move || _ = open(page, number, again)) {
+        return true;
+    }
+    let script = match course.lesson(number).map(|lesson| lesson.script(&|name| page.lesson_text(name))) {
+        Some(Ok(script)) => script,
+        Some(Err(mistake)) => return refuse(page, mistake),
+        None => return false,
+    };
+    let count = script.stops().len() + usize::from(number == course.chapters());
+    let Some(place) = stop.as_ref().map_or(Some(1), |stop| stop.parse().ok()).filter(|it| (1..=count).contains(it))
+    else {
+        page.tell(library_text::NO_LESSON, words::so_many_stops(count), ["stop=", &stop.unwrap_or_default()].concat());
         return false;
     };
-    let Some(shipped) = page.shipped(name) else {
-        loading::load_scenario(name, move || _ = open(page, lesson));
-        return true;
-    };
-    let Ok(parsed) = scenario::parse(shipped.text) else { return false };
-    page.load(parsed.scenario, Time::ZERO, false);
-    if !page.embed {
-        page.change(|playback| playback.teach(&course.lessons[lesson - 1].goal));
+    begin(page, OpenLesson { number: Some(number), script: Arc::new(script), place: place - 1, answer: None })
+}
+
+/// Opens a lesson from a file of the reader. Returns false if it has a mistake or a false claim.
+pub fn open_text(page: Page, text: &str) -> bool {
+    match LessonScript::read(text) {
+        Ok(script) => match script.false_claims().first() {
+            Some((_, claim)) => refuse(page, claim.clone()),
+            None => begin(page, OpenLesson { number: None, script: Arc::new(script), place: 0, answer: None }),
+        },
+        Err(mistake) => refuse(page, mistake),
     }
+}
+
+fn refuse(page: Page, mistake: LessonMistake) -> bool {
+    page.tell(words::UNREADABLE, words::mistake(&mistake), mistake.found);
+    false
+}
+
+fn begin(page: Page, lesson: OpenLesson) -> bool {
+    show(page, lesson, false);
     page.notice.set(None);
+    page.poster.set(false);
     // An open tool would bring back all the others.
     page.panel.set(STORY);
     page.tried.update(|tried| tried.course = true);
-    page.study.set(Some(Study { name: shipped.name, lesson: Some(lesson) }));
-    // This must happen after the dialog has closed.
-    scheduler::soon(|| browser::focus_soon("lesson-go-on"));
     true
 }
 
-/// Opens a lesson by its address, so that it can be shared, and the browser's back button returns to the previous one.
-pub fn go(page: Page, lesson: usize) {
-    let name = Course::first().scenario_of(lesson).unwrap_or_default();
-    let (location, to) = (browser::window().location(), ["#lesson=", name].concat());
-    let there = location.hash().is_ok_and(|hash| hash == to);
-    if there || location.set_hash(&to).is_err() {
-        open(page, lesson);
+/// Goes to the stop of a lesson. With `plays`, the reader sees the way there.
+fn show(page: Page, lesson: OpenLesson, plays: bool) {
+    let stop = lesson.stop();
+    let is_same_run = page.read(|playback| playback.is_run_of(stop));
+    if !is_same_run {
+        page.load(stop.run.scenario().clone(), Time::ZERO, false);
+    }
+    page.change(|playback| playback.go_to_stop(stop, plays && is_same_run && !browser::reduced_motion()));
+    if let Some(name) = lesson.number.and_then(|number| Some(Course::first().lesson(number)?.scenario.clone())) {
+        write_address(&lesson_link::address(&name, lesson.place));
+        if lesson.is_at_end() && !page.embed {
+            add(&name);
+        }
+    }
+    page.lesson.set(Some(lesson));
+}
+
+/// Changes the address, and adds no step to the browser's history. A sandboxed frame may refuse that.
+fn write_address(fragment: &str) {
+    let href = browser::window().location().href().unwrap_or_default();
+    let address = [href.split('#').next().unwrap_or_default(), fragment].concat();
+    js::call(&js::get(&browser::window(), "history"), "replaceState", &[JsValue::NULL, "".into(), address.into()]);
+}
+
+/// Goes on to the next stop, perhaps with an answer, or to the next lesson. A run that moves goes to its stop at once.
+pub fn go_on(page: Page, answer: Option<usize>) {
+    let Some(lesson) = page.lesson.get_untracked() else { return };
+    let course = Course::first();
+    match lesson.number {
+        _ if page.read(|playback| playback.playing) => page.pause(),
+        _ if !lesson.is_at_end() => show(page, lesson.at(lesson.place + 1, answer), true),
+        Some(number) if number == course.chapters() && !lesson.is_summary() => {
+            show(page, lesson.at(lesson.place + 1, None), false);
+        }
+        Some(number) if number < course.lessons.len() => go(page, number + 1),
+        Some(_) if !page.embed => library_view::enter(page, Door::Exercises),
+        _ => show(page, lesson.at(0, None), false),
     }
 }
 
-/// Returns to a lesson that the reader has left for an answer.
-pub fn go_back(page: Page, (lesson, event): (usize, u64)) {
-    if open(page, lesson) && event > 0 {
-        page.seek_event(event);
+/// Goes to the stop before, or from the first stop to the lesson before.
+pub fn go_back(page: Page) {
+    let Some(lesson) = page.lesson.get_untracked() else { return };
+    match (lesson.place, lesson.number) {
+        (0, Some(number @ 2..)) => go(page, number - 1),
+        (0, _) => {}
+        (place, _) => show(page, lesson.at(place - 1, None), false),
+    }
+}
+
+/// Executes the command of a key in a lesson. Returns `None` if it has its usual effect.
+pub fn command(page: Page, command: Command) -> Option<bool> {
+    use Command::{Close, FullScreen, Help, Present, SavedRuns, Scenarios, Share};
+    match command {
+        Command::Play | Command::StepForward | Command::NextSection => go_on(page, None),
+        Command::StepBack | Command::PreviousSection => go_back(page),
+        Close | FullScreen | Help | Present | SavedRuns | Scenarios | Share => return None,
+        _ => return Some(false),
+    }
+    Some(true)
+}
+
+/// Opens a lesson by its address, so that the browser's back button returns to the previous one.
+pub fn go(page: Page, number: usize) {
+    let course = Course::first();
+    let to = lesson_link::address(course.lesson(number).map_or("", |lesson| &lesson.scenario), 0);
+    let location = browser::window().location();
+    if page.embed || location.hash().is_ok_and(|hash| hash == to) || location.set_hash(&to).is_err() {
+        open(page, number, None);
     }
 }
 
 /// Starts the course, or continues it.
 pub fn resume(page: Page) {
-    go(page, next());
+    go(page, Course::first().next(&done()).unwrap_or(0) + 1);
 }
 
-/// Returns the first lesson that is not completed, from 1.
-pub fn next() -> usize {
-    Course::first().next(&done()).unwrap_or(0) + 1
-}
-
-/// Closes the course. With all tools the run stays, and the calm start begins its own.
+/// Closes the course.
 pub fn leave(page: Page) {
-    let layout = Layout::after_lesson();
-    page.layout.set_if_new(layout);
-    if layout == Layout::Start {
-        return page.load_first();
-    }
-    page.study.set(None);
-    page.change(Playback::end_lesson);
+    page.layout.set_if_new(Layout::after_lesson());
+    write_address("");
+    page.load_first();
 }
 
-/// Records when the open scenario is completed.
+/// Ends a lesson whose run has left its stops, and records when a scenario of the library is completed.
 pub fn watch(page: Page) {
     react(move || {
-        if let Some(study) = page.study.get() {
-            watch_one(page, study);
+        let Some(lesson) = page.lesson.get() else { return };
+        let stop = lesson.stop();
+        let is_there = |it: &Playback| it.is_run_of(stop) && (it.playing || it.world().events() == stop.event);
+        if !page.watch(is_there) {
+            scheduler::soon(move || page.end_lesson());
+        }
+    });
+    react(move || {
+        if let Some(name) = page.study.get() {
+            watch_scenario(page, name);
         }
     });
 }
 
-fn watch_one(page: Page, study: Study) {
-    let Some(Ok(parsed)) = page.shipped(study.name).map(|shipped| scenario::parse(shipped.text)) else { return };
-    let mut watch = Watch::of(parsed.scenario);
-    let is_lesson = study.lesson.is_some() && !page.embed;
-    let mut is_done = false;
+fn watch_scenario(page: Page, name: &'static str) {
+    let Some(Ok(parsed)) = page.shipped(name).map(|shipped| scenario::parse(shipped.text)) else { return };
+    let (mut watch, mut is_done) = (Watch::of(parsed.scenario), false);
     react(move || {
-        page.moment.track();
-        let has_ended = page.waits.with(|halt| *halt == Some(Halt::Ended));
-        // A lesson ends when its reader has continued after the last text.
-        let looks = !is_lesson || watch.is_exercise();
-        let ends = has_ended || looks && page.read(|playback| watch.looks(playback.run()));
-        if is_done || !ends {
-            return;
-        }
-        is_done = true;
-        add(study.name);
-        if let Some(number) = study.lesson {
-            page.live.set(words::lesson_done(number));
-        }
-        if is_lesson && !has_ended {
-            scheduler::soon(move || page.change(Playback::solved));
+        if !is_done && page.watch(|playback| watch.looks(playback.run())) {
+            is_done = true;
+            add(name);
         }
     });
 }

@@ -21,19 +21,13 @@ struct CurrentAttempt(RefCell<Option<Attempt>>);
 
 /// The card with the task of an exercise, or with its result.
 #[component]
-pub fn ExerciseCard(
-    /// Returns true while a lesson shows the task instead. Screen readers still hear the result.
-    is_hidden: impl Fn() -> bool + 'static,
-) -> impl IntoView {
+pub fn ExerciseCard() -> impl IntoView {
     let page = use_page();
     let standing = Memo::new(move |_| look(page));
     let card = move || {
         let (standing, takes_marks) = standing.get().filter(|_| !page.figure.exam)?;
         if let Some(standing) = &standing {
             page.live.set(standing.says());
-        }
-        if is_hidden() {
-            return None;
         }
         let mark = (takes_marks && !page.figure.readonly).then(|| view! { <MomentMark /> });
         Some(match standing {
@@ -62,17 +56,6 @@ fn look(page: Page) -> Option<(Option<Standing>, bool)> {
         let Some(attempt) = &*attempt else { return Some((None, false)) };
         Some((attempt.at(playback.now()), attempt.takes_marks(playback.run())))
     })
-}
-
-/// The line of a lesson below the task of its exercise: how to begin, or the result so far.
-#[component]
-pub fn ExerciseAdvice(how: Vec<String>) -> impl IntoView {
-    let page = use_page();
-    let advice = move || {
-        let text = look(page)?.0.map_or_else(|| how.join(" ").into(), |standing| standing.says());
-        Some(view! { <p class="how">{t(text)}</p> })
-    };
-    view! { <Anew view=advice /> }
 }
 
 /// The task. It stays visible during the whole exercise.

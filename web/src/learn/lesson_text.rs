@@ -1,33 +1,103 @@
 //! The texts of a lesson.
 
-use raft_sim_scenario::text;
+use raft_sim_classroom::lesson::LessonMistake;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Answer, text};
 
-/// The button that pauses the run.
-pub const PAUSE: &str = "Pause";
-/// The message after an action of the reader.
-pub const CHANGED: &str = "You changed the run.";
-/// The explanation of this message.
-pub const CHANGED_ABOUT: &str = "The lesson waits where you left it.";
-/// The button that returns to the run of the lesson.
+/// The button that goes to the next stop at once.
+pub const SKIP: &str = "Skip the motion";
+/// The button that leads back from an answer.
 pub const BACK: &str = "Back to the lesson";
-/// The words before the sentence at the end.
-pub const REMEMBER: &str = "✓ Done. Remember:";
-/// The button that starts the lesson again.
+/// The button that starts a lesson again.
 pub const AGAIN: &str = "Watch again";
-/// The button after the last lesson.
+/// The button after the last extra.
 pub const EXERCISES: &str = "More exercises";
-/// The button that returns to the previous text.
+/// The button that returns to the previous stop.
 pub const EARLIER: &str = "← Back";
-/// The button that opens the previous lesson.
-pub const PREVIOUS: &str = "Previous lesson";
+/// The button after a chapter.
+pub const NEXT_CHAPTER: &str = "Next chapter";
+/// The button after the summary, and after an extra.
+pub const NEXT_EXTRA: &str = "Next extra";
+/// The button after the last chapter.
+pub const TO_SUMMARY: &str = "See all your rules";
+/// The button that opens the run of a stop with all tools.
+pub const WITH_TOOLS: &str = "Try it with all tools";
+/// The words above a button that switches a rule on.
+pub const NEW_RULE: &str = "Switch a rule on:";
+/// The words before the answers to a question.
+pub const PREDICT: &str = "Predict:";
+/// The heading of the rules so far.
+pub const RULES: &str = "Your rules";
+/// The text in the place of the first rule.
+pub const NO_RULES: &str = "None yet. Each chapter adds one.";
+/// The heading of the paper's names in the summary.
+pub const IN_PAPER: &str = "In Figure 2 of the Raft paper";
+/// The text under the summary.
+pub const INVENTED: &str = "You have invented Raft. The table has the words of the paper that introduced it; an RPC is a request with its reply. Outside this course, a new leader also adds an empty entry, so that it can commit at once.";
+/// The name of the ways on after the summary.
+pub const WHAT_NEXT: &str = "What next";
+/// The way to the exercises.
+pub const PLAY: &str = "Break a cluster";
+/// The way to the course in which the reader writes rules.
+pub const WRITE: &str = "Write your own Raft";
+/// The link to the course as one page.
+pub const AS_PAGE: &str = "Read the course as one page";
+/// The message about a lesson with a mistake.
+pub const UNREADABLE: &str = "This lesson cannot be read.";
+/// The advice after a link to an unknown lesson.
+pub const NAMED: &str = "No lesson has this name. The course starts at #lesson=one-server.";
 
-/// Returns the heading of a lesson.
-pub fn title(lesson: usize, of: usize, title: &str) -> Text {
-    text!("Lesson {n} of {all} · {title}", n = lesson, all = of, title = title.to_owned())
+/// Returns the heading of a lesson, from 1, in a course with so many chapters.
+pub fn title(lesson: usize, chapters: usize, title: &str) -> Text {
+    match lesson <= chapters {
+        true => text!("Chapter {n} of {all} · {title}", n = lesson, all = chapters, title = title.to_owned()),
+        false => text!("Extra {n} · {title}", n = lesson - chapters, title = title.to_owned()),
+    }
 }
 
 /// Returns the text of the button that opens a lesson.
-pub fn open(lesson: usize) -> Text {
-    text!("Open lesson {n}", n = lesson)
+pub fn open(lesson: usize, chapters: usize) -> Text {
+    match lesson <= chapters {
+        true => text!("Open chapter {n}", n = lesson),
+        false => text!("Open extra {n}", n = lesson - chapters),
+    }
+}
+
+/// Returns the verdict on a prediction.
+pub fn verdict(answer: &Answer, right: &Answer) -> Text {
+    match answer.right {
+        true => text!("✓ You predicted it: {answer}.", answer = answer.text.clone()),
+        false => text!(
+            "✕ You predicted: {answer}. The answer is: {right}.",
+            answer = answer.text.clone(),
+            right = right.text.clone()
+        ),
+    }
+}
+
+/// Returns the rule at the end of a chapter.
+pub fn rule(number: usize, rule: &str) -> Text {
+    text!("Your rule {n}: {rule}", n = number, rule = rule.to_owned())
+}
+
+/// Returns the place in a lesson for a screen reader.
+pub fn place(stop: usize, of: usize) -> Text {
+    text!("Stop {n} of {all}", n = stop, all = of)
+}
+
+/// Returns the advice after a link to an unknown stop.
+pub fn so_many_stops(count: usize) -> Text {
+    text!("This lesson has the stops 1 to {n}.", n = count)
+}
+
+/// Returns a mistake with its line.
+pub fn mistake(mistake: &LessonMistake) -> Text {
+    text!("Line {line}: {error}", line = mistake.line, error = mistake.text.clone())
+}
+
+/// Splits the text of a stop into its first sentence, which is its heading, and the rest.
+pub fn heading_and_rest(text: &str) -> (&str, &str) {
+    let ends = [". ", "? ", "。", "？"].into_iter().filter_map(|end| Some(text.find(end)? + end.len()));
+    let (heading, rest) = text.split_at(ends.min().unwrap_or(text.len()));
+    (heading.trim_end(), rest)
 }

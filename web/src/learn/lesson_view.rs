@@ -1,287 +1,244 @@
-//! The strip of a lesson under the picture: one text or question, and the button that continues.
+//! The strip of a lesson under the picture: the text of a stop, and the button or the answers that go on.
 
 use leptos::prelude::*;
+use raft_sim_classroom::lesson::{Button, LessonStop};
 use raft_sim_scenario::text::Text;
 
-use super::course::{Course, Lesson};
-use super::exercise_view::ExerciseAdvice;
-use super::library::Door;
-use super::quiz_view::{GiveAnswersButton, QuizAnswers};
-use super::{course_view, lesson_text as words, library_text, library_view};
-use crate::dom::flow::{Anew, When};
+use super::course::Course;
+use super::course_view::{go_back, go_on, leave};
+use super::{lesson_text as words, library_text};
+use crate::dom::flow::{Anew, Repeat, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::layout::Layout;
-use crate::state::playback::{Playback, Says};
-use crate::state::quiz::Asked;
-use crate::state::quiz_text;
-use crate::state::sentence::PointingSentence;
+use crate::state::open_lesson::OpenLesson;
+use crate::state::sentence::{Words, lead_while};
 use crate::text::common;
 use crate::text::language::t;
 
-/// The id of the button that continues or pauses the run.
+/// The id of the button that goes on.
 const GO_ON: &str = "lesson-go-on";
 
-/// The id of the button that takes its place when the run cannot go on: the next lesson, or the way back.
-const MAIN: &str = "lesson-main";
-
-/// The length of a text that has room for larger type.
-const SHORT: usize = 150;
+/// The id of the group of answers, which takes the place of this button.
+const ANSWERS: &str = "lesson-answers";
 
 /// The strip of the open lesson. It has a fixed height, so that the picture above it never moves.
 #[component]
 pub fn LessonStrip() -> impl IntoView {
     let page = use_page();
     // The layout of a lesson has the name in its header.
-    let has_head = page.layout.get_untracked() != Layout::Lesson;
-    let body = move || {
-        let number = page.study.get()?.lesson?;
-        let lesson = Course::first().lessons.get(number - 1)?.clone();
-        Some(view! { <LessonBody lesson number /> })
-    };
+    let has_head = page.embed || page.layout.get_untracked() != Layout::Lesson;
+    // While the run moves, the stop that it has left stays.
+    let stop = Memo::new(move |_| {
+        let is_moving = page.playing.get();
+        page.lesson.with_some(|lesson| Some(lesson.previous().filter(|_| is_moving).unwrap_or(lesson.stop()).clone()))
+    });
+    let is_asking = Memo::new(move |_| !page.playing.get() && stop.with_some(|stop| stop.question.is_some()));
+    react(move || {
+        let is_asking = is_asking.get();
+        page.lesson.track();
+        scheduler::soon(move || follow(page, if is_asking { ANSWERS } else { GO_ON }));
+    });
     view! {
-        <section class="talk" id="lesson" tabindex="-1" aria-labelledby="lesson-name">
+        <section class="talk" id="lesson" aria-labelledby="lesson-name">
             {has_head.then(|| view! { <LessonHead /> })}
-            <Anew view=body />
+            <div class="talk-body">
+                <StopText stop />
+                <div class="talk-buttons">
+                    <When holds=move || is_asking.get() fallback=move || view! { <GoOnButton /> }>
+                        <Prediction stop />
+                    </When>
+                </div>
+                <LessonProgress />
+            </div>
         </section>
     }
 }
 
-/// The name of the open lesson, and the ways to other lessons.
+/// The name of the open lesson, and the ways out of it.
 #[component]
 pub fn LessonHead() -> impl IntoView {
     let page = use_page();
-    let head = move || {
-        let number = page.study.get()?.lesson?;
-        let lessons = Course::first().lessons;
-        let (count, says) = (lessons.len(), says(page));
-        let name = words::title(number, count, &lessons.get(number - 1)?.title);
-        let previous = (number > 1).then(|| view! { <OtherLessonButton words=words::PREVIOUS to=number - 1 /> });
-        // At the end of the lesson, this is the main button.
-        let has_next = move || number < count && !says.with(|says| *says == Says::End);
-        let choose = move |_| page.dialog.set(Some(Dialog::Scenarios));
-        Some(view! {
-            <div class="talk-head">
-                <h2>
-                    <button class="chooser" aria-haspopup="dialog" on:click=choose>
-                        <span id="lesson-name">{t(name)}</span>
-                        <DownIcon />
-                    </button>
-                </h2>
-                {previous}
-                <When holds=has_next>
-                    <OtherLessonButton words=library_text::NEXT to=number + 1 />
-                </When>
-                <CloseButton name=library_text::LEAVE close=move || course_view::leave(page) />
-            </div>
-        })
+    let number = Memo::new(move |_| page.lesson.with_some(|lesson| lesson.number));
+    let name = move || {
+        let course = Course::first();
+        let named = |number| Some(words::title(number, course.chapters(), &course.lesson(number)?.title));
+        t(number.get().and_then(named).unwrap_or_else(|| page.title_or(common::UNTITLED).into()))
+    };
+    if page.embed {
+        return view! {
+            <h2 class="unseen" id="lesson-name">
+                {name}
+            </h2>
+        }
+        .into_any();
+    }
+    view! {
+        <div class="talk-head">
+            <h2>
+                <button
+                    class="chooser"
+                    aria-haspopup="dialog"
+                    on:click=move |_| page.dialog.set(Some(Dialog::Scenarios))
+                >
+                    <span id="lesson-name">{name}</span>
+                    <DownIcon />
+                </button>
+            </h2>
+            <button class="small quiet with-tools" on:click=move |_| page.show_tools()>
+                {t(words::WITH_TOOLS)}
+            </button>
+            <CloseButton name=library_text::LEAVE close=move || leave(page) />
+        </div>
+    }
+    .into_any()
+}
+
+/// The sentences of a stop, with the verdict on the last prediction and the rule of a chapter that ends.
+#[component]
+fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
+    let page = use_page();
+    let is_summary = move || page.lesson.with_some(OpenLesson::is_summary);
+    let said =
+        Memo::new(move |_| if is_summary() { t(words::INVENTED) } else { t(stop.with_some(|it| it.text.clone())) });
+    let is_still = Memo::new(move |_| !page.playing.get());
+    lead_while(page, is_still, said);
+    let heading = Memo::new(move |_| said.with(|said| words::heading_and_rest(said).0.to_owned()));
+    let rest = Memo::new(move |_| said.with(|said| words::heading_and_rest(said).1.to_owned()));
+    let after = move |text: fn(&OpenLesson) -> Option<Text>| {
+        move || t(page.lesson.with_some(|it| text(it).filter(|_| is_still.get())).unwrap_or_default())
     };
     view! {
-        <div class="all">
-            <Anew view=head />
+        <div class="talk-text" tabindex="0" role="status" data-read=move || page.playing.get().to_string()>
+            <p class="stop-verdict">{after(verdict)}</p>
+            <div id="stop-says">
+                <p class="stop-heading">
+                    <Words said=heading />
+                </p>
+                <p>
+                    <Words said=rest />
+                </p>
+            </div>
+            <p class="stop-rule">{after(rule)}</p>
         </div>
     }
 }
 
-/// The button that opens the lesson with a number.
+/// Returns the verdict on the answer to the question of the stop before, and the reason for the right one.
+fn verdict(lesson: &OpenLesson) -> Option<Text> {
+    let asked = lesson.previous()?;
+    let answers = asked.question.as_ref()?.answers.listed();
+    let (answer, right) = (answers.get(lesson.answer?)?, answers.iter().find(|answer| answer.right)?);
+    Some(Text::sentences([words::verdict(answer, right), asked.reason.clone().into()]))
+}
+
+/// Returns the rule of a chapter at its last stop.
+fn rule(lesson: &OpenLesson) -> Option<Text> {
+    let number = lesson.number.filter(|_| lesson.is_at_end() && !lesson.is_summary())?;
+    let course = Course::first();
+    course.lesson(number).filter(|it| !it.rule.is_empty()).map(|it| words::rule(number, &it.rule))
+}
+
+/// The button that goes on. It names the deed or the rule of its stop.
 #[component]
-fn OtherLessonButton(words: &'static str, to: usize) -> impl IntoView {
+fn GoOnButton() -> impl IntoView {
     let page = use_page();
+    let button = move || page.lesson.with_some(|lesson| lesson.stop().button.clone()).filter(|_| !page.playing.get());
+    let is_switch = move || matches!(button(), Some(Button::Switch(_)));
+    let words = move || match button() {
+        _ if page.playing.get() => t(words::SKIP),
+        Some(Button::Deed(words) | Button::Switch(words)) => t(words),
+        _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.embed))),
+    };
     view! {
-        <button class="small quiet other-lesson" on:click=move |_| course_view::go(page, to)>
-            {t(words)}
+        <button
+            id=GO_ON
+            class:primary=move || !page.playing.get()
+            // The course as one page is written from these.
+            data-deed=move || button().is_some()
+            data-summary=move || page.lesson.with_some(|lesson| way_on(lesson, page.embed) == words::TO_SUMMARY)
+            on:click=move |_| go_on(page, None)
+        >
+            <When holds=is_switch>
+                <small>{t(words::NEW_RULE)}</small>
+                " "
+            </When>
+            <span>{words}</span>
         </button>
     }
 }
 
-/// The way back to the previous text, and a dash for each step of the lesson.
+/// Returns the words of the button at a stop without a deed.
+fn way_on(lesson: &OpenLesson, is_figure: bool) -> &'static str {
+    let course = Course::first();
+    match lesson.number {
+        _ if !lesson.is_at_end() => common::GO_ON,
+        Some(number) if number < course.chapters() => words::NEXT_CHAPTER,
+        Some(number) if number == course.chapters() && !lesson.is_summary() => words::TO_SUMMARY,
+        Some(number) if number < course.lessons.len() => words::NEXT_EXTRA,
+        Some(_) if !is_figure => words::EXERCISES,
+        _ => words::AGAIN,
+    }
+}
+
+/// The question of a stop. An answer lets the run go on, and the next stop says if it was right.
 #[component]
-fn LessonProgress(says: Memo<Says>, number: usize) -> impl IntoView {
+fn Prediction(stop: Memo<Option<LessonStop>>) -> impl IntoView {
     let page = use_page();
-    let shown = Memo::new(move |_| page.watch(Playback::texts_shown));
-    let dash = move |n: usize| view! { <i class:shown=move || n < shown.get().0></i> };
-    let is_first = move || says.with(|says| *says == Says::Changed) || page.moment.get().0 == 0;
-    let back = move |_| match page.read(Playback::previous_text) {
-        Some(event) => page.seek_event(event),
-        None => _ = course_view::open(page, number),
+    let prediction = move || {
+        let quiz = stop.with_some(|stop| stop.question.clone())?;
+        let answer = |(place, answer): (usize, &raft_sim_scenario::Answer)| {
+            view! { <button on:click=move |_| go_on(page, Some(place))>{t(&answer.text)}</button> }
+        };
+        Some(view! {
+            <p id="stop-asks">
+                <b>{t(words::PREDICT)}</b>
+                " "
+                <span>{t(&quiz.question)}</span>
+            </p>
+            <div class="answers">{quiz.answers.listed().iter().enumerate().map(answer).collect_view()}</div>
+        })
     };
     view! {
+        <div id=ANSWERS class="prediction" role="group" tabindex="-1" aria-labelledby="stop-asks">
+            <Anew view=prediction />
+        </div>
+    }
+}
+
+/// The way back, and a dash for each stop.
+#[component]
+fn LessonProgress() -> impl IntoView {
+    let page = use_page();
+    let place = move || page.lesson.with_some(|lesson| lesson.place);
+    let count = move || page.lesson.with_some(|lesson| lesson.script.stops().len());
+    let is_first = move || page.lesson.with_some(|lesson| lesson.place == 0 && lesson.number.is_none_or(|it| it == 1));
+    view! {
         <div class="talk-progress">
-            <button class="quiet" disabled=is_first on:click=back>
+            <button class="quiet" disabled=is_first on:click=move |_| go_back(page)>
                 {t(words::EARLIER)}
             </button>
-            <span class="dashes" aria-hidden="true">
-                {(0..shown.get_untracked().1).map(dash).collect_view()}
+            <span class="dashes" role="img" aria-label=move || t(words::place((place() + 1).min(count()), count()))>
+                <Repeat count let:dash>
+                    <i class:shown=move || dash <= place()></i>
+                </Repeat>
             </span>
         </div>
     }
 }
 
-fn says(page: Page) -> Memo<Says> {
-    Memo::new(move |_| {
-        page.waits.track();
-        page.playing.track();
-        page.watch(Playback::says)
-    })
-}
-
-/// The text or question of a lesson, its buttons, and its progress.
-#[component]
-fn LessonBody(lesson: Lesson, number: usize) -> impl IntoView {
-    let (page, Lesson { remember, tasks, .. }) = (use_page(), lesson);
-    let says = says(page);
-    let asked = Memo::new(move |_| {
-        says.with(|says| match says {
-            Says::Question(asked) => Some(asked.clone()),
-            _ => None,
-        })
-    });
-    let text = move || {
-        says.with(|says| match says {
-            Says::Text(text) => text.clone(),
-            Says::Question(asked) => asked.quiz.question.clone(),
-            Says::Changed => words::CHANGED.into(),
-            Says::End => remember.clone(),
-        })
-    };
-    let is_open = Memo::new(move |_| asked.with_some(|asked| !asked.given));
-    // The buttons of an answered question cannot have the focus any more.
-    let step = Memo::new(move |_| {
-        let ends = says.with(|says| matches!(says, Says::End | Says::Changed));
-        (is_open.get(), ends, asked.with_some(|asked| asked.given))
-    });
-    react(move || {
-        let (is_open, ends, is_answered) = step.get();
-        scheduler::soon(move || {
-            show(is_answered);
-            follow(is_open, ends);
-        });
-    });
-    // While time runs, the text is about the past.
-    let is_paused = Memo::new(move |_| !page.playing.get());
-    let is = move |what: Says| says.with(|says| *says == what);
-    let is_short = move || says.with(|says| matches!(says, Says::Text(text) if text.len() <= SHORT));
-    let verdict = part(asked, Asked::verdict);
-    view! {
-        <div class="talk-body">
-            // A text that the reader has read stays for comparison with the pictures.
-            <div class="talk-text" tabindex="0" data-short=is_short data-read=move || page.playing.get().to_string()>
-                <When holds=move || is(Says::End)>
-                    <p class="done">{t(words::REMEMBER)}</p>
-                </When>
-                <p id="stop-says" role="status">
-                    <PointingSentence text leads=is_paused />
-                </p>
-                <When holds=move || asked.with(Option::is_some)>
-                    <QuizAnswers asked />
-                </When>
-                <p class="answered" role="status">
-                    <b>{move || t(verdict())}</b>
-                    " "
-                    <PointingSentence text=part(asked, Asked::reason) leads=is_paused />
-                </p>
-                <ExerciseAdvice how=tasks />
-                <When holds=move || is(Says::Changed)>
-                    <p class="how">{t(words::CHANGED_ABOUT)}</p>
-                </When>
-            </div>
-            <LessonButtons says asked is_open number />
-            <LessonProgress says number />
-        </div>
-    }
-}
-
-/// Returns a text about the answer.
-fn part(asked: Memo<Option<Asked>>, text: fn(&Asked) -> Option<Text>) -> impl Fn() -> Text {
-    move || asked.with_some(text).unwrap_or_default()
-}
-
-/// The buttons that continue a lesson.
-#[component]
-fn LessonButtons(says: Memo<Says>, asked: Memo<Option<Asked>>, is_open: Memo<bool>, number: usize) -> impl IntoView {
-    let page = use_page();
-    let is = move |what: Says| says.with(|says| *says == what);
-    let is_quiet = move || page.playing.get() || is_open.get() || is(Says::Changed);
-    let go_on = move || match (page.playing.get(), is_open.get()) {
-        (true, _) => words::PAUSE,
-        (false, true) => quiz_text::SKIP,
-        (false, false) => common::GO_ON,
-    };
-    let gives = move || is_open.get() && asked.with_some(Asked::wants_all);
-    // The solution of an exercise can have an action too many.
-    let tries = move || says.with(|says| matches!(says, Says::Text(_))) && page.watch(Playback::has_action);
-    view! {
-        <div class="talk-buttons">
-            <When holds=tries>
-                <RestartLessonButton words=library_text::AGAIN number />
-            </When>
-            <When holds=gives>
-                <GiveAnswersButton asked />
-            </When>
-            <When holds=move || !is(Says::End)>
-                <button id=GO_ON class=move || if is_quiet() { "" } else { "primary" } on:click=move |_| page.toggle()>
-                    {move || t(go_on())}
-                </button>
-            </When>
-            <When holds=move || is(Says::Changed)>
-                <button class="primary" id=MAIN on:click=move |_| page.back_to_lesson()>
-                    {t(words::BACK)}
-                </button>
-            </When>
-            <When holds=move || is(Says::End)>
-                <LessonEnd number />
-            </When>
-        </div>
-    }
-}
-
-/// The buttons after the end: the next lesson, and this one once more.
-#[component]
-fn LessonEnd(number: usize) -> impl IntoView {
-    let (page, is_last) = (use_page(), number == Course::first().lessons.len());
-    let go_on = move |_| match is_last {
-        true => library_view::enter(page, Door::Exercises),
-        false => course_view::go(page, number + 1),
-    };
-    view! {
-        <div class="talk-end">
-            <RestartLessonButton words=words::AGAIN number />
-            <button class="primary" id=MAIN on:click=go_on>
-                {t(if is_last { words::EXERCISES } else { library_text::NEXT })}
-            </button>
-        </div>
-    }
-}
-
-/// The button that opens the lesson from its start.
-#[component]
-fn RestartLessonButton(words: &'static str, number: usize) -> impl IntoView {
-    let page = use_page();
-    view! { <button on:click=move |_| _ = course_view::open(page, number)>{t(words)}</button> }
-}
-
-/// Scrolls a long text to its start, or to the reason of an answer.
-fn show(is_answered: bool) {
-    if let Some(text) = browser::find(".talk-text") {
-        text.set_scroll_top(if is_answered { text.scroll_height() } else { 0 });
-    }
-}
-
-/// Moves the focus to the next thing to do, unless the reader is in another part of the page.
-fn follow(is_open: bool, ends: bool) {
+/// Shows the start of the text, and moves the focus to the next thing to do, unless the reader is elsewhere.
+fn follow(page: Page, next: &'static str) {
+    browser::find(".talk-text").iter().for_each(|text| text.set_scroll_top(0));
     let at = browser::document().active_element();
     let is_free = at.is_none_or(|at| {
-        at.tag_name() == "BODY" || at.id() == "lesson" || browser::closest(&at, ".talk-body").is_some()
+        at.tag_name() == "BODY" || browser::closest(&at, ".talk-buttons, dialog:not([open])").is_some()
     });
-    if !is_free {
-        return;
+    // A figure must not take the focus from the page around it.
+    if is_free && (!page.embed || browser::document().has_focus().unwrap_or(false)) {
+        browser::focus(next);
     }
-    if is_open && let Some(answers) = browser::find(".talk .answers") {
-        browser::set(&answers, "tabindex", "-1");
-        return browser::focus_on(&answers);
-    }
-    browser::focus(if ends { MAIN } else { GO_ON });
 }

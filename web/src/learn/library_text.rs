@@ -38,11 +38,9 @@ pub const START: &str = "Start the course";
 /// The button that restarts the course.
 pub const AGAIN: &str = "Start again";
 /// The list of lessons.
-pub const LESSONS: &str = "All lessons";
+pub const LESSONS: &str = "All chapters and extras";
 /// The button that opens the previous lesson.
 pub const PREVIOUS: &str = "Previous";
-/// The button that opens the next lesson.
-pub const NEXT: &str = "Next lesson";
 /// The button that closes the course.
 pub const LEAVE: &str = "Leave the course";
 /// The message if a link names a lesson that does not exist.
@@ -58,22 +56,12 @@ pub fn questions(count: usize) -> Text {
 
 /// Returns the progress in the course.
 pub fn progress(done: usize, of: usize) -> Text {
-    text!("{done} of {all} lessons done", done, all = of)
+    text!("{done} of {all} chapters done", done, all = of)
 }
 
 /// Returns the button that continues the course.
 pub fn go_on_with(lesson: usize) -> Text {
-    text!("Continue with lesson {n}", n = lesson)
-}
-
-/// Returns the message at the end of a lesson.
-pub fn lesson_done(lesson: usize) -> Text {
-    text!("Lesson {n} is done.", n = lesson)
-}
-
-/// Returns the number of lessons.
-pub fn so_many(count: usize) -> Text {
-    text!("The course has {n} lessons.", n = count)
+    text!("Continue with chapter {n}", n = lesson)
 }
 
 /// Returns what many people think instead of the answer.

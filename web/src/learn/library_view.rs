@@ -10,6 +10,7 @@ use raft_library::search::Library;
 use raft_sim_scenario::text::Text;
 
 use super::course::Course;
+use super::lesson_text;
 use super::library::Door;
 use super::question_view::SearchField;
 use super::{answer_view, course_view};
@@ -23,7 +24,7 @@ use crate::state::modal::Modal;
 use crate::state::progress;
 use crate::state::tasks::Task;
 use crate::text::common::{ONE_RULE_OFF, REACH_THE_GOAL, UNTITLED};
-use crate::text::language::t;
+use crate::text::language::{self, t};
 
 /// The way in which the dialog opens the next time.
 #[derive(Default)]
@@ -131,7 +132,9 @@ fn LearningShelf() -> impl IntoView {
     let page = use_page();
     view! {
         <div class="shelf">
-            <CourseCard course=Course::first() of=&LESSONS />
+            <CourseCard course=Course::first() of=&LESSONS>
+                <CoursePageLink />
+            </CourseCard>
             <CourseCard course=Course::rules() of=&RULES />
             <QuestionGroup door=Door::Learn />
             <TopicGroups door=Door::Learn />
@@ -295,6 +298,19 @@ pub fn DoneSign() -> impl IntoView {
     view! { <span class="done">{t(words::DONE)}</span> }
 }
 
+/// The link to the course as one page, which only a published page has.
+#[component]
+fn CoursePageLink() -> impl IntoView {
+    let file = if language::tag() == "zh-Hans" { "course/zh-Hans.html" } else { "course/" };
+    browser::root().has_attribute("data-docs").then(|| {
+        view! {
+            <a href=file target="_blank">
+                {t(lesson_text::AS_PAGE)}
+            </a>
+        }
+    })
+}
+
 /// The words of a course, and the function that opens a lesson of it.
 struct CourseWords {
     start: &'static str,
@@ -324,9 +340,9 @@ const RULES: CourseWords = CourseWords {
 
 /// A course with the reader's progress and all lessons.
 #[component]
-fn CourseCard(course: Course, of: &'static CourseWords) -> impl IntoView {
+fn CourseCard(course: Course, of: &'static CourseWords, #[prop(optional)] children: Option<Children>) -> impl IntoView {
     let (page, done) = (use_page(), progress::done());
-    let (count, through) = (course.lessons.len(), course.lessons_done(&done));
+    let (count, through) = (course.chapters(), course.chapters_done(&done));
     let next = course.next(&done).map_or(1, |place| place + 1);
     let say = match through {
         0 => of.start.into(),
@@ -338,11 +354,11 @@ fn CourseCard(course: Course, of: &'static CourseWords) -> impl IntoView {
         view! {
             <li>
                 <button class="quiet" on:click=move |_| go(number)>
-                    <span>{t(number.to_string())}</span>
+                    <span>{t(if lesson.is_extra { "+".into() } else { number.to_string() })}</span>
                     " "
                     <span>{t(&lesson.title)}</span>
                     " "
-                    {done.has(&lesson.scenario).then(|| view! { <DoneSign /> })}
+                    {lesson.is_done(&done).then(|| view! { <DoneSign /> })}
                 </button>
             </li>
         }
@@ -360,6 +376,7 @@ fn CourseCard(course: Course, of: &'static CourseWords) -> impl IntoView {
                     <span>{t((of.progress)(through, count))}</span>
                 </span>
             </div>
+            {children.map(|children| children())}
             <details>
                 <summary>{t(of.all)}</summary>
                 <ol role="list">{items.collect_view()}</ol>

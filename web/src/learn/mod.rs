@@ -1,6 +1,7 @@
 //! Scenarios by topic, the course, questions, exercises, and the page on what is simulated.
 
 pub mod course;
+pub mod lesson_link;
 pub mod rule_course;
 pub mod exercise;
 pub mod next_step;
@@ -11,6 +12,8 @@ pub mod about_simulation;
 pub(crate) mod course_view;
 #[cfg(target_arch = "wasm32")]
 pub mod lesson_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod found_rules_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod rule_course_view;
 #[cfg(target_arch = "wasm32")]

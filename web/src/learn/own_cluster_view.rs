@@ -50,8 +50,7 @@ pub fn read_log(page: Page, text: &str) {
 pub fn OwnClusterCard() -> impl IntoView {
     let page = use_page();
     let card = move || {
-        let study = page.study.get().filter(|study| !page.embed && study.lesson.is_none())?;
-        scenarios::fix_name(study.name)?;
+        scenarios::fix_name(page.study.get().filter(|_| !page.embed)?)?;
         let has_numbers = page.state::<OwnNumbers>().0.get().is_some();
         let is_open = RwSignal::new(page.layout.get_untracked() == Layout::Answer && has_numbers);
         let is_closed = RwSignal::new(false);

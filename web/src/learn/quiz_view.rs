@@ -29,7 +29,7 @@ pub fn QuizCard() -> impl IntoView {
         page.waits.with(|waits| match waits {
             Some(Halt::Said(text)) => text.clone(),
             Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
-            Some(Halt::Violated | Halt::Ended) | None => String::new(),
+            Some(Halt::Violated) | None => String::new(),
         })
     };
     let open = move || asked.with_some(|asked| !asked.given);

@@ -20,10 +20,11 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::{CloseButton, Prose};
 use crate::dom::{browser, loading, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::progress::{Study, add, done};
+use crate::state::progress::{add, done};
 use crate::state::quiz::Mark;
 use crate::state::quiz_text;
 use crate::state::rule_failure::{Failure, find};
+use crate::state::scenarios;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
@@ -57,7 +58,7 @@ fn begin(page: Page, step: &'static str) {
 
 /// Opens a step, from 1, by its address, so that it can be shared.
 pub fn go(page: Page, step: usize) {
-    let Some(name) = Course::rules().scenario_of(step) else { return };
+    let Some(name) = Course::rules().lesson(step).and_then(|lesson| scenarios::name(&lesson.scenario)) else { return };
     begin(page, name);
     let (location, to) = (browser::window().location(), ["#demo=", name].concat());
     let there = location.hash().is_ok_and(|hash| hash == to);
@@ -74,11 +75,11 @@ pub fn RuleStepCard() -> impl IntoView {
     let card = move || {
         let study = page.study.get()?;
         let course = Course::rules();
-        let number = course.number(study.name).filter(|_| !page.embed)?;
-        let given = parse(page.shipped(study.name)?.text).ok()?.scenario;
+        let number = course.number(study).filter(|_| !page.embed)?;
+        let given = parse(page.shipped(study)?.text).ok()?.scenario;
         let rule = *given.rules_to_write.first()?;
-        if work(page).with_untracked(|work| work.step != study.name) {
-            begin(page, study.name);
+        if work(page).with_untracked(|work| work.step != study) {
+            begin(page, study);
         }
         let (about, is_last) = (given.about.join(" "), number == course.lessons.len());
         let Lesson { hints, nearly, .. } = course.lessons[number - 1].clone();
@@ -143,7 +144,7 @@ fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
 
 /// The field for a rule, with the button that checks it. Its children stand after this button.
 #[component]
-fn RuleField(study: Study, rule: Rule, given: Scenario, children: Children) -> impl IntoView {
+fn RuleField(study: &'static str, rule: Rule, given: Scenario, children: Children) -> impl IntoView {
     let (page, given) = (use_page(), StoredValue::new_local(given));
     let work = work(page);
     let own = move |given: &Scenario| given.rules.first().map(|edited| edited.expression.shown(rule).to_string());
@@ -217,7 +218,7 @@ fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
 
 /// The question after a right rule: a run in which a rule that is nearly right fails.
 #[component]
-fn NearlyRightQuestion(study: Study, rule: Rule, nearly: Nearly) -> impl IntoView {
+fn NearlyRightQuestion(study: &'static str, rule: Rule, nearly: Nearly) -> impl IntoView {
     let (page, is_asked, nearly) = (use_page(), !nearly.rule.is_empty(), StoredValue::new(nearly));
     let work = work(page);
     let guess = move |run: String| {
@@ -274,7 +275,7 @@ fn GuessButton(run: String, is_right: bool) -> impl IntoView {
 }
 
 /// Opens a run in which a rule fails, and keeps the step open.
-fn show(page: Page, study: Study, rule: Rule, expression: &str) {
+fn show(page: Page, study: &'static str, rule: Rule, expression: &str) {
     let Ok(edited) = read(rule, expression) else { return };
     find(page, vec![edited], move |failure| {
         if page.study.get_untracked() == Some(study)
@@ -320,11 +321,11 @@ fn RuleHintButton(hints: Vec<String>) -> impl IntoView {
 }
 
 /// Shows that a rule is right, or a run in which it fails.
-fn check(page: Page, study: Study, given: Scenario, edited: EditedRule) {
+fn check(page: Page, study: &'static str, given: Scenario, edited: EditedRule) {
     let comparison = edited.compare();
     let with_rule = Scenario { rules: vec![edited.clone()], ..given };
     if comparison == Comparison::Same {
-        add(study.name);
+        add(study);
         say(page, says::RIGHT.into(), true);
         return open(page, study, with_rule, Time::ZERO);
     }
@@ -352,7 +353,7 @@ fn say(page: Page, says: Text, is_right: bool) {
 }
 
 /// Opens a run of the step, and keeps the step open.
-fn open(page: Page, study: Study, run: Scenario, at: Time) {
+fn open(page: Page, study: &'static str, run: Scenario, at: Time) {
     page.load(run, at, at == Time::ZERO);
     page.study.set(Some(study));
     let is_right = work(page).with_untracked(|work| work.is_right);

@@ -3,7 +3,8 @@
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
-use raft_sim_picture::{Arrangement, Moment, Picture, View};
+use raft_sim_picture::mentions::Mention;
+use raft_sim_picture::{Arrangement, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -16,6 +17,7 @@ use crate::state::app_state::{Chosen, Model, Page, Target};
 use crate::state::embed_options::Part;
 use crate::state::layout::Layout;
 use crate::state::lens::{Lens, LensNotes};
+use crate::state::open_lesson::OpenLesson;
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::text::common;
@@ -26,12 +28,19 @@ const TARGETS: usize = 60;
 /// Draws the present moment. `anew` also updates the names for screen readers.
 pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew: bool) {
     let Model { playback, stage, logs, highlight, pointed_link, .. } = model;
-    let mut moment = Moment::of(playback.world(), playback.records());
-    moment.sites = &playback.scenario().sites;
+    let mut moment = playback.moment();
+    if is_predicting(page, playback) {
+        moment.clients.iter_mut().for_each(|client| client.is_wronged = false);
+    }
     let (chosen, focus) = (page.chosen.get_untracked(), page.focus.get_untracked().shown());
-    let mentions = page.sentences.with_untracked(|all| {
+    let mut mentions: Vec<Mention> = page.sentences.with_untracked(|all| {
         all.iter().rev().map(|(_, mentions)| mentions).find(|it| !it.is_empty()).cloned().unwrap_or_default()
     });
+    // A stop that names no single entry is about the whole logs of its servers.
+    let is_entry = |mention: &Mention| matches!(mention, Mention::Value(_) | Mention::Entries(..));
+    if playback.is_lesson() && !mentions.is_empty() && !mentions.iter().any(is_entry) {
+        mentions.push(Mention::Entries(1, u64::MAX, None));
+    }
     let (links, message_notes) = (links(highlight, chosen, *pointed_link), message_notes(playback, chosen, focus));
     let mut view = choices(page, playback);
     (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
@@ -59,27 +68,27 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     }
 }
 
+/// Returns true while a lesson asks a question, whose answer the picture must not give away.
+fn is_predicting(page: Page, playback: &Playback) -> bool {
+    let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|lesson| lesson.stop().question.is_some());
+    playback.is_lesson() && page.lesson.with_untracked(asks)
+}
+
 /// Returns the parts of the picture that the page shows now.
 fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
     // A figure with rows is as calm as a lesson.
     let has_tools = layout == Layout::Tools && !(page.embed && page.figure.shows(Part::Rows));
-    // The signs for nextIndex would only disturb before a lesson explains it.
-    let explains_progress = || {
-        let scenario = page.study.get_untracked().and_then(|study| page.shipped(study.name));
-        layout == Layout::Lesson && scenario.is_some_and(|scenario| scenario.text.contains("nextIndex"))
-    };
     let knower = page.lens.with_untracked(|lens| match lens {
         Some(Lens::Knowledge(id)) => Some(*id),
         _ => None,
     });
-    let is_asked = matches!(playback.waits, Some(Halt::Asked(_)));
+    let is_asked = matches!(playback.waits, Some(Halt::Asked(_))) || is_predicting(page, playback);
     view.has_key = page.figure.shows(Part::Legend) || page.figure.shows(Part::Logs);
     view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
     view.has_facts = !is_asked && !page.figure.exam && knower.is_none();
-    view.has_progress =
-        (has_tools || explains_progress()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
-    view.has_idle_clients = has_tools && !page.embed;
+    view.has_progress = has_tools && knower.is_none_or(|id| playback.world().leader() == Some(id));
+    view.has_idle_clients = has_tools && !page.embed || playback.is_lesson();
     view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
     view

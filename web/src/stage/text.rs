@@ -7,13 +7,13 @@ use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::narration::{members, vote_content};
 use raft_sim_picture::marks::Columns;
-use raft_sim_picture::moment::{ClientState, ServerState};
+use raft_sim_picture::moment::{ClientState, ServerState, ShownParts};
 use raft_sim_picture::{Moment, text as drawn};
 use raft_sim_scenario::programs::contract::kind;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::text::common;
+use crate::text::common::{self, listed};
 
 /// The name of the picture with only the logs.
 pub const LOGS: &str = "Logs";
@@ -49,12 +49,6 @@ pub fn links(links: &[(ServerId, ServerId)]) -> String {
     links.iter().map(|(a, b)| format!("{a}–{b}")).collect::<Vec<_>>().join(", ")
 }
 
-/// Joins texts with commas, and leaves empty ones out.
-fn listed(parts: Vec<Text>) -> Text {
-    let parts = parts.into_iter().filter(|part| !part.is_empty());
-    parts.reduce(|seen, more| text!("{seen}, {more}", seen, more)).unwrap_or_default()
-}
-
 /// Returns the facts about a server for a screen reader, whether the picture has room for them or not.
 pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> {
     let is_newer = |other: &ServerState<'_>| other.role == RoleName::Leader && other.term > server.term;
@@ -81,7 +75,12 @@ pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> 
 /// Returns the same for a client.
 pub fn client_facts(client: &ClientState<'_>) -> Vec<Text> {
     let request = client.operation.map(drawn::operation).unwrap_or_default();
-    vec!["client".into(), request, drawn::heard(client), if client.is_paused { "paused" } else { "" }.into()]
+    vec![
+        "client".into(),
+        request,
+        drawn::heard(client, ShownParts::default()),
+        if client.is_paused { "paused" } else { "" }.into(),
+    ]
 }
 
 /// Returns the accessible name of a log: its entries in these columns.

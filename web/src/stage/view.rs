@@ -39,6 +39,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         page.menu.track();
         page.sentences.track();
         page.waits.track();
+        page.lesson.track();
         page.redraw_soon();
     });
     let label = move || {
@@ -47,7 +48,8 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
     let menu = move || page.menu.get().then(|| page.chosen.get())?.map(|chosen| view! { <ActionMenu chosen /> });
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
-            <div class="picture-frame" node_ref=frame>
+            // A lesson has its own buttons, and its own description of the picture.
+            <div class="picture-frame" inert=move || page.lesson.with(Option::is_some) node_ref=frame>
                 <svg
                     class="picture"
                     role="group"

@@ -25,9 +25,10 @@ use super::first_run;
 use super::fixed_times::is_arranged;
 use super::layout::{Layout, diagram_is_kept, kept_arrangement};
 use super::lens::Lens;
+use super::open_lesson::OpenLesson;
 use super::playback::{Pace, Playback};
 use super::popover::Popover;
-use super::progress::{Study, Tried};
+use super::progress::Tried;
 use super::quiz::Halt;
 use super::scenarios;
 use super::side_panel;
@@ -137,8 +138,8 @@ pub struct Told {
     pub question: &'static str,
     /// The answer.
     pub text: &'static str,
-    /// The lesson that the reader has left for it, and the number of its last event.
-    pub lesson: Option<(usize, u64)>,
+    /// The lesson that the reader has left for it, and the place of its stop.
+    pub lesson: Option<(usize, usize)>,
     /// The lesson that explains it, from 1.
     pub taught: Option<usize>,
 }
@@ -346,8 +347,10 @@ pub struct PageState {
     pub diagram: RwSignal<bool>,
     /// A counter that changes with the language. All texts are then written again.
     pub language: RwSignal<u32>,
-    /// The open scenario of the library.
-    pub study: RwSignal<Option<Study>>,
+    /// The name of the open scenario of the library.
+    pub study: RwSignal<Option<&'static str>>,
+    /// The open lesson.
+    pub lesson: RwSignal<Option<OpenLesson>>,
     /// The actions that the reader has tried.
     pub tried: RwSignal<Tried>,
     /// True for an embedded figure.
@@ -406,6 +409,7 @@ impl Page {
             diagram: RwSignal::new(figure.shows(Part::Time) && (embed || diagram_is_kept())),
             language: RwSignal::new(0),
             study: RwSignal::new(None),
+            lesson: RwSignal::new(None),
             tried: RwSignal::default(),
             embed,
             figure,
@@ -483,6 +487,7 @@ impl Page {
     /// Opens a scenario at a time.
     pub fn load(&self, scenario: Scenario, at: Time, playing: bool) {
         self.study.set(None);
+        self.lesson.set(None);
         self.answer.set(None);
         self.forget_choices();
         self.update(|model| {
@@ -564,9 +569,9 @@ impl Page {
 
     /// Returns the link to the open exercise of the library, without the steps of the reader.
     pub fn exercise_link(&self) -> Option<String> {
-        let study = self.study.get_untracked().filter(|study| study.lesson.is_none())?;
+        let name = self.study.get_untracked()?;
         let is_exercise = !self.scenario().goals.is_empty();
-        is_exercise.then(|| [&browser::published(), "#demo=", study.name].concat())
+        is_exercise.then(|| [&browser::published(), "#demo=", name].concat())
     }
 
     /// Closes the open dialog, then calls a function. The click must leave the dialog first.

@@ -5,6 +5,7 @@ use raft_sim_picture::Arrangement;
 
 use super::app_state::Page;
 use super::embed_options::Part;
+use super::playback::Playback;
 use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
 
@@ -78,15 +79,17 @@ impl Page {
     /// Shows the layout that the reader has chosen, now and at the next visit.
     pub fn choose_layout(&self, layout: Layout) {
         browser::store(STORED, layout.name());
-        let is_lesson = self.study.with_untracked(|study| study.is_some_and(|study| study.lesson.is_some()));
+        if layout == Layout::Tools {
+            self.end_lesson();
+        }
         // Without the tools, an open lesson has its own layout.
-        self.layout.set_if_new(if is_lesson && layout == Layout::Start { Layout::Lesson } else { layout });
+        self.layout.set_if_new(if self.has_lesson() && layout == Layout::Start { Layout::Lesson } else { layout });
     }
 
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
         let has_rows = match self.layout.get() {
-            _ if self.embed => self.figure.shows(Part::Rows),
+            Layout::Tools if self.embed => self.figure.shows(Part::Rows),
             Layout::Tools => return self.chosen_arrangement.get(),
             Layout::Start => self.tried.get().write,
             Layout::Lesson | Layout::Answer | Layout::Present => true,
@@ -111,23 +114,36 @@ impl Page {
 
     /// Shows all tools, because the reader has asked for one of them.
     pub fn show_tools(&self) {
+        self.end_lesson();
         self.layout.set_if_new(Layout::Tools);
     }
 
     /// Lets a layout without a choice of speed choose it: slow where something happens, and fast where nothing does.
     pub fn guide_by(&self, layout: Layout) {
-        let guided = !self.embed && layout != Layout::Tools;
+        let guided = layout != Layout::Tools;
         self.update(|model| model.playback.guide(guided));
+    }
+
+    /// Returns true if a lesson is open, and does not subscribe to that.
+    pub fn has_lesson(&self) -> bool {
+        self.lesson.with_untracked(Option::is_some)
+    }
+
+    /// Ends the open lesson. Its run stays, as an ordinary one.
+    pub fn end_lesson(&self) {
+        if self.has_lesson() {
+            self.lesson.set(None);
+            self.change(Playback::end_lesson);
+        }
     }
 
     /// Shows an open lesson in its own layout, and any other scenario of the library with all tools.
     pub fn follow_study(&self) {
-        let lesson = self.study.with(|study| study.map(|study| study.lesson.is_some()));
-        match (self.layout.get_untracked(), lesson) {
-            (Layout::Present, _) => {}
-            (_, Some(true)) if !self.embed => self.layout.set_if_new(Layout::Lesson),
-            (Layout::Answer, _) if self.answer.with(Option::is_some) => {}
-            (Layout::Answer | Layout::Lesson, _) | (_, Some(_)) => self.show_tools(),
+        match (self.layout.get_untracked(), self.lesson.with(Option::is_some), self.study.with(Option::is_some)) {
+            (Layout::Present, ..) => {}
+            (_, true, _) => self.layout.set_if_new(Layout::Lesson),
+            (Layout::Answer, ..) if self.answer.with(Option::is_some) => {}
+            (Layout::Answer | Layout::Lesson, ..) | (.., true) => self.show_tools(),
             _ => {}
         }
     }

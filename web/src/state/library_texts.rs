@@ -26,6 +26,14 @@ impl Page {
         loaded.push(Shipped { name, text });
         loaded.last().copied()
     }
+
+    /// Returns a scenario of the course if its text is loaded.
+    pub fn lesson_text(&self, name: &str) -> Option<String> {
+        match loading::has_tools() {
+            true => super::lesson_files::text(name).map(String::from),
+            false => loading::scenario_text(&["lesson-", name].concat()),
+        }
+    }
 }
 
 // Apart from its caller, so that the table belongs to the tools.

@@ -8,6 +8,8 @@ pub mod progress;
 pub mod embed_options;
 pub mod keymap;
 pub mod lens;
+pub mod lesson_files;
+pub mod open_lesson;
 pub mod playback;
 pub mod quiz;
 pub mod quiz_text;

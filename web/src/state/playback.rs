@@ -28,10 +28,7 @@ use super::quiz_text;
 use crate::scene::history::History;
 
 use guide::Guide;
-use lesson::Lesson;
-pub use lesson::Says;
-#[cfg(test)]
-pub(crate) use lesson::right_answers;
+use lesson::NextStop;
 pub use texts::MarkedMoment;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
@@ -151,8 +148,8 @@ pub struct Playback {
     carry: u64,
     /// The guided pace, which replaces the speed.
     guide: Option<Guide>,
-    /// The lesson, if the run is one.
-    lesson: Option<Lesson>,
+    /// The next stop, if the run is a lesson.
+    lesson: Option<NextStop>,
     /// The reason why the run waits for the reader.
     pub waits: Option<Halt>,
     /// The question whose answer the run determines.
@@ -270,11 +267,11 @@ impl Playback {
         }
         let step = self.step_of_frame(real.min(LONGEST_FRAME));
         let (before, to) = (self.place(), self.now() + step);
-        // A lesson ends with an event, whatever the frame rate.
+        // A lesson waits at an event, whatever the frame rate.
         let look = if self.is_lesson() { 1 } else { EVENTS_A_LOOK };
         // The number of iterations is limited, in case the clock does not advance.
         for _ in 0..EVENTS_A_FRAME / EVENTS_A_LOOK {
-            if self.timeline.approach(to, look) || self.has_shown_all() || !has_time() {
+            if self.timeline.approach(to, look) || self.is_at_stop() || !has_time() {
                 break;
             }
         }
@@ -301,10 +298,12 @@ impl Playback {
 
     /// Waits for the reader if the scenario asked for it since `before`.
     fn halt_at_stop(&mut self, before: usize) {
-        let is_lesson = self.is_lesson() && !self.is_changed();
+        if self.is_lesson() {
+            self.playing &= !self.is_at_stop();
+            return;
+        }
         let new = self.timeline.records_from(before);
         let mut stops = new.iter().filter_map(|record| match &record.what {
-            What::Says(text) if is_lesson => Some((record.event, Halt::Said(text.clone()))),
             What::Stops(text) => Some((record.event, Halt::Said(text.clone()))),
             What::Poses(quiz) => Some((record.event, Halt::Asked(Asked::new(quiz.clone(), self.scenario())))),
             What::Violates(violation) if self.is_first_violation(violation) => Some((record.event, Halt::Violated)),
@@ -328,8 +327,6 @@ impl Playback {
             {
                 let words = quiz_text::no_answer(question).to_string();
                 (self.playing, self.waits) = (false, Some(Halt::Said(words)));
-            } else if self.playing && self.has_shown_all() {
-                (self.playing, self.waits) = (false, Some(Halt::Ended));
             }
             return;
         }
@@ -414,7 +411,7 @@ impl Playback {
 
     /// Starts to play.
     pub fn play(&mut self) {
-        self.waits = self.next.pop_front().or_else(|| self.has_shown_all().then_some(Halt::Ended));
+        self.waits = self.next.pop_front();
         self.playing = self.waits.is_none();
         self.carry = 0;
     }
@@ -425,8 +422,9 @@ impl Playback {
         self.next.clear();
     }
 
-    /// Pauses.
+    /// Pauses. A lesson does that only at a stop.
     pub fn pause(&mut self) {
+        self.skip_to_stop();
         self.playing = false;
     }
 
@@ -435,9 +433,6 @@ impl Playback {
         self.forget_stop();
         let there = self.timeline.approach(to, EVENTS_A_SEEK);
         self.look();
-        if there {
-            self.stand_again();
-        }
         there
     }
 
@@ -446,8 +441,6 @@ impl Playback {
         self.playing = false;
         if events < 0 {
             self.forget_stop();
-        } else if self.next_text() {
-            return 0;
         }
         self.waits = None;
         let before = self.place();
@@ -462,8 +455,6 @@ impl Playback {
         self.look();
         if events > 0 {
             self.halt_at_stop(before);
-        } else {
-            self.stand_again();
         }
         done
     }
@@ -471,9 +462,6 @@ impl Playback {
     /// Continues up to the next event of the story, within a limit.
     pub fn next_big(&mut self) -> bool {
         self.playing = false;
-        if self.next_text() {
-            return true;
-        }
         self.waits = None;
         let limit = self.now() + Time::seconds(10);
         for _ in 0..EVENTS_A_FRAME {
@@ -507,7 +495,6 @@ impl Playback {
         let now = self.now();
         let branches = self.branches().len();
         let was_halted = self.run().is_halted();
-        self.keep_lesson();
         if let Err(error) = self.timeline.act(action) {
             self.timeline.drop_branch(branches);
             // The remaining events of this time have happened.
@@ -645,7 +632,6 @@ impl Playback {
         self.forget_stop();
         self.timeline.seek_event(event);
         self.look();
-        self.stand_again();
     }
 }
 

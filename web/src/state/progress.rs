@@ -3,18 +3,9 @@
 
 use raft_core::compact::SortedSet;
 
-use super::scenarios;
+use super::{lesson_files, scenarios};
 #[cfg(target_arch = "wasm32")]
 use crate::dom::storage;
-
-/// The open scenario of the library, and its lesson, from 1.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Study {
-    /// Its name.
-    pub name: &'static str,
-    /// The lesson.
-    pub lesson: Option<usize>,
-}
 
 /// The actions that the reader has tried.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -43,9 +34,10 @@ impl Tried {
 pub struct Done(SortedSet<String>);
 
 impl Done {
-    /// Reads stored names, and omits names that the library does not contain.
+    /// Reads stored names, and omits names that neither the library nor the course contains.
     pub fn read(stored: &str) -> Done {
-        Done(stored.split_whitespace().filter(|name| scenarios::name(name).is_some()).map(String::from).collect())
+        let is_known = |name: &&str| scenarios::name(name).is_some() || lesson_files::exists(name);
+        Done(stored.split_whitespace().filter(is_known).map(String::from).collect())
     }
 
     /// Returns the stored form.

@@ -17,8 +17,6 @@ pub enum Halt {
     Violated,
     /// A question of the scenario.
     Asked(Asked),
-    /// The run of a lesson has shown everything.
-    Ended,
 }
 
 /// A question with the state of its answer.

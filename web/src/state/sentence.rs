@@ -4,9 +4,9 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use leptos::prelude::*;
 use raft_core::{RoleName, Term};
-use raft_sim_picture::Moment;
 use raft_sim_picture::marks::hue;
 use raft_sim_picture::mentions::{Look, Mention, mentions};
+use raft_sim_picture::moment::ShownParts;
 
 use crate::dom::signal::react;
 use crate::scene::highlight::Fact;
@@ -90,8 +90,9 @@ struct Piece {
     fact: Option<Fact>,
 }
 
+/// A translated sentence whose words look like their things.
 #[component]
-fn Words(said: Memo<String>) -> impl IntoView {
+pub fn Words(said: Memo<String>) -> impl IntoView {
     let page = use_page();
     let pieces = Memo::new(move |_| said.with(|said| pieces(page, said)));
     let piece = |Piece { words, class, fact }| {
@@ -111,9 +112,11 @@ fn pieces(page: Page, said: &str) -> Vec<Piece> {
     if !named.is_empty() {
         page.cluster.track();
         page.watch(|playback| {
-            let moment = Moment::of(playback.world(), &[]);
+            let moment = playback.moment();
             for (words, mention) in named {
-                let Some((class, fact)) = mention.look(&moment).and_then(appearance) else { continue };
+                let Some((class, fact)) = mention.look(&moment).and_then(|look| appearance(look, moment.parts)) else {
+                    continue;
+                };
                 pieces.push(plain(&said[end..words.start]));
                 end = words.end;
                 pieces.push(Piece { words: said[words].into(), class: Some(class), fact });
@@ -125,13 +128,15 @@ fn pieces(page: Page, said: &str) -> Vec<Piece> {
 }
 
 /// Returns the classes of a word, and the fact that pointing at it highlights.
-fn appearance(look: Look) -> Option<(String, Option<Fact>)> {
+fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
     let (kind, state, term, fact) = match look {
         Look::Server(id, term, role, condition) => {
             ("server", common::role_class(role, condition), term, Some(Fact::Server(id)))
         }
         Look::Client(id) => ("client", "", Term(0), Some(Fact::Client(id))),
-        Look::Entry(at, is_known) => ("entry", if is_known { "known" } else { "" }, at.term, Some(Fact::Entry(at))),
+        Look::Entry(at, is_known) => {
+            ("entry", if is_known { "known" } else { "" }, parts.term_of_entry(at.term), Some(Fact::Entry(at)))
+        }
         Look::Message(latest) => {
             ("message", "", latest.map_or(Term(0), |(_, term)| term), latest.map(|(id, _)| Fact::Message(id)))
         }

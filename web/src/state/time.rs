@@ -6,6 +6,7 @@ use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::timeline::go_to::Progress;
 
 use super::app_state::{Model, Page};
+use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
 use crate::dom::scheduler;
@@ -121,6 +122,10 @@ impl Page {
 
     /// Starts to play.
     pub fn play(&self) {
+        if self.has_lesson() {
+            self.dispatch(Task::Command(Command::Play));
+            return;
+        }
         self.poster.set(false);
         self.menu.set(false);
         self.change(Playback::play);
@@ -135,10 +140,6 @@ impl Page {
     pub fn toggle(&self) {
         if self.playing.get_untracked() {
             self.pause();
-        } else if self.read(Playback::is_lesson) {
-            // A lesson gives the reason of each answer, also to a reader who presses a key instead.
-            self.menu.set(false);
-            self.change(Playback::skip);
         } else {
             self.play();
         }
@@ -156,12 +157,6 @@ impl Page {
     /// Switches to another branch: first to the time at which it separates, then along it.
     pub fn take_branch(&self, place: usize) {
         let ways = self.change(|playback| playback.take_branch(place));
-        self.go_along(ways);
-    }
-
-    /// Returns from a changed run to the lesson, at the moment of the change.
-    pub fn back_to_lesson(&self) {
-        let ways = self.change(Playback::back_to_lesson);
         self.go_along(ways);
     }
 

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_sim_explain::narration::line_at;
 use raft_sim_scenario::text::Text;
 
-use super::description::summary;
+use super::description::{lesson_picture, summary};
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::scene::history::told;
@@ -18,7 +18,12 @@ use crate::text::language::t;
 pub fn PictureSummary() -> impl IntoView {
     let page = use_page();
     let says = move || {
-        let sentences = page.cluster.with(|cluster| page.watch(|playback| summary(cluster, playback.world())));
+        let sentences = page.cluster.with(|cluster| {
+            page.watch(|playback| match playback.is_lesson() {
+                true => lesson_picture(&playback.moment()),
+                false => summary(cluster, playback.world()),
+            })
+        });
         view! { <span>{sentences.iter().map(|sentence| t(sentence) + " ").collect::<String>()}</span> }
     };
     view! {
@@ -53,9 +58,10 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
         model.announce_due = real + 1_500_000;
         let since = std::mem::replace(&mut model.announced, current);
-        // In an exam, the description of the picture has to do.
+        // In an exam and in a lesson, the description of the picture has to do.
         if since != usize::MAX
             && !page.figure.exam
+            && !playback.is_lesson()
             && let Some(news) = news(playback, since)
         {
             page.live.set_if_new(news);

@@ -106,6 +106,18 @@ fn check_fails_for_a_violation_that_no_line_expects() {
     }
 }
 
+#[test]
+fn check_takes_a_lesson_with_all_its_runs() {
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/course/lessons/copies.raft");
+    assert_eq!(raftlab(&["check", lesson], "").code, 0);
+    assert!(raftlab(&["run", lesson], "").err.contains("make this a lesson"));
+    let wrong = concat!(env!("CARGO_TARGET_TMPDIR"), "/wrong-lesson.raft");
+    let text = "raft 1\nonly 1 at 5ms stop One.\nswitch Again\nonly 2 at 5ms stop Two.\nexpect leader\n";
+    std::fs::write(wrong, text).expect("a file");
+    let Answer { code, out, .. } = raftlab(&["check", wrong], "");
+    assert!(code == 1 && out.contains(":5: expected leader") && out.contains(":2: this stop has no claim"), "{out}");
+}
+
 /// Clients are told what no order of their requests explains, and no other safety property is violated.
 #[test]
 fn check_fails_for_lost_linearizability() {

@@ -1,21 +1,158 @@
-//! Tests that the course is complete, and that lessons are completed at the right time.
+//! Tests that the course keeps its standards, and that lessons and scenarios are completed at the right time.
 
 use raft_core::{ServerId, Time};
-use raft_library::catalogue::questions;
+use raft_sim_classroom::lesson::{Button, LessonStop};
+use raft_sim_picture::moment::{RaftPart, ShownParts};
+use raft_sim_picture::{Arrangement, View, picture};
 use raft_sim_scenario::{Action, Who, parse};
 
 use super::*;
-use crate::state::playback::{Playback, Says, right_answers};
-use crate::state::quiz::Halt;
+use crate::state::playback::Playback;
+
+/// The chapter that introduces each part of the picture. The names of the messages come with the first extra.
+const INTRODUCED: [(RaftPart, usize); RaftPart::ALL.len()] = [
+    (RaftPart::Disks, 1),
+    (RaftPart::Copies, 2),
+    (RaftPart::Roles, 3),
+    (RaftPart::Logs, 4),
+    (RaftPart::Timers, 5),
+    (RaftPart::Counts, 6),
+    (RaftPart::Majorities, 6),
+    (RaftPart::Terms, 7),
+    (RaftPart::EntryTerms, 9),
+    (RaftPart::Commits, 12),
+    (RaftPart::Names, 13),
+];
+
+fn script(lesson: &Lesson) -> LessonScript {
+    lesson
+        .script(&|name| lesson_files::text(name).map(String::from))
+        .unwrap_or_else(|error| panic!("{}: {error}", lesson.title))
+}
+
+fn at(stop: &LessonStop) -> Playback {
+    let mut playback = Playback::new(stop.run.scenario().clone());
+    playback.go_to_stop(stop, false);
+    playback
+}
+
+/// Returns all texts of a stop.
+fn texts(stop: &LessonStop) -> Vec<&str> {
+    let mut texts = vec![&*stop.text, &*stop.reason];
+    if let Some(Button::Deed(words) | Button::Switch(words)) = &stop.button {
+        texts.push(words);
+    }
+    if let Some(quiz) = &stop.question {
+        texts.push(&quiz.question);
+        texts.extend(quiz.answers.listed().iter().map(|answer| &*answer.text));
+    }
+    texts
+}
+
+/// Returns the first of the words that a text has at the start of one of its own.
+fn used<'w>(words: &[&'w str], text: &str) -> Option<&'w str> {
+    let text = format!(" {}", text.to_lowercase().replace(|it: char| !it.is_alphanumeric() && it != '-', " "));
+    words.iter().copied().find(|word| text.contains(&format!(" {}", word.to_lowercase())))
+}
+
+/// Returns the standards of the course that the script of a lesson, from 1, does not keep.
+fn flaws(course: &Course, number: usize, script: &LessonScript) -> Vec<String> {
+    let later: Vec<&str> = course.lessons[number..].iter().flat_map(|it| &it.words).map(String::as_str).collect();
+    let mut flaws: Vec<String> =
+        script.false_claims().iter().map(|(_, claim)| format!("false claim in line {claim}")).collect();
+    let mut idle = 0;
+    for stop in script.stops() {
+        let mut flaw = |what: String| flaws.push(format!("{what} at the stop in line {}", stop.line));
+        if stop.claims == 0 {
+            flaw("no claim".into());
+        }
+        idle = if stop.button.is_some() || stop.question.is_some() { 0 } else { idle + 1 };
+        if idle > 3 {
+            flaw("nothing to do".into());
+        }
+        let playback = at(stop);
+        let (moment, parts) = (playback.moment(), stop.run.parts());
+        // A lost message ends before its receiver.
+        if moment.messages.iter().any(|message| !message.is_lost && !(0.4..=0.6).contains(&message.share)) {
+            flaw("a message that is not halfway".into());
+        }
+        let early = INTRODUCED.iter().find(|(part, chapter)| parts.has(*part) && *chapter > number);
+        early.into_iter().for_each(|(part, _)| flaw(format!("the part {part:?} too early")));
+        let pictures = [(1_000.0, 540.0), (374.0, 470.0)]
+            .map(|(wide, high)| picture(&moment, &View::new(wide, high, Arrangement::Rows)));
+        let drawn = pictures.iter().flat_map(|picture| picture.labels()).map(|(label, _)| &*label.words);
+        let lesson = &course.lessons[number - 1];
+        for text in texts(stop).into_iter().chain(drawn).chain([&*lesson.title, &*lesson.rule]) {
+            used(&later, text).into_iter().for_each(|word| flaw(format!("the word \"{word}\" too early")));
+        }
+    }
+    flaws
+}
 
 #[test]
-fn the_first_course_has_eleven_lessons_each_with_a_goal_and_a_sentence_to_remember() {
+fn each_lesson_keeps_the_standards_of_the_course() {
     let course = Course::read(FIRST).expect("the first course");
-    assert_eq!(course.lessons.len(), 11);
-    for lesson in &course.lessons {
-        assert!(!lesson.goal.is_empty() && !lesson.remember.is_empty(), "{}", lesson.title);
-        let scenario = shipped(&lesson.scenario);
-        assert!(questions(&scenario) > 0 || !scenario.goals.is_empty(), "{} is done by nothing", lesson.title);
+    assert_eq!((course.chapters(), course.lessons.len()), (12, 16));
+    for (lesson, number) in course.lessons.iter().zip(1..) {
+        assert_eq!(flaws(&course, number, &script(lesson)), [""; 0], "{}", lesson.title);
+    }
+}
+
+#[test]
+fn the_check_of_the_standards_finds_each_kind_of_flaw() {
+    let (course, text) = (Course::first(), lesson_files::text("copies").expect("a lesson"));
+    for (from, to, flaw) in [
+        ("  expect C1 got ok and S1 log = 1\n", "", "no claim"),
+        ("expect C2 got 1 and", "expect C2 got 2 and", "false claim"),
+        ("S2 has its own copy", "The follower has a copy", "the word \"follow\" too early"),
+        ("show disks copies", "show disks copies timers", "the part Timers too early"),
+        ("show disks copies", "show copies roles", "the word \"lead\" too early"),
+        ("only 2 at 115ms", "only 2 at 111ms", "a message that is not halfway"),
+        ("  press ", "  # ", "nothing to do"),
+    ] {
+        let found = flaws(&course, 2, &LessonScript::read(&text.replace(from, to)).expect(to));
+        assert!(found.iter().any(|it| it.starts_with(flaw)), "{flaw}: {found:?}");
+    }
+}
+
+#[test]
+fn each_chapter_has_a_deed_a_prediction_and_a_rule_and_all_have_at_most_3500_words() {
+    let (course, mut words) = (Course::first(), 0);
+    for lesson in &course.lessons[..course.chapters()] {
+        let script = script(lesson);
+        let has = |is: fn(&LessonStop) -> bool| script.stops().iter().any(is);
+        assert!(has(|stop| matches!(stop.button, Some(Button::Deed(_)))), "{}", lesson.title);
+        assert!(has(|stop| matches!(stop.button, Some(Button::Switch(_)))), "{}", lesson.title);
+        assert!(has(|stop| stop.question.is_some()) && !lesson.rule.is_empty() && !lesson.paper.is_empty());
+        assert!(has(|stop| stop.run.parts() != ShownParts::default()));
+        let all = script.stops().iter().flat_map(texts).chain([&*lesson.title, &*lesson.rule]);
+        words += all.map(|text| text.split_whitespace().count()).sum::<usize>();
+    }
+    println!("{words} words");
+    assert!(words <= 3_500, "{words} words");
+}
+
+#[test]
+fn a_lesson_waits_exactly_at_its_stops_at_every_frame_rate() {
+    for lesson in Course::first().lessons {
+        let script = script(&lesson);
+        for (pair, frame) in script.stops().windows(2).zip([4_000, 16_667, 100_000].into_iter().cycle()) {
+            let (mut playback, mut real) = (at(&pair[0]), 0);
+            if !playback.is_run_of(&pair[1]) {
+                continue;
+            }
+            playback.guide(true);
+            playback.go_to_stop(&pair[1], true);
+            while playback.tick(frame, || true) {
+                real += frame;
+                assert!(real < 20_000_000, "{}: the way to line {} is long", lesson.title, pair[1].line);
+            }
+            let there = at(&pair[1]);
+            assert_eq!(
+                (playback.now(), playback.world().digest(), playback.waits.clone()),
+                (there.now(), there.world().digest(), None)
+            );
+        }
     }
 }
 
@@ -23,125 +160,27 @@ fn the_first_course_has_eleven_lessons_each_with_a_goal_and_a_sentence_to_rememb
 fn an_error_in_a_course_names_its_line() {
     let wrong = |text| Course::read(text).expect_err("wrong");
     assert!(wrong("title A\n").starts_with("line 1"));
-    assert!(wrong("course 1\ngoal To know\n").starts_with("line 2"));
+    assert!(wrong("course 1\nrule To know\n").starts_with("line 2"));
     assert!(wrong("course 1\nlesson A\nscenario\n").starts_with("line 3"));
-    assert!(wrong("course 1\nlesson A\nscenario no-such\n").contains("`A`"));
+    assert!(wrong("course 1\nlesson A\nscenario no-such\n").starts_with("line 3"));
+    assert!(wrong("course 1\nextra A\nscenario copies\nlesson B\n").starts_with("line 4"));
+    assert!(wrong("course 1\nlesson A\n").contains("`A`"));
     assert!(wrong("course 1\n# nothing\n").contains("lessons"));
 }
 
 #[test]
-fn a_link_names_a_lesson_also_with_other_text_after_it() {
-    for (link, lesson) in [
-        ("#lesson=split-vote", Some(3)),
-        ("https://example.org/raft/#lesson=first-election).", Some(1)),
-        // The numbers of the first order.
-        ("#lesson=3", Some(6)),
-        ("https://example.org/raft/#lesson=10).", Some(10)),
-        ("#lesson=11", Some(11)),
-        ("#lesson=", None),
-        ("#lesson=x", None),
-        ("#demo=terms", None),
-        ("#lesson=99999999999999999999999999", None),
-    ] {
-        assert_eq!(in_link(link), lesson, "{link}");
-    }
-}
-
-#[test]
-fn stored_progress_is_read_again_without_unknown_names() {
-    let mut done = Done::read(" terms  no-such figure-8 <b>");
-    assert_eq!(done.write(), "figure-8 terms");
+fn a_lesson_that_was_done_stays_done() {
+    let mut done = Done::read(" terms  no-such figure-8 <b> split-vote one-server");
+    assert_eq!(done.write(), "figure-8 one-server split-vote terms");
     let course = Course::first();
-    assert_eq!((course.lessons_done(&done), course.next(&done)), (2, Some(0)));
-    assert!(done.add("first-election") && !done.add("first-election"));
+    let numbers: Vec<_> = (1..=16).filter(|number| course.lessons[number - 1].is_done(&done)).collect();
+    assert_eq!((numbers, course.chapters_done(&done), course.next(&done)), (vec![1, 8, 12, 14], 3, Some(1)));
+    assert!(done.add("copies") && !done.add("copies"));
     assert_eq!(course.next(&done), Some(2));
 }
 
 fn shipped(name: &str) -> Scenario {
     parse(scenarios::find(name).expect("on the shelf").text).expect("a scenario").scenario
-}
-
-/// Plays a lesson with right answers and *Continue* alone, in frames of this length. Returns each text with its time, and
-/// the real time in which the run moved.
-fn played(name: &str, frame: u64) -> (Vec<(Time, Halt)>, u64) {
-    let mut playback = Playback::new(shipped(name));
-    playback.teach("The goal.");
-    playback.guide(true);
-    let (mut seen, mut real) = (Vec::new(), 0);
-    while seen.len() < 100 && real < 600_000_000 {
-        match playback.waits.clone() {
-            Some(Halt::Asked(asked)) if !asked.given => {
-                right_answers(&asked).into_iter().for_each(|place| playback.answer(place));
-                playback.give();
-            }
-            Some(halt) => {
-                assert!(!playback.playing, "a text stands until the reader continues");
-                seen.push((playback.now(), halt.clone()));
-                if halt == Halt::Ended {
-                    return (seen, real);
-                }
-                playback.play();
-            }
-            None => {
-                playback.tick(frame, || true);
-                real += frame;
-            }
-        }
-    }
-    panic!("{name} does not end: {seen:#?}");
-}
-
-#[test]
-fn each_lesson_shows_all_its_texts_one_by_one_and_ends_after_its_last_step() {
-    for lesson in Course::first().lessons {
-        let scenario = shipped(&lesson.scenario);
-        if !scenario.goals.is_empty() {
-            continue;
-        }
-        let (seen, real) = played(&lesson.scenario, 16_667);
-        let is_text = |action: &&Action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_));
-        let texts = scenario.steps.iter().flat_map(|step| &step.actions).filter(|action| action.reason().is_none());
-        let texts = texts.filter(is_text).count();
-        // The goal and the end are not in the scenario.
-        assert_eq!(seen.len(), texts + 2, "{}: {seen:#?}", lesson.title);
-        for (at, halt) in &seen {
-            let Halt::Asked(asked) = halt else { continue };
-            assert!(asked.verdict().is_some_and(|verdict| verdict.starts_with("Right.")), "{at}: {asked:?}");
-        }
-        assert!(real < 60_000_000, "{} takes {real} µs", lesson.title);
-    }
-}
-
-#[test]
-fn a_lesson_waits_at_the_same_moments_at_every_frame_rate() {
-    for name in ["first-election", "write-and-commit"] {
-        let (seen, _) = played(name, 16_667);
-        for frame in [4_000, 33_333, 100_000] {
-            assert_eq!(played(name, frame).0, seen, "frames of {frame} µs");
-        }
-    }
-}
-
-#[test]
-fn after_an_action_of_the_reader_the_way_back_leads_to_the_same_text() {
-    let mut playback = Playback::new(shipped("leader-crash"));
-    playback.teach("The goal.");
-    playback.guide(true);
-    playback.play();
-    while playback.waits.is_none() {
-        playback.tick(20_000, || true);
-    }
-    let (at, waits, says) = (playback.now(), playback.waits.clone(), playback.says());
-    assert!(matches!(says, Says::Text(_)), "{says:?}");
-    playback.act(Action::Crash(Who::Leader)).expect("an action");
-    assert_eq!(playback.says(), Says::Changed);
-    playback.play();
-    (0..500).for_each(|_| _ = playback.tick(20_000, || true));
-    assert!(playback.playing && playback.now() > at, "the reader can watch the effect");
-    let (end, from) = playback.back_to_lesson().expect("a way back");
-    playback.seek(end);
-    playback.seek(from);
-    assert_eq!((playback.now(), &playback.waits, playback.says()), (at, &waits, says));
 }
 
 #[test]
@@ -175,19 +214,4 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
     };
     assert!(play(false));
     assert!(!play(true), "no crash is allowed there");
-}
-
-/// A step is one event, so its later actions would happen before the reader continues.
-#[test]
-fn a_text_of_a_lesson_comes_before_the_next_events() {
-    for lesson in Course::first().lessons {
-        let text = scenarios::find(&lesson.scenario).expect("a scenario").text;
-        let scenario = scenario::parse(text).expect("shipped").scenario;
-        for actions in scenario.steps.iter().map(|step| &step.actions) {
-            let says = |action: &Action| matches!(action, Action::Note(_) | Action::Ask(_) | Action::Stop(_));
-            let is_quiet = |action: &Action| says(action) || matches!(action, Action::Expect { .. } | Action::Mark(_));
-            let later = actions.iter().skip_while(|action| !says(action)).find(|action| !is_quiet(action));
-            assert_eq!(later, None, "{}: write \"after 0ms\" after the text", lesson.scenario);
-        }
-    }
 }

@@ -44,7 +44,7 @@ impl Playback {
         self.playing = false;
         let mark = Action::Mark(name.into());
         let was_halted = self.run().is_halted();
-        let end = self.write_texts(|this| this.timeline.annotate(mark)).map_err(|error| error.text())?;
+        let end = self.timeline.annotate(mark).map_err(|error| error.text())?;
         if was_halted {
             self.history.cut_at_failure();
         }
@@ -100,7 +100,7 @@ impl Playback {
     /// Replaces the texts of the step that happens at an event.
     fn revise(&mut self, scenario: Scenario, event: u64) {
         let present = self.timeline.events();
-        let end = self.write_texts(|this| this.timeline.revise(scenario, event));
+        let end = self.timeline.revise(scenario, event);
         self.simulate_again(end);
         if present > event {
             self.timeline.seek_event(present);

@@ -1,0 +1,312 @@
+//! A lesson: a scenario that waits at its stops, and plays again when the reader switches a rule on.
+//!
+//! ```
+//! use raft_sim_classroom::lesson::LessonScript;
+//!
+//! let script = LessonScript::read(
+//!     "raft 1
+//!      only 1 rule majority = 1
+//!      at 0ms isolate S1
+//!      timeout S1
+//!      only 1 at 5ms stop S1 leads alone.
+//!      expect S1 is leader
+//!      switch Ask a majority
+//!      only 2 at 5ms stop S1 waits.
+//!      expect no leader",
+//! );
+//! let script = script.expect("a lesson");
+//! assert_eq!(script.stops().iter().map(|stop| &*stop.text).collect::<Vec<_>>(), ["S1 leads alone.", "S1 waits."]);
+//! assert!(script.false_claims().is_empty());
+//! ```
+//!
+//! Each run of a lesson is an ordinary [`Scenario`], so a reader can share it, and change it with all tools.
+
+mod lines;
+
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::fmt;
+
+use raft_core::{ServerId, Time};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::kv_store::Outcome;
+use raft_sim_engine::world::run::Run;
+use raft_sim_picture::Moment;
+use raft_sim_picture::moment::ShownParts;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Answers, Parsed, Predicate, Quiz, Scenario, Step, Who};
+
+use lines::PlainRun;
+pub use lines::is_lesson;
+
+/// The greatest number of events in a run of a lesson.
+const MOST_EVENTS: usize = 50_000;
+
+/// The greatest number of reads in a run after which its answers are checked.
+const MOST_CHECKS: usize = 20;
+
+/// The time in which the picture lets a timer run out that a step ends.
+const RUNNING_OUT: Time = Time::millis(45);
+
+/// The stops of a lesson, in their order.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct LessonScript {
+    stops: Vec<LessonStop>,
+    false_claims: Vec<(Time, LessonMistake)>,
+}
+
+/// A moment at which a lesson waits for its reader.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct LessonStop {
+    /// Its run.
+    pub run: Arc<LessonRun>,
+    /// The number of events of the run up to here.
+    pub event: u64,
+    /// Its sentences; empty if it has only a question.
+    pub text: String,
+    /// Its question, with a choice of answers.
+    pub question: Option<Quiz>,
+    /// The reason for the right answer, which the next stop gives.
+    pub reason: String,
+    /// The button that goes on, unless it only continues.
+    pub button: Option<Button>,
+    /// The number of conditions that are checked at this moment.
+    pub claims: usize,
+    /// Its line.
+    pub line: u32,
+}
+
+/// A button at a stop, with its words.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Button {
+    /// `press Crash S1`: the reader causes what the next step does.
+    Deed(String),
+    /// `switch Ask a majority`: the reader switches a rule on, and the next run begins.
+    Switch(String),
+}
+
+/// A run of a lesson, and how the picture shows it.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LessonRun {
+    scenario: Scenario,
+    parts: ShownParts,
+    /// The timers that steps end.
+    timeouts: Vec<(Time, ServerId)>,
+    /// The event from which no order of the requests explains the answers.
+    broken_at: Option<u64>,
+}
+
+/// A mistake in a lesson, or a claim that is false.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct LessonMistake {
+    /// Its line, from 1.
+    pub line: u32,
+    /// The offending text.
+    pub found: String,
+    /// The mistake and its correction.
+    pub text: Text,
+}
+
+impl LessonMistake {
+    fn new(line: u32, found: &str, text: Text) -> LessonMistake {
+        LessonMistake { line, found: found.trim().chars().filter(|it| !it.is_control()).take(60).collect(), text }
+    }
+}
+
+impl fmt::Display for LessonMistake {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}: {}", self.line, self.text.as_str())
+    }
+}
+
+impl LessonScript {
+    /// Reads a lesson, and plays its runs to find the stops.
+    pub fn read(text: &str) -> Result<LessonScript, LessonMistake> {
+        let (runs, mut script) = (lines::plain_runs(text)?, LessonScript::default());
+        for (place, plain) in runs.iter().enumerate() {
+            let wrong = |line: u32, why| {
+                LessonMistake::new(line, text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default(), why)
+            };
+            script.add_run(plain, place + 1 == runs.len(), &wrong)?;
+        }
+        Ok(script)
+    }
+
+    /// Returns the stops. A lesson has at least one.
+    pub fn stops(&self) -> &[LessonStop] {
+        &self.stops
+    }
+
+    /// Returns the claims that are false, and the steps that are not possible, each with its time.
+    pub fn false_claims(&self) -> &[(Time, LessonMistake)] {
+        &self.false_claims
+    }
+
+    /// Adds the stops of another lesson at the end.
+    pub fn append(&mut self, other: LessonScript) {
+        self.stops.extend(other.stops);
+        self.false_claims.extend(other.false_claims);
+    }
+
+    fn add_run(&mut self, plain: &PlainRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LessonMistake> {
+        let Parsed { scenario, lines } = raft_sim_scenario::parse(&plain.text)
+            .map_err(|error| LessonMistake::new(error.line, &error.found, error.text()))?;
+        let Played { run: played, ends, broken_at } = Played::of(&scenario);
+        for failure in played.failures() {
+            let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
+            self.false_claims.push((failure.at, wrong(line, failure.text.clone())));
+        }
+        let (parts, timeouts) = (plain.parts.unwrap_or_default(), timeouts(&scenario, &ends));
+        let (run, first) = (Arc::new(LessonRun { scenario, parts, timeouts, broken_at }), self.stops.len());
+        let mut buttons = plain.buttons.iter().peekable();
+        for (place, step) in run.scenario.steps.iter().enumerate() {
+            let (line, next) = (lines.trigger(place), lines.trigger(place + 1));
+            let Some((_, event)) = ends.get(place) else {
+                return Err(wrong(line, text!("the run does not reach this step")));
+            };
+            let Some(mut stop) = LessonStop::of(step, &run, *event, line).map_err(|why| wrong(line, why))? else {
+                continue;
+            };
+            if stop.question.is_none() {
+                let own = buttons.next_if(|(at, _)| *at > line && (*at < next || next == 0));
+                stop.button = own.map(|(_, button)| button.clone());
+            }
+            self.stops.push(stop);
+        }
+        if let Some((line, _)) = buttons.next() {
+            return Err(wrong(
+                *line,
+                text!("a button needs a \"stop\" in its step, and a stop has one button or one question"),
+            ));
+        }
+        let own = &self.stops[first..];
+        if own.is_empty() {
+            return Err(wrong(1, text!("each run of a lesson needs a \"stop\"")));
+        }
+        let is_switch = |stop: &LessonStop| matches!(stop.button, Some(Button::Switch(_)));
+        match own.iter().enumerate().find(|(place, stop)| is_switch(stop) != (place + 1 == own.len() && !is_last)) {
+            Some((_, stop)) => Err(wrong(
+                stop.line,
+                text!(
+                    "each run but the last one ends with a \"switch\": start its step with \"only\" and the number of this run"
+                ),
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+/// A function that returns the mistake in a line.
+type Wrong<'a> = &'a dyn Fn(u32, Text) -> LessonMistake;
+
+/// A scenario after its last step.
+struct Played {
+    run: Run,
+    /// The time and the number of events after each step that it has reached.
+    ends: Vec<(Time, u64)>,
+    broken_at: Option<u64>,
+}
+
+impl Played {
+    fn of(scenario: &Scenario) -> Played {
+        let mut trace = Trace::new();
+        let (mut run, mut ends, mut broken_at) = (Run::new(Arc::new(scenario.clone()), &mut trace), Vec::new(), None);
+        let mut checks = 0..MOST_CHECKS;
+        for _ in 0..MOST_EVENTS {
+            if run.is_over() || !run.step(&mut trace) {
+                break;
+            }
+            let is_read =
+                |record: &Record| matches!(&record.what, What::Ended { operation, .. } if operation.is_read());
+            let (world, has_read) = (run.world(), trace.drain().filter(is_read).count() > 0);
+            if has_read && broken_at.is_none() && checks.next().is_some() && !world.holds(&Predicate::Linearizable) {
+                broken_at = Some(world.events());
+            }
+            ends.resize(run.steps_done(), (world.now(), world.events()));
+        }
+        Played { run, ends, broken_at }
+    }
+}
+
+fn timeouts(scenario: &Scenario, ends: &[(Time, u64)]) -> Vec<(Time, ServerId)> {
+    let mut timeouts = Vec::new();
+    for (step, (at, _)) in scenario.steps.iter().zip(ends) {
+        for action in &step.actions {
+            if let Action::Timeout(Who::Server(id)) = action {
+                timeouts.push((*at, *id));
+            }
+        }
+    }
+    timeouts
+}
+
+impl LessonStop {
+    /// Returns the stop of a step that has a text or a question.
+    fn of(step: &Step, run: &Arc<LessonRun>, event: u64, line: u32) -> Result<Option<LessonStop>, Text> {
+        let (text, reason) = (String::new(), String::new());
+        let mut stop =
+            LessonStop { run: run.clone(), event, text, question: None, reason, button: None, claims: 0, line };
+        for action in &step.actions {
+            match (action, action.reason()) {
+                (_, Some(reason)) => stop.reason = reason.into(),
+                (Action::Stop(text) | Action::Note(text), _) if stop.text.is_empty() => stop.text.clone_from(text),
+                (Action::Ask(quiz), _) if stop.question.is_none() && matches!(quiz.answers, Answers::Choice(_)) => {
+                    stop.question = Some(Quiz::clone(quiz));
+                }
+                (Action::Stop(_) | Action::Note(_) | Action::Ask(_), _) => {
+                    return Err(text!("a stop has one text, and one question with a choice such as Yes (No)"));
+                }
+                (Action::Expect { within: None, .. }, _) => stop.claims += 1,
+                _ => {}
+            }
+        }
+        Ok((!stop.text.is_empty() || stop.question.is_some()).then_some(stop))
+    }
+}
+
+impl LessonRun {
+    /// Returns its scenario.
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// Returns the parts that its picture shows.
+    pub fn parts(&self) -> ShownParts {
+        self.parts
+    }
+
+    /// Returns a moment of this run as the lesson shows it: with its parts, and always with the value of one key.
+    pub fn moment<'a>(&'a self, world: &'a World, records: &[Record]) -> Moment<'a> {
+        let mut moment = Moment::of(world, records);
+        let mut actions = self.scenario.steps.iter().flat_map(|step| &step.actions).rev();
+        let last =
+            actions.find_map(|it| if let Action::Request { operation, .. } = it { Some(operation) } else { None });
+        moment.key = last.map_or(moment.key, |operation| operation.key());
+        moment.clients.retain(|_| last.is_some());
+        if self.broken_at.is_some_and(|event| event <= world.events()) {
+            let readers =
+                moment.clients.iter_mut().filter(|it| matches!(it.verdict, Some(Verdict::Ok(Outcome::Value(_)))));
+            readers.for_each(|client| client.is_wronged = true);
+        }
+        for (at, id) in self.timeouts.iter().filter(|(at, _)| *at > world.now()) {
+            if let Some(server) = moment.servers.iter_mut().find(|server| server.id == *id) {
+                server.shorten_timer(at.since(world.now()), RUNNING_OUT);
+            }
+        }
+        // A server with a bug can believe that its disk has written more.
+        for (shown, server) in moment.servers.iter_mut().zip(world.servers()) {
+            shown.durable = shown.durable.min(server.disk().log.last_index());
+        }
+        moment.show_only(self.parts);
+        moment
+    }
+}
+
+#[cfg(test)]
+mod tests;

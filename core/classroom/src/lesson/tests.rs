@@ -1,0 +1,87 @@
+//! Tests of reading a lesson.
+
+use alloc::string::ToString;
+
+use raft_sim_picture::moment::RaftPart;
+
+use super::*;
+
+const TWO_RUNS: &str = "raft 1
+servers 3
+only 1 rule majority = 1
+show roles
+only 2 show terms
+at 0ms isolate S1
+at 5ms stop S1 is alone.
+press End its timer
+at 100ms timeout S1
+only 1 at 105ms stop S1 leads.
+expect S1 is leader
+switch Ask a majority
+only 2 at 105ms ask \"Does S1 win?\" Yes (No)
+because It reaches nobody.
+expect S1 is leader
+";
+
+#[test]
+fn each_run_has_its_own_lines_and_the_shared_ones() {
+    let script = LessonScript::read(TWO_RUNS).expect("a lesson");
+    let stops = script.stops();
+    assert_eq!(stops.iter().map(|stop| stop.line).collect::<Vec<_>>(), [7, 10, 7, 13]);
+    assert_eq!(stops[0].button, Some(Button::Deed("End its timer".into())));
+    assert_eq!(stops[1].button, Some(Button::Switch("Ask a majority".into())));
+    assert_eq!((&*stops[3].reason, stops[3].claims), ("It reaches nobody.", 1));
+    let runs = [&stops[0].run, &stops[3].run];
+    assert_eq!(runs.map(|run| run.scenario().rules.len()), [1, 0]);
+    assert_eq!(runs.map(|run| run.parts().has(RaftPart::Terms)), [false, true]);
+}
+
+#[test]
+fn a_false_claim_has_its_line() {
+    let script = LessonScript::read(TWO_RUNS).expect("a lesson");
+    assert_eq!(script.false_claims().iter().map(|(_, claim)| claim.line).collect::<Vec<_>>(), [15]);
+}
+
+#[test]
+fn a_timer_that_a_step_ends_runs_out_before_this_step() {
+    let script = LessonScript::read(&TWO_RUNS.replace("show roles", "show timers")).expect("a lesson");
+    let (lesson, mut trace) = (&script.stops()[0].run, Trace::new());
+    let mut run = Run::new(Arc::new(lesson.scenario().clone()), &mut trace);
+    let mut timer_at = |millis| {
+        run.advance(Time::millis(millis), MOST_EVENTS, &mut trace);
+        [Moment::of(run.world(), &[]), lesson.moment(run.world(), &[])].map(|moment| moment.servers[0].timer)
+    };
+    let ([real, early], [_, late]) = (timer_at(50), timer_at(99));
+    assert!(early == real && late > Some(0.0) && late < Some(0.03), "{real:?} {early:?} {late:?}");
+}
+
+#[test]
+fn a_mistake_has_its_line_its_text_and_the_right_form() {
+    for (from, to, line, found, says) in [
+        ("show roles", "show rolls", 4, "show rolls", "no part \"rolls\": write some of disks, copies"),
+        ("only 2 show", "only 3 show", 5, "only 3 show terms", "runs from 1 to 2"),
+        ("only 2 show", "only show", 5, "only show terms", "runs from 1 to 2"),
+        ("press End its timer", "press", 8, "press", "such as \"press Crash S1\""),
+        (
+            "press End its timer\nat 100ms timeout S1",
+            "at 100ms timeout S1\npress End",
+            9,
+            "press End",
+            "needs a \"stop\"",
+        ),
+        ("only 1 at 105ms stop", "at 105ms stop", 10, "at 105ms stop S1 leads.", "start its step with \"only\""),
+        ("ask \"", "ask all \"", 13, "only 2 at 105ms ask all \"Does S1 win?\" Yes (No)", "one question with a choice"),
+        ("only 1 rule", "only 1 rulle", 3, "rulle", "did you mean \"rule\""),
+        ("at 100ms timeout S1", "when S3 term = 9 within 1ms", 9, "when S3 term = 9 within 1ms", "does not reach"),
+    ] {
+        let mistake = LessonScript::read(&TWO_RUNS.replace(from, to)).expect_err(to);
+        assert_eq!((mistake.line, &*mistake.found), (line, found), "{mistake}");
+        assert!(mistake.to_string().contains(says), "{mistake}");
+    }
+}
+
+#[test]
+fn an_ordinary_scenario_is_no_lesson() {
+    assert!(is_lesson(TWO_RUNS));
+    assert!(!is_lesson("raft 1\nabout only a show\nat 0ms stop press it\n# show logs\n"));
+}

@@ -1,0 +1,214 @@
+// The course: all stops by mouse, by keyboard and on a phone, their addresses, and lessons of one's own.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { button, command, openLink, state, until } from "./lib/play.mjs";
+import { serveHost } from "./lib/server.mjs";
+import { course, lessons } from "./lib/shipped.mjs";
+
+const openPage = pages({ before, after });
+
+const STILL = { reducedMotion: "reduce" };
+const LONG = { timeout: 400_000 };
+const NEXT = ".prediction button, #lesson-go-on";
+
+const strip = (page, name) => page.getByRole("region", { name });
+const says = (page, words) => page.locator("#stop-says", { hasText: words }).waitFor();
+const done = (page) => page.evaluate(() => (localStorage.getItem("raft-playground.done") ?? "").split(" ").filter(Boolean));
+const frames = (page) => page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+
+/** Takes each stop with `press`, until the address is `end`. `look` gets the address of each stop. */
+async function walk(page, end, press, look = () => {}) {
+  for (let stops = 0; stops < 300; stops++) {
+    await frames(page);
+    const here = await page.evaluate(() => location.hash);
+    if (here === end) return stops;
+    await look(here);
+    await press();
+    await page.waitForFunction((here) => location.hash !== here, here);
+  }
+  throw new Error(`the course does not reach ${end}`);
+}
+
+const SUMMARY = "#lesson=still-lost&stop=14";
+
+test("the mouse plays all chapters from the start, and the rules collect", LONG, async (t) => {
+  const page = await openPage(t, { ...STILL, layout: "start" });
+  await button(page, /^Learn/).click();
+  await strip(page, "Chapter 1 of 12 · One server").waitFor();
+  const counts = [];
+  const count = async () => {
+    counts.push(await page.locator(".found-rules li").count());
+    assert.equal(await page.locator(".banner").count(), 0, "no name of a safety property");
+  };
+  await walk(page, SUMMARY, () => page.locator(NEXT).first().click(), count);
+  assert.deepEqual([...new Set(counts)], Array.from({ length: 13 }, (_, n) => n));
+  assert.deepEqual(await done(page), lessons().slice(0, 12).sort());
+  await page.getByRole("row", { name: /one vote in each term.*votedFor/ }).waitFor();
+  await axe(page);
+  await button(page, "Write your own Raft").click();
+  await page.locator("#rule-step").waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByRole("banner").getByRole("button", { name: /^Course and scenarios/ }).click();
+  await page.getByText("12 of 12 chapters done").waitFor();
+});
+
+test("the keyboard alone plays all chapters and extras", LONG, async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#lesson=one-server" });
+  const press = async () => {
+    await page.waitForFunction(() => document.activeElement.matches("#lesson-go-on, #lesson-answers"));
+    if (await page.locator("#lesson-answers").count()) await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+  };
+  await walk(page, "#lesson=raft-or-paxos&stop=8", press);
+  assert.equal((await done(page)).length, course().length);
+  await press();
+  await page.getByRole("dialog", { name: "Course and scenarios" }).waitFor();
+});
+
+/** Runs in the page: what is wrong with the things that must be visible without scrolling. */
+function hiddenThings() {
+  const isInside = (element, around) => {
+    const [own, other] = [element, around].map((it) => it.getBoundingClientRect());
+    return own.width > 0 && ["left", "top"].every((side) => own[side] >= other[side] - 1) && ["right", "bottom"].every((side) => own[side] <= other[side] + 1);
+  };
+  const [app, frame] = [".app", ".picture-frame"].map((selector) => document.querySelector(selector));
+  const scrolls = (element) => element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1;
+  const wrong = ["html", ".picture-frame", ".talk-text", ".talk-body"].filter((selector) => scrolls(document.querySelector(selector))).map((it) => `${it} scrolls`);
+  for (const control of document.querySelectorAll("#lesson button")) if (!isInside(control, app)) wrong.push(control.textContent);
+  for (const [, kind, number] of document.querySelector("#stop-says").textContent.matchAll(/\b([SC])(\d)\b/g)) {
+    const thing = document.querySelector(`#${kind === "S" ? "server" : "client"}-${number}`);
+    if (!thing || !isInside(thing, frame)) wrong.push(kind + number);
+  }
+  for (const { dataset } of document.querySelectorAll("#stop-says .word-entry")) {
+    const things = [...frame.querySelectorAll(`[data-fact="${dataset.fact}"]`)];
+    if (!things.some((thing) => isInside(thing, frame))) wrong.push(dataset.fact);
+  }
+  return wrong;
+}
+
+for (const [language, query] of [["English", ""], ["Chinese", "?lang=zh-Hans"]]) {
+  test(`a phone shows each stop and all that it names without scrolling, in ${language}`, LONG, async (t) => {
+    const page = await openPage(t, { ...STILL, viewport: { width: 390, height: 844 }, touch: true, query, hash: "#lesson=one-server" });
+    const wrong = [];
+    const look = async (here) => {
+      wrong.push(...(await page.evaluate(hiddenThings)).map((what) => `${here}: ${what}`));
+      const words = await page.locator(".talk-body").innerText();
+      if (query && /\b[a-z]+ [a-z]+ [a-z]+\b/.test(words)) wrong.push(`${here}: ${words}`);
+    };
+    await walk(page, "#lesson=raft-or-paxos&stop=8", () => page.locator(NEXT).last().tap(), look);
+    await look("the last stop");
+    assert.deepEqual(wrong, []);
+  });
+}
+
+test("a fault waits for its button, a prediction gets its verdict, and the rule cures the same fault", async (t) => {
+  const page = await openPage(t, { hash: "#lesson=one-server&stop=2" });
+  const picture = await page.locator(".picture-box").boundingBox();
+  const { t: waiting, playing } = await state(page);
+  assert.deepEqual([waiting, playing], [245_000, false]);
+  await button(page, "Crash S1").click();
+  await page.getByRole("group", { name: "Predict: What will C2 hear?" }).getByRole("button", { name: "x=1" }).click();
+  await until(page, "the run moves", (now) => now.playing);
+  await page.getByText("✕ You predicted: x=1.").waitFor({ timeout: 60_000 });
+  await page.locator("#client-2", { hasText: "hears no x" }).waitFor();
+  await axe(page);
+  await button(page, "Switch a rule on: Write to the disk first").click();
+  await page.locator(".found-rules li", { hasText: "Write to the disk" }).waitFor();
+  await page.locator("#client-1", { hasText: "waiting" }).waitFor();
+  assert.equal((await state(page)).t, waiting);
+  assert.deepEqual(await page.locator(".picture-box").boundingBox(), picture, "the picture stays where it is");
+  await button(page, "← Back").click();
+  await says(page, "The promise is broken.");
+  assert.deepEqual(await done(page), []);
+});
+
+test("the motion can be skipped, other keys change nothing, and the run opens with all tools", async (t) => {
+  const page = await openPage(t, { hash: "#lesson=old-leader&stop=2" });
+  await command(page, "speed", { value: 0.001 });
+  await page.keyboard.press("ArrowRight");
+  await button(page, "Skip the motion").click();
+  await says(page, "Two leaders, from two terms.");
+  const { digest } = await state(page);
+  for (const key of "1cw") await page.keyboard.press(key);
+  await button(page, "Try it with all tools").click();
+  await button(page, "Partition …").waitFor();
+  assert.equal((await state(page)).digest, digest);
+  assert.equal(await page.locator("#lesson").count(), 0);
+});
+
+test("a screen reader hears the picture with the parts of its chapter", async (t) => {
+  const page = await openPage(t, { hash: "#lesson=copies&stop=6" });
+  await page.locator("#picture-summary", { hasText: /^S1, x=1\. S2, x=1\. S3, x=1\. C1, writes x=1, saved\./ }).waitFor({ state: "attached" });
+  const { nodes } = await (await page.context().newCDPSession(page)).send("Accessibility.getFullAXTree");
+  const heard = nodes.filter(({ ignored }) => !ignored).map(({ name }) => name?.value).join("\n");
+  assert.match(heard, /Three disks have/);
+  assert.doesNotMatch(heard, /\bterm|follower|Logs/);
+});
+
+test("each stop has an address, and the browser goes back to the lesson before", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#lesson=copies&stop=7" });
+  await says(page, "S1 is gone again.");
+  await button(page, "Continue").click();
+  await says(page, "The promise holds.");
+  await page.reload();
+  await says(page, "The promise holds.");
+  await button(page, "Next chapter").click();
+  await strip(page, "Chapter 3 of 12").waitFor();
+  await page.goBack();
+  await says(page, "S2 has its own copy");
+  await button(page, "Leave the course").click();
+  await page.locator("#lesson").waitFor({ state: "detached" });
+  assert.equal(await page.evaluate(() => location.hash), "");
+});
+
+test("old addresses open their lessons, and old progress counts", async (t) => {
+  const prepare = (page) => page.addInitScript(() => (localStorage["raft-playground.done"] ??= "terms leader-crash"));
+  const page = await openPage(t, { hash: "#lesson=4", prepare });
+  await strip(page, "Extra 2 · Split vote").waitFor();
+  await openLink(page, "#lesson=figure-8");
+  await strip(page, "Chapter 12 of 12").waitFor();
+  await page.keyboard.press("o");
+  await page.getByText("2 of 12 chapters done").waitFor();
+  await page.keyboard.press("Escape");
+  await openLink(page, "#lesson=10");
+  await page.locator(".goal").waitFor();
+  const figure = await openPage(t, { query: "?embed=1", hash: "#lesson=figure-8" });
+  await until(figure, "the run of the paper", ({ servers }) => servers.length === 5);
+});
+
+test("an unknown lesson or stop is refused in words", async (t) => {
+  for (const [hash, words] of [["#lesson=12", "No lesson has this name."], ["#lesson=copies&stop=9", "This lesson has the stops 1 to 8."]]) {
+    await (await openPage(t, { hash })).getByRole("alert").getByText(words).waitFor();
+  }
+});
+
+test("a lesson plays in a figure, and in a sandboxed frame", async (t) => {
+  for (const query of ["?embed=1", ""]) {
+    const host = await serveHost(openPage.server.url(`${query}#lesson=copies&stop=8`), { width: 900, height: 700 });
+    t.after(() => host.close());
+    const frame = (await openPage(t, { ...STILL, url: host.url, wait: null })).frameLocator("iframe");
+    await frame.getByRole("button", { name: "Next chapter" }).click();
+    await frame.getByRole("button", { name: "Cut the network" }).click();
+    await says(frame, "The network is cut.");
+  }
+});
+
+test("an author's file opens as a lesson, and a false claim is refused with its line", async (t) => {
+  const text = "raft 1\ntitle Mine\nservers 3\nshow roles\nat 5ms stop Nobody leads.\nexpect no leader\npress Wake S1\nat 50ms timeout S1\nat 150ms stop S1 leads.\nexpect S1 is leader\n";
+  const page = await openPage(t, { ...STILL, layout: "start" });
+  const drop = (text) =>
+    page.evaluate((text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "mine.raft"));
+      for (const type of ["dragover", "drop"]) dispatchEvent(new DragEvent(type, { dataTransfer }));
+    }, text);
+  await drop(text.replace("S1 is leader", "S2 is leader"));
+  await page.getByRole("alert").getByText(/^Line 10: expected S2 is leader/).waitFor();
+  await drop(text);
+  await strip(page, "Mine").getByRole("button", { name: "Wake S1" }).click();
+  await says(page, "S1 leads.");
+  assert.doesNotMatch(await page.locator(".picture").textContent(), /term/);
+});

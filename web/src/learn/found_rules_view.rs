@@ -1,0 +1,83 @@
+//! The rules that the reader has found: a list beside the picture, and at the end a table with the paper's names.
+
+use leptos::prelude::*;
+
+use super::course::Course;
+use super::{course_view, lesson_text as words, library_view, rule_course_view};
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::WithSome as _;
+use crate::state::app_state::use_page;
+use crate::state::open_lesson::OpenLesson;
+use crate::text::language::t;
+
+/// The rules so far, if the open lesson is a chapter.
+#[component]
+pub fn FoundRules() -> impl IntoView {
+    let page = use_page();
+    // The number of rules, and true if the last one is that of the open chapter.
+    let found = Memo::new(move |_| {
+        page.lesson.with_some(|lesson| {
+            let number = lesson.number.filter(|number| *number <= Course::first().chapters())?;
+            Some((number - usize::from(!lesson.has_rule()), lesson.has_rule()))
+        })
+    });
+    let list = move || {
+        let ((count, has_new), course) = (found.get()?, Course::first());
+        let item = |(rule, number): (&String, usize)| view! { <li class:new=has_new && number == count>{t(rule)}</li> };
+        let items = course.lessons.iter().take(count).map(|lesson| &lesson.rule).zip(1..).map(item).collect_view();
+        Some(view! {
+            <section class="found-rules" tabindex="0" aria-labelledby="found-rules">
+                <h2 id="found-rules">{t(words::RULES)}</h2>
+                {(count == 0).then(|| view! { <p>{t(words::NO_RULES)}</p> })}
+                <ol>{items}</ol>
+            </section>
+        })
+    };
+    view! {
+        <When holds=move || page.lesson.with_some(OpenLesson::is_summary) fallback=move || view! { <Anew view=list /> }>
+            <CourseSummary />
+        </When>
+    }
+}
+
+/// All rules beside Figure 2 of the paper, and the ways on. It covers the picture.
+#[component]
+fn CourseSummary() -> impl IntoView {
+    let (page, course) = (use_page(), Course::first());
+    let (chapters, extras) = course.lessons.split_at(course.chapters());
+    let rows = chapters.iter().map(|lesson| {
+        view! {
+            <tr>
+                <th scope="row">{t(&lesson.rule)}</th>
+                <td>{t(&lesson.paper)}</td>
+            </tr>
+        }
+    });
+    let extras = extras.iter().zip(chapters.len() + 1..).map(|(lesson, number)| {
+        view! { <button on:click=move |_| course_view::go(page, number)>{t(&lesson.title)}</button> }
+    });
+    let tools = move || {
+        view! {
+            <button on:click=move |_| library_view::enter_to_play(page)>{t(words::PLAY)}</button>
+            <button on:click=move |_| rule_course_view::go(page, 1)>{t(words::WRITE)}</button>
+        }
+    };
+    view! {
+        <section class="course-summary" tabindex="0" aria-label=t(words::RULES)>
+            <table>
+                <thead>
+                    <tr>
+                        <th scope="col">{t(words::RULES)}</th>
+                        <th scope="col">{t(words::IN_PAPER)}</th>
+                    </tr>
+                </thead>
+                <tbody>{rows.collect_view()}</tbody>
+            </table>
+            <nav aria-label=t(words::WHAT_NEXT)>
+                <b>{t(words::WHAT_NEXT)}</b>
+                {extras.collect_view()}
+                {(!page.embed).then(tools)}
+            </nav>
+        </section>
+    }
+}

@@ -1,0 +1,20 @@
+// Turns a still of the course's page into the live lesson when it is pressed. Without this script, it is a link.
+
+let live;
+
+document.addEventListener("click", (event) => {
+  const still = event.target.closest("a.still");
+  if (!still || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  // Each frame is a whole playground, so only the latest one stays. The pressed still keeps its place on the screen.
+  const stop = still.closest(".stop");
+  const { top } = stop.getBoundingClientRect();
+  live?.remove();
+  const address = new URL(still.href);
+  address.searchParams.set("embed", "1");
+  live = Object.assign(document.createElement("iframe"), { src: address, title: stop.querySelector("h3").textContent });
+  stop.append(live);
+  scrollBy(0, stop.getBoundingClientRect().top - top);
+  live.scrollIntoView({ block: "nearest" });
+  live.focus();
+});
