@@ -98,7 +98,7 @@ async function start() {
   // Only a release has its module in parts: see loader/parts.js.
   const lent = { files: script.dataset, load, dress, card, said, chosen, complete, Missing, embed, isPacked: !!packed };
   const parts = loadParts?.(lent);
-  await Promise.all([styles, parts ? parts.needed : dress().then(complete)]);
+  await Promise.all([styles, parts ? parts.needed : Promise.all([dress(), dress("levels")]).then(complete)]);
   // The page names a missing table in a notice.
   globalThis.raftMissingTable = await words;
   await initialise({ module_or_path: load(script.dataset.wasm) });
@@ -134,26 +134,26 @@ async function load(file) {
   return new Response(unpacked, { headers: { "Content-Type": "application/wasm" } });
 }
 
-/** The styles of what is opened later. Without them it is plain, and still there. */
-let dressed;
-function dress() {
-  return (dressed ??= new Promise((onload) => {
+/** Loads the styles of what is opened `later`, or those of the `levels`. Without them it is plain, and still there. */
+const dressed = {};
+function dress(name = "later") {
+  return (dressed[name] ??= new Promise((onload) => {
     const link = document.createElement("link");
-    const href = script.dataset.later ?? "later.css";
-    Object.assign(link, { rel: "stylesheet", href, onload, onerror: () => onload(void sayUndressed(link)) });
+    const href = script.dataset[name] ?? `${name}.css`;
+    Object.assign(link, { rel: "stylesheet", href, onload, onerror: () => onload(void sayUndressed(link, name)) });
     document.head.append(link);
   }));
 }
 
 /** Says that these styles did not load. The page works meanwhile. */
-async function sayUndressed(link) {
+async function sayUndressed(link, name) {
   link.remove();
   await words;
   const layer = Object.assign(document.createElement("div"), { className: "boot-stopped" });
   const again = () => {
     layer.remove();
-    dressed = undefined;
-    dress();
+    delete dressed[name];
+    dress(name);
   };
   const text = "A part of the page could not be loaded. Check the connection and try again.";
   layer.append(card("Some styles are missing", text, null, { "Try again": again, Dismiss: () => layer.remove() }));

@@ -13,7 +13,7 @@ const folder = process.argv[2];
 const read = (name) => readFileSync(join(folder, name));
 
 const index = read("index.html").toString();
-const [js, ...parts] = ["js", "wasm", "reader", "reserve", "tools"].map((name) => found(index, new RegExp(` data-${name}="(.*?)"`))[1]);
+const [js, ...parts] = ["js", "wasm", "reader", "reserve", "game", "tools"].map((name) => found(index, new RegExp(` data-${name}="(.*?)"`))[1]);
 
 const packed = (name) => gzipSync(read(name), { level: constants.Z_BEST_COMPRESSION }).toString("base64");
 const languages = readdirSync(join(folder, "lang")).map((name) => `lang/${name}`).filter((name) => name.endsWith(".txt"));

@@ -10,24 +10,26 @@ import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { button, command, openLink, state } from "./lib/play.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
 import { DIST, DRAFT } from "./lib/server.mjs";
-import { lessons, shippedScenarios } from "./lib/shipped.mjs";
+import { bestMoves, lessons, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /_(reader|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /_(reader|game|tools)\.wasm$|\/([\w-]+)\.json$/;
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
-const LONG = { timeout: 600_000 };
+// The limit only ends a test that hangs.
+const LONG = { timeout: 1_500_000 };
 const openPage = pages({ before, after }, { fresh: true });
 
 /**
  * Opens a page. `fetched` has its requests for later parts and scenarios, with "blocking" before those that stop the
  * page. The files in `held` come when `bring` is called, and those in `refused` fail while they are in this set.
  */
-async function openCounting(t, { held = [], refused = new Set(), ...options } = {}) {
+async function openCounting(t, { held = [], refused = new Set(), plays = false, ...options } = {}) {
   const [fetched, gates] = [[], new Map(held.map((name) => [name, {}]))];
   for (const gate of gates.values()) gate.opened = new Promise((open) => (gate.open = open));
   const answer = async (route) => {
     const [, part, scenario] = LATER.exec(route.request().url());
     const [name, blocks] = [part ?? scenario, route.request().resourceType() === "xhr"];
-    fetched.push(blocks ? `blocking ${name}` : name);
+    // The tools bring the code of the game, so it counts only for a player, or if it stops the page.
+    if (name !== "game" || blocks || plays) fetched.push(blocks ? `blocking ${name}` : name);
     if (!blocks) await gates.get(name)?.opened;
     await (refused.has(name) ? route.abort() : route.continue());
   };
@@ -42,7 +44,7 @@ async function openCounting(t, { held = [], refused = new Set(), ...options } = 
 const loaded = (page, parts) => page.locator(`html[data-loaded=${parts}]`).waitFor({ state: "attached" });
 const loading = (page, words = "Loading …") => page.getByRole("status").filter({ hasText: words });
 const failure = (page) => page.getByRole("alert").filter({ hasText: "could not be loaded" });
-const ofCode = (fetched) => fetched.filter((name) => /reader$|tools$/.test(name));
+const ofCode = (fetched) => fetched.filter((name) => /reader$|game$|tools$/.test(name));
 
 describe("the first part", { skip: DRAFT }, () => {
   for (const [name, options, delay] of [["at a desk", {}, 0], ["on a phone", PHONE, 5], ["with less motion", { reducedMotion: "reduce" }, 1]]) {
@@ -159,6 +161,19 @@ describe("the reader's part", { skip: DRAFT }, () => {
     assert.deepEqual(ofCode(fetched), ["reader"]);
   });
 
+  test("needs only the code of the game for each level, in the page and in a figure", LONG, async (t) => {
+    for (const query of ["", "?embed=1"]) {
+      const { page, fetched } = await openCounting(t, { query, hash: SHARE_LINK, plays: true });
+      for (const [place, [name, moves]] of [...bestMoves()].entries()) {
+        for (const [link, presses] of [[`#level=${name}&moves=${moves}`, 4], [`#level=${name}`, 12]]) {
+          assert.equal(await hurried(page, "go", link), null);
+          await hurried(page, "gamble", 100 + place, presses);
+        }
+      }
+      assert.deepEqual(ofCode(fetched), ["reader", "game"]);
+    }
+  });
+
   test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
     const { page } = await openCounting(t, { query: "?embed=1" });
     const { ok, error } = await command(page, "load", { link: "#demo=figure-8&servers=3" });
@@ -240,7 +255,7 @@ describe("the tools", { skip: DRAFT }, () => {
     await claim(page);
     await page.keyboard.press("?");
     await page.locator("dialog[open]").waitFor();
-    assert.deepEqual(fetched, ["reader", "blocking tools"]);
+    assert.deepEqual(fetched, ["reader", "blocking game", "blocking tools"]);
   });
 
   test("stop the page with a message if that request fails", async (t) => {

@@ -167,6 +167,8 @@ test("the frames in the docs replace those of older pages", async (t) => {
     await frame.scrollIntoViewIfNeeded();
     await frame.contentFrame().getByRole("button", { name }).first().click();
   };
+  await page.getByTitle("Raft: a course").contentFrame().getByRole("button", { name: "Write x=1" }).waitFor();
+  assert.equal(await page.evaluate(() => scrollY), 0, "no frame scrolls the page to itself");
   await shown("Raft: five servers with their logs", "Pause");
   await shown("Raft: a course", "Write x=1");
   await shown("Raft: an election", "Play: First election");

@@ -73,7 +73,7 @@ test("a student's answers survive a reload, and the table of the class names the
 
   const page = await openPage(t);
   await page.keyboard.press("o");
-  await button(page, /^Exercises/).click();
+  await button(page, /^Teach a class/).click();
   await button(page, "Check the solutions of a class …").click();
   await page.getByLabel("Class list, or files").setInputFiles(file);
   await page.getByText(/^No link belongs to this exam/).waitFor();

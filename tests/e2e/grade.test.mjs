@@ -56,7 +56,7 @@ function graded(folder, solutions) {
 
 async function openClass(page) {
   await page.keyboard.press("o");
-  await button(page, /^Exercises/).click();
+  await button(page, /^Teach a class/).click();
   await button(page, "Check the solutions of a class …").click();
   return page.getByRole("dialog", { name: "Check the solutions of a class" });
 }

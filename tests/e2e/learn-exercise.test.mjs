@@ -82,7 +82,7 @@ test("more than an exercise allows is said at once", async (t) => {
   await button(page, "Crash leader").click();
   await page.getByRole("main").getByText(/is not allowed\. This exercise allows only: 0 crashes/).waitFor();
   await page.keyboard.press("Home");
-  await button(page, "Write").click();
+  await button(page, /^Write …/).click();
   await button(page.getByRole("dialog", { name: "Write" }), "Write").click();
   await page.getByRole("main").getByText(/^This run does not count/).waitFor();
 });

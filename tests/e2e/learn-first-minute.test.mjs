@@ -96,7 +96,7 @@ test("a reader who wants less motion starts the run with the same button", async
   await until(page, "a leader", leader, 60_000);
 });
 
-test("Play shows the exercises themselves, and Teach the tools for a class", async (t) => {
+test("Play shows the levels and then the exercises, and Teach the tools for a class", async (t) => {
   const page = await openPage(t, { layout: "start" });
   const exercise = page.getByRole("dialog").getByRole("button", { name: /^Exercise:/ }).first();
   await button(page, /^Teach/).click();
@@ -104,6 +104,8 @@ test("Play shows the exercises themselves, and Teach the tools for a class", asy
   assert.equal(await exercise.isVisible(), false);
   await page.keyboard.press("Escape");
   await page.getByRole("navigation").getByRole("button", { name: /^Play/ }).click();
+  await button(page, "Start the game").waitFor();
+  await page.getByRole("region", { name: "Exercises with a clock" }).locator("summary").first().click();
   await exercise.click();
   await page.getByRole("main").getByText("Your task").waitFor();
 });

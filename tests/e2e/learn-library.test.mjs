@@ -20,17 +20,17 @@ describe("the library", () => {
     return page;
   };
 
-  test("four doors lead to all scenarios", async (t) => {
+  test("the doors lead to all scenarios", async (t) => {
     const page = await library(t);
     const door = (name) => page.getByRole("dialog").getByRole("button", { name });
     for (const [name, topic, scenario] of [
       ["Learn Raft", "Snapshots", /^A snapshot for a server that was disconnected/],
-      ["Exercises", "Commitment", /^Exercise: the end of Figure 8/],
+      ["Play and break", "Commitment", /^Exercise: the end of Figure 8/],
       ["Problems of real clusters", "Running a cluster", /^A slow disk makes the cluster lose its leader/],
-      ["Broken on purpose", "Elections", /^Broken: two votes in one term/],
+      ["Play and break", "Elections", /^Broken: two votes in one term/],
     ]) {
       await door(new RegExp(`^${name}`)).click();
-      await page.locator("summary", { hasText: topic }).click();
+      await page.locator("details", { has: page.getByRole("button", { name: scenario, includeHidden: true }) }).locator("summary", { hasText: topic }).click();
       await door(scenario).waitFor();
       await axe(page);
     }

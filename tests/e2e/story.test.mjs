@@ -190,3 +190,13 @@ test("the story tells a screen reader what is new, in one polite region", async 
   const next = said[crash + 1];
   assert.ok(!next || next.at - said[crash].at > 1_400, `spoken into: ${JSON.stringify(said)}`);
 });
+
+test("a line that is selected a second time has its sentence once", async (t) => {
+  const page = await openPage(t, { hash: "#demo=leader-crash&at=800ms" });
+  const [crash, other] = [/crashes/, /becomes the leader/].map((hasText) => page.locator(".story .line", { hasText }).first());
+  for (const line of [crash, other, crash]) {
+    await line.click();
+    await line.locator("b .word").first().waitFor();
+  }
+  assert.match(await crash.locator("b").innerText(), /^S\d crashes\.$/);
+});

@@ -10,6 +10,7 @@ mod docs;
 mod exercises;
 mod explore;
 mod features;
+mod game;
 mod golden;
 mod guide;
 mod hang;

@@ -90,6 +90,7 @@ pub mod rules;
 pub mod compare;
 pub mod search;
 pub mod learn;
+pub mod game;
 pub mod grade;
 pub mod editor;
 pub mod program;

@@ -4,6 +4,7 @@
 // | part | has the code of | comes |
 // | first | the calm start and its suggested actions | with the page |
 // | reader | links, figures, lessons and exercises | after the first picture; with the page if the address needs it |
+// | game | levels | with a level |
 // | tools | everything else, and the texts of all scenarios | when somebody opens a tool, or is about to |
 //
 // The reader's part has two files. The second one, the reserve, has code that few runs need, so no picture waits for it.
@@ -14,7 +15,10 @@ import { holdInputs } from "./held-inputs.js";
 import { createWaiting } from "./waiting.js";
 
 /** The later files in their order. Each one needs those before it. */
-const LATER = [{ name: "reader" }, { name: "reserve" }, { name: "tools" }];
+const LATER = [{ name: "reader" }, { name: "reserve" }, { name: "game" }, { name: "tools" }];
+
+/** The name by which the page asks for the code of the game, and the first word in the file name of a level. */
+const GAME = "level";
 
 /** The elements that open a tool. The first two tabs and the first of the ways on are the reader's. */
 const DOORS = ":is(.top, .pops) [aria-haspopup=dialog], [role=search], .tabs > :nth-child(n + 3), .way-on:not(:first-child)";
@@ -41,10 +45,10 @@ export function loadParts(given) {
   const hasAllTools = isLocal() || (!embed && chosen("layout") === "tools");
   // The first part neither translates, nor sends messages to a parent or an opener.
   const isRead = embed || location.hash.length > 1 || chosen("last") || document.documentElement.lang !== "en" || parent !== self || opener;
-  const [, kind, linked] = /#(demo|lesson)=([\w-]+)/.exec(location.hash) ?? [];
+  const [, kind, linked] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
   // The page reports an unknown name, and asks again for a known one.
-  const text = linked && !hasAllTools && loadScenario(kind === "lesson" ? `lesson-${linked}` : linked).catch(() => {});
-  const needed = Promise.all([hasAllTools ? loadTools() : isRead && loadReader(), text]);
+  const text = linked && !hasAllTools && loadScenario(kind === "demo" ? linked : `${kind}-${linked}`).catch(() => {});
+  const needed = Promise.all([hasAllTools ? loadTools() : isRead && loadReader(), text, kind === "level" && loadGame()]);
 
   const waiting = createWaiting(host);
   let isRunning = false;
@@ -92,7 +96,7 @@ function watchIntent() {
   // Whoever needs the tools later gets the message about a failure.
   const prefetch = () => loadReader().then(loadTools).catch(() => {});
   const rest = ({ target }) => {
-    const door = !location.hash.startsWith("#lesson=") && target.closest?.(DOORS);
+    const door = !/^#(lesson|level)=/.test(location.hash) && target.closest?.(DOORS);
     if (door) setTimeout(() => door.matches(":hover, :focus-within") && prefetch(), RESTS);
   };
   // A visitor who acts without a link explores the page. The action may open a lesson, which sets the address.
@@ -109,13 +113,19 @@ async function loadReader() {
 }
 
 async function loadTools() {
-  await Promise.all([loadReader(), ...LATER.map(compilePart)]);
+  await Promise.all([loadGame(), compilePart(LATER.at(-1))]);
   host.complete();
 }
 
-/** Loads the file of a scenario. It also has the run with its fix. */
+async function loadGame() {
+  await Promise.all([loadReader(), host.dress("levels"), ...LATER.slice(1, -1).map(compilePart)]);
+  scenarioTexts.set(GAME, "");
+}
+
+/** Loads the file of a scenario. It also has the run with its fix. A level comes with the code of the game. */
 async function loadScenario(name) {
-  const texts = await (await fetchFile(`${host.files.scenarios}${name}.json`)).json();
+  const read = async () => (await fetchFile(`${host.files.scenarios}${name}.json`)).json();
+  const [texts] = await Promise.all([name === GAME ? {} : read(), name.split("-")[0] === GAME && loadGame()]);
   for (const entry of Object.entries(texts)) scenarioTexts.set(...entry);
 }
 
@@ -165,6 +175,6 @@ function fetchBlocking({ name }) {
     throw new host.Missing(error);
   }
   if (request.status !== 200) throw new host.Missing(request.status);
-  setTimeout(name === "tools" ? loadTools : loadReader);
+  setTimeout({ tools: loadTools, game: loadGame }[name] ?? loadReader);
   return Uint8Array.from(request.responseText, (character) => character.charCodeAt(0));
 }

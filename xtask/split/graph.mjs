@@ -22,7 +22,8 @@ export function graphOf(bytes, raw) {
   const meant = (address) => {
     // Also what no relocation speaks of any more, as constants were folded; the end of a thing is its own only where no
     // other begins.
-    const near = address === NO_CHAR ? [] : around(address);
+    // No code points into the middle of a scenario.
+    const near = address === NO_CHAR ? [] : around(address).filter(({ from, isScenario }) => !isScenario || address === from);
     const inside = near.filter(({ to }) => address < to);
     return [...(named.get(address) ?? []), ...(inside.length > 0 ? inside : near)];
   };

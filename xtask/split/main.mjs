@@ -1,5 +1,5 @@
-// Splits the module of a built page into three parts, so that each reader loads only what they use: the first visit, the
-// reader of a link, a figure or a lesson, and the tools. www/loader/parts.js says when each part is loaded.
+// Splits the module of a built page into parts, so that each reader loads only what they use: the first visit, the
+// reader of a link, a figure or a lesson, the game, and the tools. www/loader/parts.js says when each part is loaded.
 // Usage: node main.mjs FOLDER RAW REPORTS: a built page, its module as the linker wrote it, and a folder for the lists of
 // the functions in each file but the tools, the largest first
 
@@ -18,8 +18,8 @@ import { scenarioFiles, writeScenarios } from "./scenarios.mjs";
 import { rewired, split } from "./split.mjs";
 
 /** The endings of the parts' files, and the lists of their functions. */
-const ENDINGS = ["_bg.wasm", "_reader.wasm", "_reserve.wasm", "_tools.wasm"];
-const REPORTS = ["first-visit.txt", "reader.txt", "reserve.txt"];
+const ENDINGS = ["_bg.wasm", "_reader.wasm", "_reserve.wasm", "_game.wasm", "_tools.wasm"];
+const REPORTS = ["first-visit.txt", "reader.txt", "reserve.txt", "game.txt"];
 
 const EMPTY_MODULE = Uint8Array.from([0, 97, 115, 109, 1, 0, 0, 0]);
 
@@ -61,7 +61,7 @@ function writePage(to, name, modules) {
   modules.forEach((bytes, part) => writeFileSync(join(to, name + ENDINGS[part]), bytes));
   writeScenarios(join(to, name), scenarios);
   const index = readFileSync(join(to, "index.html"), "utf8").replaceAll(stem, name);
-  const later = `$& data-reader="$1${ENDINGS[1]}" data-reserve="$1${ENDINGS[2]}" data-tools="$1${ENDINGS[3]}" data-scenarios="$1/"`;
+  const later = `$& data-reader="$1${ENDINGS[1]}" data-reserve="$1${ENDINGS[2]}" data-game="$1${ENDINGS[3]}" data-tools="$1${ENDINGS[4]}" data-scenarios="$1/"`;
   writeFileSync(join(to, "index.html"), changed(index, /data-wasm="(.*?)_bg\.wasm"/, later));
 }
 

@@ -140,7 +140,7 @@ export function segments(bytes) {
 }
 
 /**
- * Returns the linker's knowledge about the data. `things` are `{ from, to, fixed, points }`: `fixed` means
+ * Returns the linker's knowledge about the data. `things` are `{ from, to, fixed, isScenario, points }`: `fixed` means
  * that nothing writes to the thing, `points` are the things whose addresses it contains, and `calls` are its
  * functions, by their position in the table. `loose` are the functions of data that belongs to no thing.
  * `said` are the functions whose addresses the code contains. `named` has the things that the code can mean
@@ -160,6 +160,7 @@ export function linked(bytes) {
         from: places[symbol.segment].at + symbol.offset,
         to: places[symbol.segment].at + symbol.offset + symbol.size,
         fixed: fixed[symbol.segment],
+        isScenario: String.fromCharCode(...places[symbol.segment].bytes.subarray(symbol.offset, symbol.offset + 7)) === "raft 1\n",
         points: [],
         calls: [],
       },

@@ -3,7 +3,7 @@
 
 import { follow, functionAt } from "./graph.mjs";
 
-const [FIRST, READER, RESERVE, TOOLS] = [0, 1, 2, 3];
+const [FIRST, READER, RESERVE, GAME, TOOLS] = [0, 1, 2, 3, 4];
 
 const anyOf = (...patterns) => new RegExp(patterns.join("|"));
 const modules = (parent, names) => `${parent}::(${names.replaceAll(" ", "|")})`;
@@ -12,20 +12,24 @@ const modules = (parent, names) => `${parent}::(${names.replaceAll(" ", "|")})`;
 const OF_READERS = anyOf(
   "raft_(core|paxos|sim_scenario|sim_engine|sim_picture)::",
   modules("raft_sim_explain", "narration intervals state"),
-  modules("raft_sim_classroom", "lesson exercise prediction possible_logs::(?!exam|read|outlook)"),
-  modules("raft_web", "dom text scene state stage story embed spacetime inspector rules::violation_card rules::ViolationFacts saved::offer_view"),
+  modules("raft_sim_classroom", "lesson mistake level::lines::is_level exercise prediction possible_logs::(?!exam|read|outlook)"),
+  modules("raft_web", "dom text scene state stage story embed spacetime inspector rules::violation_card rules::ViolationFacts saved::offer_view game::(link|text::no_level)"),
   modules("raft_web::timeline", "scrubber transport landmarks preview"),
   modules("raft_web::learn", "lesson quiz course found_rules exercise next_step"),
-  modules("raft_web::app", "url pointer commands talk stage notices shell window_events presentation header highlight render"),
+  modules("raft_web::app", "url pointer commands talk stage notices shell window_events presentation header highlight render play::_*(Exercise|component_exercise)"),
 );
+
+/** The code that players get in the same way. */
+const OF_PLAYERS = anyOf(modules("raft_sim_classroom", "level game"), modules("raft_web", "app::play game::(?!map_view|share_view)"));
 
 /** The exceptions, also in libraries. They are large, and readers hardly ever run what the recordings did not. */
 const RARE = anyOf(
   // Ways into the tools.
   modules("raft_web::state", "rule_failure library_texts::compiled_text lesson_files::text"),
+  "raft_library::levels::source",
   modules("raft_sim_engine", "metrics::(seeds|csv) timeline::(compare|go_to)"),
   // Recordings of programs, repairs of a text, and the link to a text of many kilobytes.
-  "::programs::|::outside::|::repair::|deflate::",
+  "::programs::|::outside::|::repair::|deflate::|share_link::deflated",
   // The messages of panics.
   "fmt::Debug|flt2dec|serde_json",
 );
@@ -53,15 +57,22 @@ function withChance(graph, recorded) {
   return all;
 }
 
-/** Returns the part of each function, by its number. `first` and `reader` are the numbers that the recordings entered. */
-export function partsOf(graph, { first: visited, reader }) {
-  const first = withChance(graph, visited);
-  const [reached, things] = [new Set([...first, ...reader]), new Set()];
+/** Returns these functions, and those that they reach on ways through wanted ones. */
+function reach(graph, starts, wants) {
+  const [reached, things] = [new Set(starts), new Set()];
   for (const number of reached) {
     const { calls, places, things: own } = graph.functions[number];
     const pointed = [...places, ...follow(own, things).flatMap((thing) => thing.calls)].map((place) => functionAt(graph, place));
-    for (const next of [...calls, ...pointed]) if (next !== undefined && isWanted(graph.functions[next].name)) reached.add(next);
+    for (const next of [...calls, ...pointed]) if (next !== undefined && wants(graph.functions[next].name)) reached.add(next);
   }
-  const partOf = (number) => (first.has(number) ? FIRST : reader.has(number) ? READER : reached.has(number) ? RESERVE : TOOLS);
-  return graph.functions.map((_, number) => partOf(number));
+  return reached;
+}
+
+/** Returns the part of each function, by its number. `first`, `reader` and `game` are the numbers that the recordings entered. */
+export function partsOf(graph, { first: visited, reader, game }) {
+  const first = withChance(graph, visited);
+  const reserve = reach(graph, [...first, ...reader], isWanted);
+  const played = reach(graph, [...game].filter((number) => !reserve.has(number)), (name) => isWanted(name) || (OF_PLAYERS.test(name) && !RARE.test(name)));
+  const parts = [[FIRST, first], [READER, reader], [RESERVE, reserve], [GAME, played]];
+  return graph.functions.map((_, number) => parts.find(([, functions]) => functions.has(number))?.[0] ?? TOOLS);
 }

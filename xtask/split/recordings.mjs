@@ -1,10 +1,10 @@
-// Records the functions that a first visit runs, and those of the readers of links, figures and lessons.
+// Records the functions that a first visit runs, and those of the readers of links, figures and lessons, and of players.
 
 import { launch, open } from "../../tests/e2e/lib/browser.mjs";
 import { endOf, hurried, hurry } from "../../tests/e2e/lib/hurried.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "../../tests/e2e/lib/random-scenarios.mjs";
 import { servePage } from "../../tests/e2e/lib/server.mjs";
-import { lessons, shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
+import { bestMoves, lessons, shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
 import { enteredIn, exposeMarks } from "./marks.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
@@ -17,6 +17,9 @@ const VISITS = [{}, { ...WIDE, clock: 1 }, PHONE, { viewport: { width: 320, heig
 
 /** The pages with links and lessons. Each plays its share of them. */
 const PAGES = [STILL, PHONE, { ...WIDE, query: "?lang=zh" }];
+
+/** The pages with levels. */
+const PLAYERS = [{}, { ...PHONE, ...STILL, query: "?embed=1&lang=zh" }];
 
 /** The figures, by their options. */
 const FIGURES = ["", "&view=all&controls=all", "&view=rows,story&controls=all&poster=0", "&view=logs,time&exam=1&readonly=1", "&like=raftscope"];
@@ -35,14 +38,16 @@ at 0ms timeout S1
 ${Array.from({ length: 26 }, (_, n) => `after 30ms ${n % 3 === 2 ? "read x" : "write x=1"} by C${(n % 3) + 1}\n`).join("")}after 2s expect linearizable
 `;
 
+const OWN_LEVEL = "raft 1\nlevel\nabout Elect.\nservers 3\nrule majority = 1\ngoal leader\nallow 1 crash\n";
+
 /** Links with the other parts of a view, and with mistakes. */
 const ODD_LINKS = [
   `${SHARE_LINK}&at=300ms&select=S2&speed=1/20`,
   "#demo=figure-8&event=80&seed=7&servers=7",
-  ...["#lesson=4", "#lesson=99", "#lesson=copies&stop=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
+  ...["#lesson=4", "#lesson=99", "#level=99", "#lesson=copies&stop=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
 ];
 
-/** Returns the numbers of the entered functions, `{ first, reader }`, for a page whose module is `marked`. */
+/** Returns the numbers of the entered functions, `{ first, reader, game }`, for a page whose module is `marked`. */
 export async function record(folder) {
   const [browser, server] = await Promise.all([launch(), servePage({ root: folder })]);
   /** Lets somebody use a page that never gets these parts. */
@@ -69,7 +74,8 @@ export async function record(folder) {
       () => use(reading, { ...STILL, hash: "#demo=majority" }, knock),
       ...FIGURES.map((more, n) => () => use(reading, figure(more, n), (page) => watch(page, share(links, 30, n), n))),
     ]);
-    return { first, reader };
+    const game = await inTurns(PLAYERS.map((options, n) => () => use(reading, { ...options, hash: "#level=1" }, (page) => play(page, n))));
+    return { first, reader, game };
   } finally {
     await browser.close();
     await server.close();
@@ -161,6 +167,23 @@ async function learn(page, names, seed) {
   await hurried(page, "playTo", 1_000, 0.01);
   for (const key of "1t2t") await hurried(page, "press", key);
   await hurried(page, "playTo", 500_000, 1);
+  await hurried(page, "go", "#demo=two-leaders");
+  await hurried(page, "poke", seed, 15);
+}
+
+/** Opens wins with all their scenes, makes any moves, and opens a level of an instructor. */
+async function play(page, n) {
+  for (const [place, [name, moves]] of [...bestMoves()].filter((_, place) => place % PLAYERS.length === n).entries()) {
+    await hurried(page, "go", `#level=${name}&moves=${moves}`);
+    await hurried(page, "gamble", place, 6);
+    await hurried(page, "go", `#level=${name}`);
+    await hurried(page, "gamble", place, 25);
+  }
+  for (const link of ["#level=4&moves=g", "#level=4&moves=q", ...["level own", "level 4"].map((line) => `#text=${encodeURIComponent(OWN_LEVEL.replace("level", line))}`)]) {
+    await hurried(page, "go", link);
+  }
+  await hurried(page, "gamble", 0, 10);
+  for (const key of ["ArrowLeft", " ", "Escape"]) await hurried(page, "press", key);
 }
 
 /** A figure whose page gets its messages, as an embedding page does. */

@@ -1,9 +1,9 @@
-// The scenarios of the library and of the course as files, so that a reader loads only the one that they open.
+// The scenarios of the library, the course and the game as files, so that a reader loads only the one that they open.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { course, shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
+import { course, levels, shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
 
 /** The scenarios of the lessons, in the order of the numbers in old links. */
 function numberedLessons() {
@@ -15,6 +15,7 @@ function numberedLessons() {
 /**
  * Returns the content of each file by its name: texts by their names. A scenario's file also has its fix. A lesson has a
  * file `lesson-ADDRESS` for each of its addresses, so that the loader can ask for it before the page has started.
+ * The same holds for a level.
  */
 export function scenarioFiles() {
   const texts = shippedScenarios();
@@ -25,6 +26,9 @@ export function scenarioFiles() {
   for (const [place, name] of numberedLessons().entries()) {
     const file = files.get(`lesson-${name}`) ?? files.get(name);
     for (const address of [name, place + 1]) files.set(`lesson-${address}`, file);
+  }
+  for (const [place, [name, text]] of [...levels()].entries()) {
+    for (const address of [name, place + 1]) files.set(`level-${address}`, { [`level-${name}`]: text });
   }
   return new Map([...files].map(([name, content]) => [name, JSON.stringify(content)]));
 }

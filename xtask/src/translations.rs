@@ -13,7 +13,7 @@ use crate::run::{Outcome, root};
 const TABLES: &str = "www/lang";
 
 /// The folders with texts of the page, and the script that shows its first card.
-const SOURCES: [&str; 15] = [
+const SOURCES: [&str; 16] = [
     "web/src",
     "core/scenario/src",
     "core/engine/src",
@@ -25,6 +25,7 @@ const SOURCES: [&str; 15] = [
     "core/classroom/src",
     "core/library/src",
     "core/library/scenarios",
+    "core/library/levels",
     "core/library/answers.txt",
     "www/course",
     "www/boot.js",
@@ -70,7 +71,7 @@ const BEFORE: [&str; 25] = [
 
 /// The words before a text in a scenario, in a course, and in an answer.
 const STATEMENTS: [&[&str]; 3] = [
-    &["title ", "about ", "note ", "stop ", "mark ", "because ", "press ", "switch "],
+    &["title ", "about ", "note ", "stop ", "mark ", "because ", "press ", "switch ", "hint ", "broken ", "won "],
     &["title ", "about ", "lesson ", "extra ", "rule ", "paper ", "hint "],
     &["ask ", "say "],
 ];
@@ -178,6 +179,9 @@ fn statement<'a>(line: &'a str, words: &[&str]) -> Option<&'a str> {
     let line = line
         .strip_prefix("only ")
         .map_or(line, |runs| runs.trim_start_matches(|it: char| it == ' ' || it.is_ascii_digit()));
+    if let Some(guide) = line.strip_prefix("guide ").filter(|_| words == STATEMENTS[0]) {
+        return Some(guide.split_once(": ")?.1);
+    }
     let timed = line.starts_with("at ") || line.starts_with("after ");
     let statement = if timed { line.splitn(3, ' ').last()? } else { line };
     words.iter().find_map(|word| statement.strip_prefix(word))

@@ -26,7 +26,6 @@ mod lines;
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::fmt;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
@@ -39,6 +38,7 @@ use raft_sim_picture::moment::ShownParts;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Parsed, Predicate, Quiz, Scenario, Step, Who};
 
+use crate::mistake::LineMistake;
 use lines::PlainRun;
 pub use lines::is_lesson;
 
@@ -55,7 +55,7 @@ const RUNNING_OUT: Time = Time::millis(45);
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LessonScript {
     stops: Vec<LessonStop>,
-    false_claims: Vec<(Time, LessonMistake)>,
+    false_claims: Vec<(Time, LineMistake)>,
 }
 
 /// A moment at which a lesson waits for its reader.
@@ -101,38 +101,12 @@ pub struct LessonRun {
     broken_at: Option<u64>,
 }
 
-/// A mistake in a lesson, or a claim that is false.
-#[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
-pub struct LessonMistake {
-    /// Its line, from 1.
-    pub line: u32,
-    /// The offending text.
-    pub found: String,
-    /// The mistake and its correction.
-    pub text: Text,
-}
-
-impl LessonMistake {
-    fn new(line: u32, found: &str, text: Text) -> LessonMistake {
-        LessonMistake { line, found: found.trim().chars().filter(|it| !it.is_control()).take(60).collect(), text }
-    }
-}
-
-impl fmt::Display for LessonMistake {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}: {}", self.line, self.text.as_str())
-    }
-}
-
 impl LessonScript {
     /// Reads a lesson, and plays its runs to find the stops.
-    pub fn read(text: &str) -> Result<LessonScript, LessonMistake> {
+    pub fn read(text: &str) -> Result<LessonScript, LineMistake> {
         let (runs, mut script) = (lines::plain_runs(text)?, LessonScript::default());
         for (place, plain) in runs.iter().enumerate() {
-            let wrong = |line: u32, why| {
-                LessonMistake::new(line, text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default(), why)
-            };
+            let wrong = |line: u32, why| LineMistake::in_text(text, line, why);
             script.add_run(plain, place + 1 == runs.len(), &wrong)?;
         }
         Ok(script)
@@ -144,7 +118,7 @@ impl LessonScript {
     }
 
     /// Returns the claims that are false, and the steps that are not possible, each with its time.
-    pub fn false_claims(&self) -> &[(Time, LessonMistake)] {
+    pub fn false_claims(&self) -> &[(Time, LineMistake)] {
         &self.false_claims
     }
 
@@ -154,9 +128,8 @@ impl LessonScript {
         self.false_claims.extend(other.false_claims);
     }
 
-    fn add_run(&mut self, plain: &PlainRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LessonMistake> {
-        let Parsed { scenario, lines } = raft_sim_scenario::parse(&plain.text)
-            .map_err(|error| LessonMistake::new(error.line, &error.found, error.text()))?;
+    fn add_run(&mut self, plain: &PlainRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LineMistake> {
+        let Parsed { scenario, lines } = raft_sim_scenario::parse(&plain.text)?;
         let Played { run: played, ends, broken_at } = Played::of(&scenario);
         for failure in played.failures() {
             let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
@@ -203,7 +176,7 @@ impl LessonScript {
 }
 
 /// A function that returns the mistake in a line.
-type Wrong<'a> = &'a dyn Fn(u32, Text) -> LessonMistake;
+type Wrong<'a> = &'a dyn Fn(u32, Text) -> LineMistake;
 
 /// A scenario after its last step.
 struct Played {

@@ -1,6 +1,7 @@
-//! The material of a class: lessons, exercises, exam questions, and the lists with their solutions.
+//! The material of a class: lessons, levels, exercises, exam questions, and the lists with their solutions.
 //!
 //! - [`lesson`]: a scenario with stops, buttons, and replays with another rule.
+//! - [`level`]: a scenario without a clock, for the game; [`game`]: the moves of a player, and their comparison with Raft.
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.
 //! - `class_list`: the solutions of a class, as spreadsheets, forms and mails list them (feature `class-lists`).
@@ -15,7 +16,10 @@ extern crate alloc;
 #[macro_use]
 extern crate raft_sim_scenario;
 
+pub mod mistake;
 pub mod lesson;
+pub mod level;
+pub mod game;
 pub mod exercise;
 pub mod prediction;
 pub mod possible_logs;

@@ -6,7 +6,10 @@ use std::process::ExitCode;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
-use raft_sim_classroom::lesson::{LessonMistake, LessonScript};
+use raft_sim_classroom::game::Game;
+use raft_sim_classroom::lesson::{LessonScript, is_lesson};
+use raft_sim_classroom::level::{Level, is_level};
+use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_classroom::possible_logs::Logs;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
@@ -14,7 +17,7 @@ use raft_sim_explain::verdict::Unexpected;
 use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
 
-use crate::input::{lesson_text, load};
+use crate::input::{load, text_if};
 use crate::outcome::Outcome;
 use crate::output::Output;
 
@@ -127,7 +130,10 @@ impl CheckedFile {
 }
 
 fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
-    if let Some(text) = lesson_text(file) {
+    if let Some(text) = text_if(file, is_level) {
+        return (check_level(file, &text), Vec::new());
+    }
+    if let Some(text) = text_if(file, is_lesson) {
         return check_lesson(file, &text);
     }
     let loaded = match load(file) {
@@ -153,13 +159,24 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     (verdict, warnings)
 }
 
+/// Checks the lines, the start and the guide of a level.
+fn check_level(file: &str, text: &str) -> FileVerdict {
+    match Level::read(text) {
+        Ok(level) => {
+            let (run, _) = Run::played(Game::new(level.into()).scenario(), MOST_EVENTS);
+            FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: 0 }
+        }
+        Err(mistake) => FileVerdict::Error { errors: vec![format!("{file}:{mistake}")] },
+    }
+}
+
 /// Checks the claims of each run of a lesson. Its violations are its subject, so they are no failures.
 fn check_lesson(file: &str, text: &str) -> (FileVerdict, Vec<Warning>) {
     let script = match LessonScript::read(text) {
         Ok(script) => script,
         Err(mistake) => return (FileVerdict::Error { errors: vec![format!("{file}:{mistake}")] }, Vec::new()),
     };
-    let failure = |(at, claim): &(Time, LessonMistake)| CheckFailure {
+    let failure = |(at, claim): &(Time, LineMistake)| CheckFailure {
         line: Some(claim.line),
         text: claim.text.to_string(),
         at_us: at.0,

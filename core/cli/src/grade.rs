@@ -2,6 +2,7 @@
 
 mod archive;
 mod files;
+mod homework;
 mod workbook;
 
 use std::collections::BTreeMap;
@@ -9,7 +10,7 @@ use std::io::Write;
 
 use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
-use raft_sim_classroom::class_list::{Count, Results, Row, Submission};
+use raft_sim_classroom::class_list::{Count, LevelMark, Results, Row, Submission};
 use raft_sim_classroom::exercise::{Exercise, Verdict};
 use raft_sim_classroom::possible_logs::exam::{EXAM_LINK, Exam};
 use serde::Serialize;
@@ -21,10 +22,11 @@ use crate::output::Output;
 /// The most submissions of all lists together.
 const MOST_SUBMISSIONS: usize = 10_000;
 
-/// Judge the solutions of an exercise, or the answers to exam questions
+/// Judge the solutions of an exercise or of levels, or the answers to exam questions
 #[derive(Args)]
 pub struct Grade {
-    /// The exercise: a scenario with a line `goal ...`; or the link of an exam: `#exam=mixed.medium.30.7`
+    /// The exercise: a scenario with a line `goal ...`; levels of the game: `levels=1-6`, a level or a folder of levels;
+    /// or the link of an exam: `#exam=mixed.medium.30.7`
     #[arg(value_hint = ValueHint::FilePath)]
     exercise: String,
     /// The solutions: links, class lists, scenarios, mails, or folders and ZIP files of them; - for standard input
@@ -58,6 +60,16 @@ struct GradedRow {
     explanations: Vec<String>,
     #[serde(flatten)]
     marks: Option<ExamMarks>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    levels: Vec<GradedLevel>,
+}
+
+/// A student's result in a level.
+#[derive(Serialize)]
+struct GradedLevel {
+    level: String,
+    /// The number of moves of the win; `None` without one.
+    moves: Option<usize>,
 }
 
 /// The additional fields for the sheet of an exam.
@@ -81,6 +93,9 @@ impl Grade {
         if self.exercise.contains(EXAM_LINK) {
             let exam = Exam::read(&self.exercise).map_err(|error| format!("link: {error}"))?;
             return self.judge(|results, submission| results.add_sheet(&exam, submission), out);
+        }
+        if let Some(homework) = homework::read(&self.exercise)? {
+            return self.judge(|results, submission| results.add_levels(&homework, submission), out);
         }
         let scenario = load(&self.exercise)?.parsed.scenario;
         let exercise = Exercise::new(scenario)
@@ -130,7 +145,17 @@ fn graded(results: &Results, row: usize, result: &Row) -> GradedRow {
             points: marks.points,
             misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
         }),
+        levels: levels(results, result).collect(),
     }
+}
+
+fn levels(results: &Results, row: &Row) -> impl Iterator<Item = GradedLevel> {
+    let moves = |place: usize| row.levels().get(place).and_then(LevelMark::moves);
+    results
+        .levels()
+        .iter()
+        .enumerate()
+        .map(move |(place, level)| GradedLevel { level: level.clone(), moves: moves(place) })
 }
 
 /// Returns the answers of a student, without the questions that the student left open.
@@ -147,6 +172,11 @@ fn print(results: &Results, out: &mut Output) -> std::io::Result<()> {
             [] => writeln!(out)?,
             same if result.marks.is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
             same => writeln!(out, "; same run as {}", same.join(", "))?,
+        }
+        for GradedLevel { level, moves } in levels(results, result).take(result.levels().len()) {
+            let moves =
+                moves.map_or("not won".into(), |moves| format!("{moves} move{}", if moves == 1 { "" } else { "s" }));
+            writeln!(out, "{:<12}{level}: {moves}", "")?;
         }
         for StudentAnswer { question, answer } in answers(results, result) {
             writeln!(out, "{:<12}\"{question}\" {answer}", "")?;

@@ -8,6 +8,7 @@ use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_library::scenarios;
 use raft_sim_classroom::lesson::is_lesson;
+use raft_sim_classroom::level::is_level;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{Source, View};
 use raft_sim_engine::timeline::Timeline;
@@ -92,6 +93,9 @@ pub fn load(file: &str) -> Result<Loaded, String> {
     }
     match scenario::read(&text) {
         Ok(parsed) => Ok(Loaded { parsed, view: View::default() }),
+        Err(_) if is_level(&text) => Err(format!(
+            "{file}: the line \"level\" makes this a level: use its file with \"raftlab check\" or \"raftlab grade\", or open it in the page"
+        )),
         Err(_) if is_lesson(&text) => Err(format!(
             "{file}: \"show\", \"press\", \"switch\" and \"only\" make this a lesson: check its file with \"raftlab check\", or open it in the page"
         )),
@@ -105,10 +109,14 @@ pub fn load(file: &str) -> Result<Loaded, String> {
     }
 }
 
-/// Returns the text of a file if it is a lesson. Standard input can be read only once, so it is never one.
-pub fn lesson_text(file: &str) -> Option<String> {
-    let bytes = Path::new(file).is_file().then(|| read_bytes(file, 2 * MAX_BYTES).ok())??;
-    Some(decode(&bytes).0.into_owned()).filter(|text| is_lesson(text))
+/// Returns the text of a file or link if it is of a kind, such as a lesson. Standard input can be read only once, so
+/// it never is.
+pub fn text_if(file: &str, is_of_kind: fn(&str) -> bool) -> Option<String> {
+    let text = match Path::new(file).is_file() {
+        true => decode(&read_bytes(file, 2 * MAX_BYTES).ok()?).0.into_owned(),
+        false => share_link::text_of(file)?,
+    };
+    is_of_kind(&text).then_some(text)
 }
 
 /// Returns advice if a name that is no file is the name of a scenario that comes with the page.
@@ -121,7 +129,8 @@ fn shipped(name: &str) -> String {
 
 /// Returns true if an argument is a link. An existing file is a file, whatever its name.
 pub fn is_link(argument: &str) -> bool {
-    let has_form = ["#s2.", "#s1.", "#text=", "#demo=", "#src=", "#sheet="].iter().any(|form| argument.contains(form));
+    let forms = ["#s2.", "#s1.", "#text=", "#demo=", "#src=", "#sheet=", "#solved=", "#level="];
+    let has_form = forms.iter().any(|form| argument.contains(form));
     (has_form || argument.starts_with("s2.") || argument.starts_with("s1.")) && !Path::new(argument).exists()
 }
 

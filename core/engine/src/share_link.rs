@@ -44,6 +44,13 @@ pub const MAX_LINK: usize = 16 * 1024;
 /// The maximum size in bytes of the address of another file.
 pub const MAX_SRC: usize = 2_000;
 
+/// The start of the link with a player's solutions of levels.
+#[doc(hidden)]
+pub const SOLVED_LINK: &str = "#solved=";
+/// Its end, by which a link that was cut is noticed.
+#[doc(hidden)]
+pub const SOLVED_END: &str = ".end";
+
 /// The content of a share link.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Link {
@@ -195,11 +202,27 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
 
 /// Returns the fragment with a scenario and a view: `#s2.…&at=1.2s`.
 pub fn encode(scenario: &Scenario, view: &View) -> String {
-    const TIGHTEST: u8 = 10;
     let text = scenario::format(scenario);
     match short::pack(&text) {
         Some(packed) => format!("#s2.{packed}{view}"),
-        None => format!("#s1.{}{view}", BASE64.encode(compress_to_vec(text.as_bytes(), TIGHTEST))),
+        None => format!("{}{view}", deflated(&text)),
+    }
+}
+
+/// Returns the fragment with a text as it is, such as a lesson or a level.
+#[doc(hidden)]
+pub fn deflated(text: &str) -> String {
+    const TIGHTEST: u8 = 10;
+    format!("#s1.{}", BASE64.encode(compress_to_vec(text.as_bytes(), TIGHTEST)))
+}
+
+/// Returns the text in a link with `s1.` or `text=`, also if it is no plain scenario.
+#[doc(hidden)]
+pub fn text_of(link: &str) -> Option<String> {
+    match form_of(fragment_of(link.trim_matches(is_blank))).ok().filter(|_| link.len() <= MAX_LINK)? {
+        (LinkForm::Deflated, rest) => inflate(&plain_parts(rest).ok()?.0).ok(),
+        (LinkForm::Text, rest) => Some(written(rest).ok()?.0),
+        _ => None,
     }
 }
 
@@ -467,10 +490,14 @@ fn src(rest: &str) -> Result<Link, LinkError> {
 
 /// Reads `text=`. The text can contain white space and punctuation, so nothing is removed.
 fn text(rest: &str) -> Result<Link, LinkError> {
-    let (text, view) = split_view(rest.trim_matches(is_blank))?;
-    let text = decoded(text, |text| text.contains(char::is_whitespace));
+    let (text, view) = written(rest)?;
     let parsed = scenario::parse(&text).map_err(LinkError::Scenario)?;
     Ok(Link { source: Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
+}
+
+fn written(rest: &str) -> Result<(String, View), LinkError> {
+    let (text, view) = split_view(rest.trim_matches(is_blank))?;
+    Ok((decoded(text, |text| text.contains(char::is_whitespace)), view))
 }
 
 /// Decodes percent-encoded text. Decodes it again if the result is not valid yet.

@@ -1,6 +1,7 @@
 //! The scenarios that ship, and the search over them: by a question, a name of the paper, a symptom or a line of a log.
 //!
 //! - [`scenarios`]: the texts of all scenarios, compiled in.
+//! - [`levels`]: the levels of the game.
 //! - [`counterexamples`]: known runs in which a wrong rule violates a safety property.
 //! - [`rule_topics`]: the rules that a scenario can switch off, by topic.
 //! - [`catalogue`]: each scenario with its title, topic and sections of the paper.
@@ -12,6 +13,7 @@
 //! The page and `raftlab find` use the same catalogue and the same search.
 
 pub mod scenarios;
+pub mod levels;
 pub mod counterexamples;
 pub mod rule_topics;
 pub mod catalogue;

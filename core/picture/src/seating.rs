@@ -1,5 +1,6 @@
 //! The places in a picture: of the servers, the clients, the lane of messages and the logs.
 
+mod board;
 mod clients;
 mod routes;
 
@@ -14,6 +15,7 @@ use crate::lettering::Font;
 use crate::moment::{Moment, RaftPart, sides};
 use crate::text;
 use crate::view::{Arrangement, View};
+pub use board::BoardRow;
 
 /// The size of a picture, and the places in it.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -43,6 +45,8 @@ pub struct Seating {
     pub(crate) is_round: bool,
     /// The distance between two rows.
     pub(crate) pitch: f64,
+    /// The free height under each row of a board.
+    pub(crate) under: f64,
     /// The width of the lane of messages, left of the rows.
     pub(crate) lane: f64,
     /// The width and height for the words beside a server.
@@ -123,7 +127,7 @@ impl Seating {
         seating.stack(moment, groups, margins);
         match is_ring {
             true => seating.spread_ring(column),
-            false => seating.line_up(column, moment.parts.has(RaftPart::Logs)),
+            false => seating.line_up(view, column, moment.parts.has(RaftPart::Logs)),
         }
         seating.seat_clients(moment, view);
         seating
@@ -147,10 +151,15 @@ impl Seating {
         let is_key_in_foot = self.width >= 1_100.0 && self.arrangement == Arrangement::Rows;
         let foot = if has_room(high_foot, 0.0) { high_foot } else { low_foot };
         let key = if view.has_key && !is_key_in_foot && has_room(foot, KEY) { KEY } else { 0.0 };
-        self.height = view.height.max(frame(foot, key) + rows * lowest);
+        self.under = board::under_rows(view, view.height - frame(foot, key), rows);
+        self.height = view.height.max(frame(foot, key) + rows * (lowest + self.under));
         self.key = (view.has_key && (is_key_in_foot || key > 0.0)).then_some(self.height - 15.0);
-        let room = self.height - frame(foot, key);
-        self.pitch = (room / rows).min(if self.arrangement == Arrangement::Logs { 70.0 } else { 124.0 });
+        let room = self.height - frame(foot, key) - rows * self.under;
+        self.pitch = (room / rows).min(match self.arrangement {
+            Arrangement::Logs => 70.0,
+            _ if view.is_board => 160.0,
+            _ => 124.0,
+        });
         let largest = if self.width < TIGHT { 29.0 } else { 39.0 + 7.0 * self.ring };
         let mut radius = self.pitch / 2.0 - 3.0;
         if is_ring && rows > islands && rows < 10.0 && self.width >= 340.0 {
@@ -211,7 +220,7 @@ impl Seating {
                 if let Some(seat) = self.servers.iter_mut().find(|seat| seat.id == *id) {
                     (seat.at.y, seat.row, seat.island) = (y + self.pitch / 2.0, row, island);
                 }
-                (y, row) = (y + self.pitch, row + 1);
+                (y, row) = (y + self.pitch + self.under, row + 1);
             }
             let (rows_bottom, foot) = (y + margins.overhang, margins.foot);
             let bottom = if island == last { self.height } else { rows_bottom + foot };
@@ -221,9 +230,10 @@ impl Seating {
     }
 
     /// Puts the servers above each other, between the lane and the logs.
-    fn line_up(&mut self, column: f64, has_logs: bool) {
+    fn line_up(&mut self, view: &View<'_>, column: f64, has_logs: bool) {
         let is_tight = self.width < TIGHT;
         self.lane = match self.arrangement {
+            _ if view.is_board => self.inbox_width(column),
             Arrangement::Logs if is_tight => 0.0,
             Arrangement::Logs => 6.0,
             _ if !has_logs => (self.width - column) * if is_tight { 0.2 } else { 0.36 },
@@ -234,7 +244,8 @@ impl Seating {
         let x = column.max(8.0) + self.lane + self.half.x;
         self.servers.iter_mut().for_each(|seat| seat.at.x = x);
         let left = x + self.half.x + self.word_gap() + self.words.x + if is_tight { 2.0 } else { 12.0 };
-        self.logs = (left, self.width - if is_tight { 6.0 } else { 20.0 });
+        let buttons = if view.is_board { self.buttons_width() } else { 0.0 };
+        self.logs = (left, self.width - buttons - if is_tight { 6.0 } else { 20.0 });
         self.oval = Rect::new(x, self.islands.first().map_or(0.0, |it| it.rows_top), x, self.height);
     }
 

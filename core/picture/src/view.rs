@@ -42,6 +42,8 @@ pub struct View<'a> {
     pub has_progress: bool,
     /// True if clients are visible before their first request.
     pub has_idle_clients: bool,
+    /// True if the rows leave room for the cards and buttons of the game: see [`Seating::board_rows`](crate::Seating).
+    pub is_board: bool,
     /// The first index that gets a column; `None` for the latest entries.
     pub first_column: Option<u64>,
     /// The things that a sentence names. They keep their colour, and the rest turns pale.
@@ -64,6 +66,9 @@ impl View<'_> {
     /// The width below which the picture does not shrink.
     pub const NARROWEST: f64 = 280.0;
 
+    /// The width from which the cards of a board stand beside their servers.
+    pub const WIDE_BOARD: f64 = 860.0;
+
     /// Creates an English view with a key and the facts of the cluster.
     pub fn new(width: f64, height: f64, arrangement: Arrangement) -> View<'static> {
         View {
@@ -75,6 +80,7 @@ impl View<'_> {
             has_facts: true,
             has_progress: false,
             has_idle_clients: false,
+            is_board: false,
             first_column: None,
             mentions: &[],
             server_notes: &[],

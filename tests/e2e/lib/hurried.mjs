@@ -96,6 +96,17 @@ function hurriedReader(start) {
     if (location.hash.includes("still-lost")) await press("ArrowRight");
   }
 
+  /** Presses so many buttons of a level that lead to no tool and no other level. */
+  async function gamble(seed, count) {
+    for (let n = 0; n < count; n++) {
+      const open = [".win-card", ".pile-card", ".app"].map((part) => document.querySelector(part)).find(Boolean);
+      const stays = ({ textContent }) => !/Next level|All levels|Share|下一关|所有关卡|分享/.test(textContent);
+      const buttons = [...open.querySelectorAll(":is(.board, .level-buttons) button:not([hidden])")].filter(stays);
+      buttons[(seed + n * 7) % buttons.length]?.click();
+      await frames(1);
+    }
+  }
+
   async function press(key) {
     document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
     await frames(1);
@@ -164,5 +175,5 @@ function hurriedReader(start) {
     await frames(20);
   }
 
-  window.hurried = { frames, ask, go, playTo, learn, press, poke, act };
+  window.hurried = { frames, ask, go, playTo, learn, gamble, press, poke, act };
 }

@@ -1,4 +1,4 @@
-// The scenarios and lessons that come with the page.
+// The scenarios, lessons and levels that come with the page.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -25,3 +25,15 @@ export function course() {
 
 /** The names in `#lesson=NAME`, in the order of the course. */
 export const lessons = () => course().map(({ name }) => name);
+
+/** The link with the best known solution of each level, from `#` on. */
+export const BEST_SOLUTIONS = readFileSync(inRoot("tests/levels/best.txt"), "utf8").trim();
+
+/** The letters of these moves by the name of their level, in the order of the game. */
+export const bestMoves = () => new Map(Array.from(BEST_SOLUTIONS.matchAll(/([a-z][\w-]*)\.(\w+)\./g), ([, name, moves]) => [name, moves]));
+
+/** The text of each level by its name, in the order of the game. */
+export function levels() {
+  const [, list] = /^levels! \{([^}]+)\}/m.exec(readFileSync(inRoot("core/library/src/levels.rs"), "utf8"));
+  return new Map(Array.from(list.matchAll(/"(.+?)"/g), ([, name]) => [name, readFileSync(inRoot(`core/library/levels/${name}.raft`), "utf8")]));
+}

@@ -4,6 +4,7 @@ use crate::compare;
 use crate::dom::loading;
 use crate::editor;
 use crate::embed::raftscope_view;
+use crate::game;
 use crate::rules;
 use crate::spacetime;
 use crate::state::actions::message_action;
@@ -31,6 +32,9 @@ pub fn command(page: Page, command: Command) -> bool {
     let message = page.chosen.get_untracked().and_then(Chosen::message);
     if !page.figure.allows(command) {
         return false;
+    }
+    if let Some(has_effect) = page.has_level().then(|| game::table::command(page, command)).flatten() {
+        return has_effect;
     }
     if let Some(has_effect) = page.has_lesson().then(|| course_view::command(page, command)).flatten() {
         return has_effect;

@@ -12,13 +12,15 @@ use crate::dom::loading::WithTools;
 use crate::dom::scheduler;
 use crate::exam::sheet_view::SheetDialog;
 use crate::exam::view::{ExamDialog, ExamSettings};
+use crate::game::map_view::LevelMap;
+use crate::game::share_view::ShareLevelDialog;
 use crate::grade::view::GradeDialog;
 use crate::learn::about_simulation_view::AboutSimulationDialog;
 use crate::learn::library_view::LibraryDialog;
 use crate::possible_logs::view::PossibleLogsDialog;
 use crate::saved::view::SavedRunsDialog;
 use crate::search::view::RandomRuns;
-use crate::share::view::ShareDialog;
+use crate::share::view::{ShareDialog, level_embed_code};
 use crate::state::app_state::{Dialog, Notice, Page, use_page};
 use crate::state::modal::DialogButton;
 use crate::text::language::t;
@@ -50,6 +52,7 @@ pub fn Dialogs() -> impl IntoView {
 #[component]
 fn OpenDialog(dialog: Dialog) -> impl IntoView {
     match dialog {
+        Dialog::Share if use_page().has_level() => view! { <ShareLevelDialog embed=level_embed_code /> }.into_any(),
         Dialog::Share => {
             let lacks = editor::view::run_has_comments(use_page()).then_some(editor::text::SHARED_WITHOUT);
             view! { <ShareDialog lacks /> }.into_any()
@@ -94,7 +97,7 @@ fn ScenariosDialog() -> impl IntoView {
         }
     };
     view! {
-        <LibraryDialog log_button class_buttons>
+        <LibraryDialog levels=LevelMap log_button class_buttons>
             <div class="with">
                 <DialogButton dialog=Dialog::PossibleLogs words=possible_logs::text::TITLE />
                 <button on:click=move |_| {

@@ -36,12 +36,12 @@ pub fn PageHeader(layout: Layout) -> impl IntoView {
     view! {
         <header class="top">
             <Brand />
-            {has_tools.then(|| view! { <ScenarioChooser /> })}
+            {(has_tools || layout == Layout::Exercise).then(|| view! { <ScenarioChooser /> })}
             {(layout == Layout::Lesson).then(|| view! { <LessonHead /> })}
             <span class="space" />
             // In a lesson, the harm is what a client hears.
             {(layout != Layout::Lesson).then(|| view! { <Anew view=safety /> })}
-            <SearchField id="question" resting=question_text::ASK />
+            {(layout != Layout::Exercise).then(|| view! { <SearchField id="question" resting=question_text::ASK /> })}
             {has_tools.then(fewer)}
             <button
                 class="quiet help"
@@ -74,7 +74,7 @@ fn ScenarioChooser() -> impl IntoView {
 
 /// The sign and the name of the page.
 #[component]
-fn Brand() -> impl IntoView {
+pub fn Brand() -> impl IntoView {
     view! {
         <h1 class="brand" aria-label=t(common::NAME)>
             <svg viewBox="0 0 24 24" aria-hidden="true">

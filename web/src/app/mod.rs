@@ -11,6 +11,7 @@ mod highlight;
 mod key_settings;
 mod notices;
 mod own_program;
+mod play;
 mod pointer;
 mod presentation;
 mod render;

@@ -94,12 +94,12 @@ pub fn follow(page: Page) {
 }
 
 fn setting(page: Page) -> Setting {
-    let study = page.study.get_untracked();
+    let (study, is_staged) = (page.study.get_untracked(), page.has_lesson() || page.has_level());
     Setting {
         is_played: !is_here(page),
         is_recording: page.read(|playback| playback.is_recording),
-        is_explained: page.has_lesson() || page.answer.with_untracked(Option::is_some),
-        is_shipped: study.is_some() || page.has_lesson(),
+        is_explained: is_staged || page.answer.with_untracked(Option::is_some),
+        is_shipped: study.is_some() || is_staged,
     }
 }
 

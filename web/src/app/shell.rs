@@ -8,6 +8,7 @@ use super::bars::{Controls, TimeBar};
 use super::dialogs::Dialogs;
 use super::header::PageHeader;
 use super::notices::Notices;
+use super::play::{ExerciseParts, LevelParts};
 use super::side_column::{SideColumn, shown_tab};
 use super::stage::Stage;
 use super::start::CalmStart;
@@ -109,6 +110,12 @@ fn PageParts(layout: Layout) -> impl IntoView {
         Layout::Start => view! {
             <PageHeader layout />
             <CalmStart />
+        }
+        .into_any(),
+        Layout::Level => view! { <LevelParts /> }.into_any(),
+        Layout::Exercise => view! {
+            <PageHeader layout />
+            <ExerciseParts />
         }
         .into_any(),
         Layout::Lesson | Layout::Answer if !page.embed => view! {

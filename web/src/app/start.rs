@@ -66,14 +66,14 @@ fn Demonstration() -> impl IntoView {
     }
 }
 
-/// The ways on: the course, the exercises, the tools for a class, the search for a problem, and all tools.
+/// The ways on: the course, the game, the tools for a class, the search for a problem, and all tools.
 #[component]
 fn WaysOn() -> impl IntoView {
     view! {
         <nav class="ways-on" aria-label=t(says::WAYS_ON)>
             <WayOn words=says::LEARN open=course_view::resume />
-            <WayOn words=says::PLAY open=library_view::enter_to_play />
-            <WayOn words=says::TEACH open=|page| library_view::enter(page, Door::Exercises) />
+            <WayOn words=says::PLAY open=|page| library_view::enter(page, Door::Play) />
+            <WayOn words=says::TEACH open=|page| library_view::enter(page, Door::Teach) />
             <WayOn words=says::PROBLEM open=|page| library_view::enter(page, Door::Problems) />
             <WayOn words=says::TOOLS open=|page| page.choose_layout(Layout::Tools) />
         </nav>

@@ -49,9 +49,9 @@ pub fn Talk() -> impl IntoView {
     }
 }
 
-/// The strip of a presentation: a text or question of the scenario, otherwise the last thing that happened.
+/// The strip of a presentation or an exercise: a text or question of the scenario, otherwise the last thing that happened.
 #[component]
-fn SpeechStrip() -> impl IntoView {
+pub fn SpeechStrip() -> impl IntoView {
     let page = use_page();
     let waits = move || page.waits.with(Option::is_some);
     let last = move || page.story.with(|story| story.last_news().map(|line| line.title.clone()).unwrap_or_default());
@@ -70,7 +70,10 @@ fn SpeechStrip() -> impl IntoView {
                 <QuizCard />
             </When>
             <StepButtons>
-                <CloseButton name="End the presentation" close=move || presentation::toggle(page) />
+                {(page.layout.get_untracked() != Layout::Exercise)
+                    .then(|| {
+                        view! { <CloseButton name="End the presentation" close=move || presentation::toggle(page) /> }
+                    })}
             </StepButtons>
         </section>
     }

@@ -12,8 +12,8 @@ pub const CLUSTER: &str = "The cluster";
 pub const WAYS_ON: &str = "Ways on";
 /// The way to the course. A way has its name before a colon, and then where it leads.
 pub const LEARN: &str = "Learn: Invent Raft, rule by rule";
-/// The way to the exercises.
-pub const PLAY: &str = "Play: Break a cluster";
+/// The way to the game.
+pub const PLAY: &str = "Play: You are the network";
 /// The way to the tools for a class.
 pub const TEACH: &str = "Teach: Figures and exercises";
 /// The way to the search for a problem.

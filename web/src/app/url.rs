@@ -10,7 +10,9 @@ use leptos::task::spawn_local;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Headers, RequestInit, Response};
 use raft_core::Time;
+use raft_library::levels;
 use raft_sim_classroom::lesson::is_lesson;
+use raft_sim_classroom::level::is_level;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::exam::{EXAM_LINK, SHEET_LINK};
 use raft_sim_engine::share_link::{LinkError, Source, View};
@@ -24,8 +26,10 @@ use wasm_bindgen_futures::JsFuture;
 use crate::dom::{browser, events, js, loading};
 use crate::embed::raftscope_view;
 use crate::exam;
+use crate::game;
 use crate::learn::lesson_link::LessonLink;
-use crate::learn::{course_view, lesson_text, library_text};
+use crate::learn::library::Door;
+use crate::learn::{course_view, lesson_text, library_text, library_view};
 use crate::possible_logs;
 use crate::program;
 use crate::state::app_state::{Chosen, OF_PROGRAM, Page};
@@ -84,7 +88,21 @@ pub fn open(page: Page, text: &str) -> bool {
         }
         None => {}
     }
+    if let Some(name) = game::link::level(text) {
+        let Some(name) = game::link::shipped(text) else {
+            page.tell(game::text::NO_LINK, game::text::no_level(levels::NAMES.len()), name);
+            return false;
+        };
+        return game::table::open_shipped(page, name, game::link::moves(text));
+    }
     if is_of_dialog(text) {
+        if game::link::is_map(text) {
+            let is_valid = game::map_view::take_link(page, text);
+            if is_valid {
+                library_view::enter(page, Door::Play);
+            }
+            return is_valid;
+        }
         if possible_logs::view::open_link(page, text) {
             return true;
         }
@@ -101,16 +119,29 @@ pub fn open(page: Page, text: &str) -> bool {
             }
             true
         }
-        Err(error) => {
-            refuse(page, &error);
-            false
-        }
+        Err(error) => match share_link::text_of(text) {
+            Some(own) if is_level(&own) => open_level(page, own, game::link::moves(text).into()),
+            Some(own) if is_lesson(&own) => course_view::open_text(page, &own),
+            _ => {
+                refuse(page, &error);
+                false
+            }
+        },
     }
 }
 
-/// Returns true for the link of an exam, of its sheet, or of possible logs.
+/// Opens a level of the reader, when the code of the game is there.
+fn open_level(page: Page, text: String, moves: String) -> bool {
+    if loading::has_game() {
+        return game::table::open_text(page, &text, &moves);
+    }
+    loading::load_scenario(loading::GAME, move || _ = open_level(page, text, moves));
+    true
+}
+
+/// Returns true for the link of an exam, of its sheet, of possible logs, or of the map of the game.
 fn is_of_dialog(link: &str) -> bool {
-    [EXAM_LINK, SHEET_LINK, "#logs="].iter().any(|form| link.contains(form))
+    game::link::is_map(link) || [EXAM_LINK, SHEET_LINK, "#logs="].iter().any(|form| link.contains(form))
 }
 
 /// Loads what a link needs and the page lacks, and then calls `then`. Returns false, and calls nothing, if it lacks
@@ -125,6 +156,9 @@ fn waits_for(page: Page, link: &str, then: impl FnOnce() + 'static) -> bool {
     if is_of_dialog(link) || decoded.as_ref().is_some_and(|link| link.view.compare.is_some() && !page.embed) {
         loading::with_tools(then);
         return true;
+    }
+    if let Some(file) = game::link::shipped(link).map(|name| ["level-", name].concat()) {
+        return loading::scenario_text(&file).is_none().then(|| loading::load_scenario(&file, then)).is_some();
     }
     let name = match (LessonLink::read(link, page.embed), decoded.map(|link| link.source)) {
         (Some(LessonLink::Stop(number, _)), _) => return course_view::waits_for_files(page, number, then),
@@ -203,6 +237,9 @@ pub fn open_given(page: Page, given: &str) -> bool {
 
 /// Opens the text of a scenario.
 pub fn open_text(page: Page, text: &str, view: View) -> bool {
+    if is_level(text) {
+        return open_level(page, text.into(), String::new());
+    }
     if is_lesson(text) {
         return course_view::open_text(page, text);
     }

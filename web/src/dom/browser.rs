@@ -1,6 +1,6 @@
 //! Small functions for the browser. In a sandboxed frame, a refused operation has no effect.
 
-use leptos::wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Window};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
@@ -165,4 +165,24 @@ pub fn mark_app(name: &str, value: Option<&str>) {
 /// Returns the width of the window.
 pub fn width() -> f64 {
     window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default()
+}
+
+/// Changes the fragment of the address, and adds no step to the browser's history. A sandboxed frame may refuse that.
+pub fn write_address(fragment: &str) {
+    let href = window().location().href().unwrap_or_default();
+    let address = [href.split('#').next().unwrap_or_default(), fragment].concat();
+    js::call(&js::get(&window(), "history"), "replaceState", &[JsValue::NULL, "".into(), address.into()]);
+}
+
+/// Goes to a fragment, so that the browser's back button returns to the present one. Returns false if the address does
+/// not change.
+pub fn go_to_address(fragment: &str) -> bool {
+    let location = window().location();
+    location.hash().is_ok_and(|hash| hash != fragment) && location.set_hash(fragment).is_ok()
+}
+
+/// Returns false in a figure or another frame without the focus. The page around it would scroll to it.
+pub fn may_take_focus(is_figure: bool) -> bool {
+    let is_top = js_sys::Object::is(&js::get(&window(), "parent"), &window());
+    is_top && !is_figure || document().has_focus().unwrap_or(false)
 }

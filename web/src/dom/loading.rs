@@ -1,6 +1,7 @@
 //! Waiting for the parts of a release that load later, without blocking the page.
 //!
 //! The build splits the module into three parts: the first visit, the reader of a link, figure or lesson, and the tools.
+//! The code of the game is a small file between the last two.
 //! Any function can call any other one, but a call into a missing part stops the page until this part is there. So each
 //! way to a tool goes through [`with_tools`] or [`WithTools`]. The loader (`www/loader`) shows the wait and a failure,
 //! and it holds inputs back until the reader's part is there.
@@ -14,6 +15,9 @@ use super::{browser, js};
 
 /// The attribute of the element `html` that names the loaded parts.
 const LOADED: &str = "data-loaded";
+
+/// The name by which the loader brings only the code of the game.
+pub const GAME: &str = "level";
 
 /// Returns true if the code for links, figures and lessons is loaded.
 pub fn has_reader() -> bool {
@@ -30,6 +34,11 @@ pub fn reader_arrival() -> RwSignal<bool> {
 /// Returns true if all code is loaded, with the texts of all scenarios.
 pub fn has_tools() -> bool {
     browser::root().get_attribute(LOADED).as_deref() == Some("all")
+}
+
+/// Returns true if the code of the game is loaded. It comes with each level, and as the scenario [`GAME`].
+pub fn has_game() -> bool {
+    has_tools() || scenario_text(GAME).is_some()
 }
 
 /// Calls a function when the tools are loaded: at once if they are, and never if the reader gives up.

@@ -8,9 +8,7 @@ use super::post_message;
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::Page;
-
-/// The height of a figure with a lesson: its picture and its strip.
-const LESSON_HEIGHT: i32 = 680;
+use crate::state::embed_options::STAGED_HEIGHT;
 
 /// Sends the preferred height to the embedding page, and watches whether the figure is visible.
 pub fn begin(page: Page) {
@@ -32,7 +30,8 @@ pub fn begin(page: Page) {
 fn tell_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {
-        post_message::resize(page, if page.has_lesson() { LESSON_HEIGHT } else { page.figure.height(width as i32) });
+        let is_staged = page.has_lesson() || page.has_level();
+        post_message::resize(page, if is_staged { STAGED_HEIGHT as i32 } else { page.figure.height(width as i32) });
     }
 }
 

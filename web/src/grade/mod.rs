@@ -6,6 +6,8 @@ mod beside_view;
 #[cfg(target_arch = "wasm32")]
 mod exam_view;
 #[cfg(target_arch = "wasm32")]
+mod homework_view;
+#[cfg(target_arch = "wasm32")]
 mod results_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
@@ -13,9 +15,10 @@ pub mod text;
 
 use raft_core::compact;
 use raft_sim_classroom::class_list::{
-    ClassList, Results, Solution, Submission, account_of, of_each_student, of_student, student_of,
+    ClassList, Homework, Results, Solution, Submission, account_of, of_each_student, of_student, student_of,
 };
 use raft_sim_classroom::exercise::Exercise;
+use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::{Exam, Sheet};
 use raft_sim_engine::share_link::{Source, decode};
 use raft_sim_scenario as scenario;
@@ -28,6 +31,8 @@ pub enum Assignment {
     Exercise(Box<Exercise>),
     /// Exam questions.
     Exam(Exam),
+    /// Levels of the game.
+    Levels(Homework),
 }
 
 /// A class during the judgement, and after it.
@@ -52,6 +57,7 @@ impl Class {
             match &self.assignment {
                 Assignment::Exercise(exercise) => self.results.add(exercise, next),
                 Assignment::Exam(exam) => self.results.add_sheet(exam, next),
+                Assignment::Levels(homework) => self.results.add_levels(homework, next),
             }
         }
         self.is_over()
@@ -129,9 +135,17 @@ pub fn submissions(files: &[(String, String)]) -> Vec<Submission> {
 
 /// Returns true if most solutions are sheets of an exam.
 pub fn are_sheets(submissions: &[Submission]) -> bool {
+    are_most(submissions, |link| Sheet::read(link).is_ok())
+}
+
+/// Returns true if most solutions are those of levels.
+pub fn are_games(submissions: &[Submission]) -> bool {
+    are_most(submissions, |link| Solutions::read(link).is_ok())
+}
+
+fn are_most(submissions: &[Submission], fits: fn(&str) -> bool) -> bool {
     let all = || submissions.iter().flat_map(|submission| &submission.solutions);
-    let sheets = all().filter(|solution| matches!(solution, Solution::Link(link) if Sheet::read(link).is_ok()));
-    2 * sheets.count() > all().count()
+    2 * all().filter(|solution| matches!(solution, Solution::Link(link) if fits(link))).count() > all().count()
 }
 
 fn is_hidden(path: &str) -> bool {

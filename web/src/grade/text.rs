@@ -17,6 +17,12 @@ pub const EXERCISE: &str = "Exercise";
 pub const THIS_RUN: &str = "The exercise on the page";
 /// The choice of the exam.
 pub const EXAM: &str = "Exam questions";
+/// The choice of the game.
+pub const LEVELS: &str = "Levels of the game";
+/// The level that the page shows.
+pub const THIS_LEVEL: &str = "The level on the page";
+/// The label of the field with the numbers of the levels.
+pub const WHICH_LEVELS: &str = "Numbers of the levels";
 /// The columns of the results of an exam.
 pub const EXAM_COLUMNS: [&str; 5] = ["Student", "Points", "Reason", "Same sheet as", "Report"];
 /// The name of the table of misconceptions.
@@ -123,6 +129,16 @@ pub fn progress(done: usize, all: usize) -> Text {
 /// The summary.
 pub fn solved(solved: usize, all: usize) -> Text {
     text!("{solved} of {all} solved the exercise.", solved, all)
+}
+
+/// The summary of a homework.
+pub fn won(won: usize, all: usize) -> Text {
+    text!("{won} of {all} have won all levels.", won, all)
+}
+
+/// The name of the button that opens a win.
+pub fn show_level(name: &str, level: &str) -> Text {
+    text!("Open the moves of {name} in level {level}", name = Text::verbatim(name), level = Text::verbatim(level))
 }
 
 /// The name of the button that opens a solution.

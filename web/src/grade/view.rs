@@ -4,17 +4,20 @@ use js_sys::Uint8Array;
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File, HtmlInputElement};
-use raft_sim_classroom::class_list::{Submission, is_mail, is_workbook};
+use raft_library::levels;
+use raft_sim_classroom::class_list::{Homework, Submission, is_mail, is_workbook};
 use raft_sim_classroom::exercise::Exercise;
+use raft_sim_classroom::level::Level;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
 use super::exam_view::ExamResults;
+use super::homework_view::HomeworkResults;
 use super::results_view::ExerciseResults;
 use super::text as says;
-use super::{Assignment, Class, are_sheets, submissions};
+use super::{Assignment, Class, are_games, are_sheets, submissions};
 use crate::dom::dropped::{Located, MOST_FILES, entries, files};
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::When;
@@ -25,7 +28,8 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::exam::ChosenExam;
 use crate::state::modal::Modal;
 use crate::state::scenarios;
-use crate::text::language::t;
+use crate::text::common;
+use crate::text::language::{t, verbatim};
 
 /// The most bytes of all files.
 const MOST_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
@@ -36,6 +40,12 @@ const MOST_SUBMISSIONS: usize = 10_000;
 /// The place of the exam in the list of exercises.
 const EXAM: usize = usize::MAX;
 
+/// The place of the levels of the game in this list.
+const LEVELS: usize = EXAM - 1;
+
+/// The levels of a homework, until the instructor names others.
+const ALL_LEVELS: &str = "1-16";
+
 /// The judgement of the class: a new one ends the old one.
 static JUDGE: Job = Job::idle();
 
@@ -43,8 +53,10 @@ static JUDGE: Job = Job::idle();
 #[derive(Default)]
 struct Grading {
     class: RwSignal<Option<Class>>,
-    /// The chosen exercise: a place in the list of the page, [`EXAM`], or else the run on the page.
+    /// The chosen exercise: a place in the list of the page, [`EXAM`], [`LEVELS`], or else the run on the page.
     exercise: RwSignal<Option<usize>>,
+    /// The numbers of the levels.
+    levels: RwSignal<String>,
     wrong: RwSignal<Text>,
 }
 
@@ -63,11 +75,13 @@ pub fn GradeDialog(
     let page = use_page();
     page.pause();
     let has_goal = !page.scenario().goals.is_empty();
-    let &Grading { class, exercise, wrong } = page.state();
-    exercise.set(if is_exam { Some(EXAM) } else { (!has_goal).then_some(0) });
+    let here = if own_level(page).is_some() { Some(says::THIS_LEVEL) } else { has_goal.then_some(says::THIS_RUN) };
+    let &Grading { class, exercise, levels, wrong } = page.state();
+    exercise.set(if is_exam { Some(EXAM) } else { here.is_none().then_some(0) });
     wrong.set(Text::default());
     let progress = |class: &Class| match class.assignment {
         Assignment::Exercise(_) if class.is_over() => says::solved(class.results.solved(), class.size()),
+        Assignment::Levels(_) if class.is_over() => says::won(class.results.solved(), class.size()),
         _ => says::progress(class.results.rows().len(), class.size()),
     };
     let check = move |text| begin(page, submissions(&[(String::new(), text)]));
@@ -78,7 +92,18 @@ pub fn GradeDialog(
                 <details class="class-source" open=move || class.with(Option::is_none)>
                     <summary>{t(says::SOURCE)}</summary>
                     <p>{t(says::ABOUT)}</p>
-                    <ExerciseField exercise has_goal />
+                    <ExerciseField exercise here />
+                    <div hidden=move || exercise.get() != Some(LEVELS)>
+                        <Labelled name=says::WHICH_LEVELS>
+                            " "
+                            <input
+                                type="text"
+                                placeholder=verbatim(ALL_LEVELS)
+                                prop:value=move || levels.get()
+                                on:input=move |event| levels.set(event_target_value(&event))
+                            />
+                        </Labelled>
+                    </div>
                     <div hidden=move || exercise.get() != Some(EXAM)>{children()}</div>
                     <div class="trace-source">
                         <SolutionsField name=says::FILES />
@@ -99,21 +124,23 @@ pub fn GradeDialog(
                 <When holds=move || class.with_some(Class::is_over)>
                     <ExamResults />
                     <ExerciseResults />
+                    <HomeworkResults />
                 </When>
             </div>
         </Modal>
     }
 }
 
-/// The list of the exercises and the exam. It starts with the run on the page if this has a goal.
+/// The list of the exercises, the game and the exam. It starts with the exercise or level `here` on the page.
 #[component]
-fn ExerciseField(exercise: RwSignal<Option<usize>>, has_goal: bool) -> impl IntoView {
+fn ExerciseField(exercise: RwSignal<Option<usize>>, here: Option<&'static str>) -> impl IntoView {
     let shipped = scenarios::EXERCISES.iter().enumerate().map(|(place, shipped)| {
         let title = parse(shipped.text).map(|parsed| parsed.scenario.title).unwrap_or_default();
         (Some(place), Text::from(title))
     });
-    let here = has_goal.then(|| (None, says::THIS_RUN.into()));
-    let options = here.into_iter().chain(shipped).chain([(Some(EXAM), says::EXAM.into())]).map(move |(place, name)| {
+    let here = here.map(|name| (None, name.into()));
+    let others = [(Some(LEVELS), says::LEVELS.into()), (Some(EXAM), says::EXAM.into())];
+    let options = here.into_iter().chain(shipped).chain(others).map(move |(place, name)| {
         let value = place.map(|place| place.to_string()).unwrap_or_default();
         view! {
             <option value=value prop:selected=move || exercise.get() == place>
@@ -190,17 +217,33 @@ fn read(page: Page, files: Vec<Located>) {
     });
 }
 
-fn assignment(page: Page, exercise: Option<usize>) -> Option<Assignment> {
-    let scenario = match exercise {
-        Some(EXAM) => return Some(Assignment::Exam(untrack(|| page.state::<ChosenExam>().get()))),
-        Some(place) => parse(scenarios::EXERCISES.get(place)?.text).ok()?.scenario,
-        None => page.read(|playback| Scenario::clone(playback.scenario())),
+/// Returns the level on the page, unless it is a level of the game.
+fn own_level(page: Page) -> Option<Level> {
+    page.read(|playback| playback.level().filter(|level| levels::number(level.name()).is_none()).cloned())
+}
+
+/// Returns the chosen work, or the mistake in the numbers of its levels.
+fn assignment(page: Page, exercise: Option<usize>) -> Result<Option<Assignment>, Text> {
+    let scenario = match (exercise, own_level(page)) {
+        (Some(EXAM), _) => return Ok(Some(Assignment::Exam(untrack(|| page.state::<ChosenExam>().get())))),
+        (Some(LEVELS), _) => {
+            let list = page.state::<Grading>().levels.get_untracked();
+            let homework = levels::homework(if list.trim().is_empty() { ALL_LEVELS } else { &list })?;
+            return Ok(Some(Assignment::Levels(homework)));
+        }
+        (None, Some(level)) => {
+            let mut homework = Homework::default();
+            homework.add(level.title().into(), level.into());
+            return Ok(Some(Assignment::Levels(homework)));
+        }
+        (Some(place), _) => scenarios::EXERCISES.get(place).and_then(|it| Some(parse(it.text).ok()?.scenario)),
+        (None, None) => Some(page.read(|playback| Scenario::clone(playback.scenario()))),
     };
-    Some(Assignment::Exercise(Exercise::new(scenario)?.into()))
+    Ok(scenario.and_then(Exercise::new).map(|exercise| Assignment::Exercise(exercise.into())))
 }
 
 fn begin(page: Page, submissions: Vec<Submission>) {
-    let &Grading { class, exercise, wrong } = page.state();
+    let &Grading { class, exercise, wrong, .. } = page.state();
     JUDGE.end();
     if submissions.is_empty() || submissions.len() > MOST_SUBMISSIONS {
         class.set(None);
@@ -208,8 +251,14 @@ fn begin(page: Page, submissions: Vec<Submission>) {
     }
     if are_sheets(&submissions) {
         exercise.set(Some(EXAM));
+    } else if are_games(&submissions) && (exercise.get_untracked().is_some() || own_level(page).is_none()) {
+        exercise.set(Some(LEVELS));
     }
-    let Some(assignment) = assignment(page, exercise.get_untracked()) else { return };
+    let assignment = match assignment(page, exercise.get_untracked()) {
+        Ok(Some(assignment)) => assignment,
+        Ok(None) => return,
+        Err(why) => return wrong.set(common::error(why)),
+    };
     wrong.set(Text::default());
     class.set(Some(Class::new(assignment, submissions)));
     JUDGE.start(move || go_on(class));

@@ -2,7 +2,8 @@
 //! edit it.
 
 use raft_sim_classroom::exercise::Exercise;
-use raft_sim_classroom::lesson::{LessonMistake, LessonScript};
+use raft_sim_classroom::lesson::LessonScript;
+use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{self as scenario, Scenario};
 
@@ -58,7 +59,7 @@ impl Lesson {
     }
 
     /// Returns its stops. `text` returns the text of a scenario.
-    pub fn script(&self, text: &dyn Fn(&str) -> Option<String>) -> Result<LessonScript, LessonMistake> {
+    pub fn script(&self, text: &dyn Fn(&str) -> Option<String>) -> Result<LessonScript, LineMistake> {
         let read = |name: &str| LessonScript::read(&text(name).unwrap_or_default());
         let mut script = read(&self.scenario)?;
         for name in &self.further {

@@ -3,16 +3,16 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use leptos::wasm_bindgen::JsValue;
 use raft_core::Time;
-use raft_sim_classroom::lesson::{LessonMistake, LessonScript};
+use raft_sim_classroom::lesson::LessonScript;
+use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_scenario as scenario;
 
 use super::course::{Course, Watch};
 use super::library::Door;
 use super::{lesson_link, lesson_text as words, library_text, library_view};
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::dom::{browser, js, loading, scheduler};
+use crate::dom::{browser, loading, scheduler};
 use crate::state::app_state::Page;
 use crate::state::keymap::Command;
 use crate::state::layout::Layout;
@@ -59,7 +59,7 @@ pub fn open_text(page: Page, text: &str) -> bool {
     }
 }
 
-fn refuse(page: Page, mistake: LessonMistake) -> bool {
+fn refuse(page: Page, mistake: LineMistake) -> bool {
     page.tell(words::UNREADABLE, words::mistake(&mistake), mistake.found);
     false
 }
@@ -83,19 +83,12 @@ fn show(page: Page, lesson: OpenLesson, plays: bool) {
     }
     page.change(|playback| playback.go_to_stop(stop, plays && is_same_run && !browser::reduced_motion()));
     if let Some(name) = lesson.number.and_then(|number| Some(Course::first().lesson(number)?.scenario.clone())) {
-        write_address(&lesson_link::address(&name, lesson.place));
+        browser::write_address(&lesson_link::address(&name, lesson.place));
         if lesson.is_at_end() && !page.embed {
             add(&name);
         }
     }
     page.lesson.set(Some(lesson));
-}
-
-/// Changes the address, and adds no step to the browser's history. A sandboxed frame may refuse that.
-fn write_address(fragment: &str) {
-    let href = browser::window().location().href().unwrap_or_default();
-    let address = [href.split('#').next().unwrap_or_default(), fragment].concat();
-    js::call(&js::get(&browser::window(), "history"), "replaceState", &[JsValue::NULL, "".into(), address.into()]);
 }
 
 /// Goes on to the next stop, perhaps with an answer, or to the next lesson. A run that moves goes to its stop at once.
@@ -109,7 +102,7 @@ pub fn go_on(page: Page, answer: Option<usize>) {
             show(page, lesson.at(lesson.place + 1, None), false);
         }
         Some(number) if number < course.lessons.len() => go(page, number + 1),
-        Some(_) if !page.embed => library_view::enter(page, Door::Exercises),
+        Some(_) if !page.embed => library_view::enter(page, Door::Play),
         _ => show(page, lesson.at(0, None), false),
     }
 }
@@ -140,8 +133,7 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
 pub fn go(page: Page, number: usize) {
     let course = Course::first();
     let to = lesson_link::address(course.lesson(number).map_or("", |lesson| &lesson.scenario), 0);
-    let location = browser::window().location();
-    if page.embed || location.hash().is_ok_and(|hash| hash == to) || location.set_hash(&to).is_err() {
+    if page.embed || !browser::go_to_address(&to) {
         open(page, number, None);
     }
 }
@@ -154,7 +146,7 @@ pub fn resume(page: Page) {
 /// Closes the course.
 pub fn leave(page: Page) {
     page.layout.set_if_new(Layout::after_lesson());
-    write_address("");
+    browser::write_address("");
     page.load_first();
 }
 

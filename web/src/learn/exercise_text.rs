@@ -8,6 +8,8 @@ use crate::text::common::moment;
 
 /// The heading of the task.
 pub const TASK: &str = "Your task";
+/// The way to act in the calm frame.
+pub const HOW: &str = "Press a server or a message to act on it.";
 /// The button that opens the dialog with the link to submit.
 pub const SHARE: &str = "Share as your solution";
 

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::course::Course;
+use super::library::Door;
 use super::{course_view, lesson_text as words, library_view, rule_course_view};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
@@ -58,7 +59,7 @@ fn CourseSummary() -> impl IntoView {
     });
     let tools = move || {
         view! {
-            <button on:click=move |_| library_view::enter_to_play(page)>{t(words::PLAY)}</button>
+            <button on:click=move |_| library_view::enter(page, Door::Play)>{t(words::PLAY)}</button>
             <button on:click=move |_| rule_course_view::go(page, 1)>{t(words::WRITE)}</button>
         }
     };

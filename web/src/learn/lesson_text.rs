@@ -1,6 +1,6 @@
 //! The texts of a lesson.
 
-use raft_sim_classroom::lesson::LessonMistake;
+use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answer, text};
 
@@ -10,8 +10,8 @@ pub const SKIP: &str = "Skip the motion";
 pub const BACK: &str = "Back to the lesson";
 /// The button that starts a lesson again.
 pub const AGAIN: &str = "Watch again";
-/// The button after the last extra.
-pub const EXERCISES: &str = "More exercises";
+/// The button after the last extra, and in the summary.
+pub const PLAY: &str = "Play the game";
 /// The button that returns to the previous stop.
 pub const EARLIER: &str = "← Back";
 /// The button after a chapter.
@@ -36,8 +36,6 @@ pub const IN_PAPER: &str = "In Figure 2 of the Raft paper";
 pub const INVENTED: &str = "You have invented Raft. The table has the words of the paper that introduced it; an RPC is a request with its reply. Outside this course, a new leader also adds an empty entry, so that it can commit at once.";
 /// The name of the ways on after the summary.
 pub const WHAT_NEXT: &str = "What next";
-/// The way to the exercises.
-pub const PLAY: &str = "Break a cluster";
 /// The way to the course in which the reader writes rules.
 pub const WRITE: &str = "Write your own Raft";
 /// The link to the course as one page.
@@ -91,7 +89,7 @@ pub fn so_many_stops(count: usize) -> Text {
 }
 
 /// Returns a mistake with its line.
-pub fn mistake(mistake: &LessonMistake) -> Text {
+pub fn mistake(mistake: &LineMistake) -> Text {
     text!("Line {line}: {error}", line = mistake.line, error = mistake.text.clone())
 }
 

@@ -179,7 +179,7 @@ fn way_on(lesson: &OpenLesson, is_figure: bool) -> &'static str {
         Some(number) if number < course.chapters() => words::NEXT_CHAPTER,
         Some(number) if number == course.chapters() && !lesson.is_summary() => words::TO_SUMMARY,
         Some(number) if number < course.lessons.len() => words::NEXT_EXTRA,
-        Some(_) if !is_figure => words::EXERCISES,
+        Some(_) if !is_figure => words::PLAY,
         _ => words::AGAIN,
     }
 }
@@ -237,8 +237,7 @@ fn follow(page: Page, next: &'static str) {
     let is_free = at.is_none_or(|at| {
         at.tag_name() == "BODY" || browser::closest(&at, ".talk-buttons, dialog:not([open])").is_some()
     });
-    // A figure must not take the focus from the page around it.
-    if is_free && (!page.embed || browser::document().has_focus().unwrap_or(false)) {
+    if is_free && browser::may_take_focus(page.embed) {
         browser::focus(next);
     }
 }

@@ -13,23 +13,22 @@ pub enum Door {
     /// The courses, frequent questions, and scenarios by topic.
     #[default]
     Learn,
-    /// The exercises, and the check of a class.
-    Exercises,
+    /// The levels of the game, the exercises, and the scenarios without one rule of Raft.
+    Play,
+    /// The tools for a class.
+    Teach,
     /// Scenarios with problems of real clusters.
     Problems,
-    /// Scenarios without one rule of Raft.
-    Broken,
 }
 
 impl Door {
     /// All doors, in their order.
-    pub const ALL: [Door; 4] = [Door::Learn, Door::Exercises, Door::Problems, Door::Broken];
+    pub const ALL: [Door; 4] = [Door::Learn, Door::Play, Door::Teach, Door::Problems];
 
     /// Returns the door of a scenario.
     pub fn of(entry: &Entry) -> Door {
         match entry.kind {
-            Kind::Exercise => Door::Exercises,
-            Kind::Broken => Door::Broken,
+            Kind::Exercise | Kind::Broken => Door::Play,
             Kind::Shown if PROBLEMS.contains(&entry.topic) => Door::Problems,
             Kind::Shown => Door::Learn,
         }
@@ -44,9 +43,9 @@ impl Door {
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
             Door::Learn => words::LEARN,
-            Door::Exercises => words::EXERCISES,
+            Door::Play => words::PLAY,
+            Door::Teach => words::FOR_CLASS,
             Door::Problems => words::PROBLEMS,
-            Door::Broken => words::BROKEN,
         }
     }
 

@@ -7,18 +7,21 @@ use raft_sim_scenario::text::Text;
 pub const TITLE: &str = "Course and scenarios";
 /// The door with the courses, and what is behind it.
 pub const LEARN: (&str, &str) = ("Learn Raft", "Courses, questions and answers, and scenarios by topic");
-/// The door with the exercises, and what is behind it.
-pub const EXERCISES: (&str, &str) = ("Exercises", "Tasks for you or your class, checked automatically");
+/// The door with the game, and what is behind it.
+pub const PLAY: (&str, &str) = ("Play and break", "Sixteen levels, exercises, and bugs to watch");
+/// The door with the tools for a class, and what is behind it.
+pub const FOR_CLASS: (&str, &str) = ("Teach a class", "Homework that is checked automatically, exams, and figures");
+/// The heading of the exercises.
+pub const EXERCISES: &str = "Exercises with a clock";
 /// The way of an exercise to a class and back, and figures for a page.
-pub const TEACH: &str =
-    "To give one to your class, open it and copy the link for students. Then check all solutions here.";
+pub const TEACH: &str = "Give your class some levels of the game, or open an exercise and copy the link for students. Then check all solutions here.";
 /// The heading of the figures for a course.
 pub const FIGURES: &str = "Figures for your own page";
 /// The door with the problems of real clusters, and what is behind it.
 pub const PROBLEMS: (&str, &str) =
     ("Problems of real clusters", "Slow disks, lost servers, bad links, and your own log");
-/// The door with the scenarios without a rule, and what is behind it.
-pub const BROKEN: (&str, &str) = ("Broken on purpose", "What goes wrong without one rule of Raft");
+/// The heading of the scenarios without a rule.
+pub const BUGS: &str = "Bugs to watch";
 /// The heading of the frequent questions.
 pub const QUESTIONS: &str = "Frequent questions";
 /// The name of the strip with an answer.

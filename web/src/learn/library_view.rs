@@ -5,7 +5,7 @@ use std::cell::Cell;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::answers::{Answer, answers};
-use raft_library::catalogue::Entry;
+use raft_library::catalogue::{Entry, Kind};
 use raft_library::search::Library;
 use raft_sim_scenario::text::Text;
 
@@ -31,8 +31,6 @@ use crate::text::language::{self, t};
 struct LibraryEntrance {
     /// The door that is open.
     door: Cell<Door>,
-    /// True if the reader wants to solve exercises, and not to give them to a class.
-    plays: Cell<bool>,
 }
 
 /// The id of the search field.
@@ -56,15 +54,12 @@ pub fn enter(page: Page, door: Door) {
     page.dialog.set(Some(Dialog::Scenarios));
 }
 
-/// Opens the dialog with the list of all exercises.
-pub fn enter_to_play(page: Page) {
-    page.state::<LibraryEntrance>().plays.set(true);
-    enter(page, Door::Exercises);
-}
-
 /// The dialog with the search field and the doors. Its children stand below them.
 #[component]
 pub fn LibraryDialog(
+    /// The map of the game.
+    #[prop(into)]
+    levels: ViewFn,
     /// The button that opens the check of a log.
     #[prop(into)]
     log_button: ViewFn,
@@ -73,23 +68,24 @@ pub fn LibraryDialog(
     class_buttons: ViewFn,
     children: Children,
 ) -> impl IntoView {
-    let entrance = use_page().state::<LibraryEntrance>();
-    let (open, plays) = (RwSignal::new(entrance.door.take()), entrance.plays.take());
+    let open = RwSignal::new(use_page().state::<LibraryEntrance>().door.take());
     let behind = move || match open.get() {
         Door::Learn => view! { <LearningShelf /> }.into_any(),
-        Door::Exercises => view! { <ExerciseShelf plays class_buttons=class_buttons.clone() /> }.into_any(),
+        Door::Play => view! { <PlayShelf levels=levels.clone() /> }.into_any(),
+        Door::Teach => view! {
+            <div class="shelf">
+                <p>{t(words::TEACH)}</p>
+                <div class="with">{class_buttons.run()}</div>
+                <FigureGroup />
+                <TopicGroups door=Door::Play kind=Kind::Exercise />
+            </div>
+        }
+        .into_any(),
         door @ Door::Problems => view! {
             <div class="shelf">
                 // The log of a cluster says more than a symptom.
                 <div class="with">{log_button.run()}</div>
                 <QuestionGroup door />
-                <TopicGroups door />
-            </div>
-        }
-        .into_any(),
-        door @ Door::Broken => view! {
-            <div class="shelf">
-                <p>{t(ONE_RULE_OFF)}</p>
                 <TopicGroups door />
             </div>
         }
@@ -147,38 +143,36 @@ fn LearningShelf() -> impl IntoView {
     }
 }
 
-/// The exercises and the tools for a class. For a reader who `plays`, the exercises come first, and are open.
+/// The levels, then the exercises, then the bugs to watch.
 #[component]
-fn ExerciseShelf(plays: bool, class_buttons: ViewFn) -> impl IntoView {
-    let topics = view! { <TopicGroups door=Door::Exercises is_open=plays /> }.into_any();
-    let for_class = view! {
-        <p>{t(words::TEACH)}</p>
-        <div class="with">{class_buttons.run()}</div>
-        <FigureGroup />
-    }
-    .into_any();
-    let (first, second) = if plays { (topics, for_class) } else { (for_class, topics) };
+fn PlayShelf(levels: ViewFn) -> impl IntoView {
     view! {
         <div class="shelf">
-            <p>{t(REACH_THE_GOAL)}</p>
-            {first}
-            {second}
+            {levels.run()} <section class="shelf" aria-labelledby="shelf-exercises">
+                <h3 id="shelf-exercises">{t(words::EXERCISES)}</h3>
+                <p>{t(REACH_THE_GOAL)}</p>
+                <TopicGroups door=Door::Play kind=Kind::Exercise />
+            </section> <section class="shelf" aria-labelledby="shelf-bugs">
+                <h3 id="shelf-bugs">{t(words::BUGS)}</h3>
+                <p>{t(ONE_RULE_OFF)}</p>
+                <TopicGroups door=Door::Play kind=Kind::Broken />
+            </section>
         </div>
     }
 }
 
-/// The topics behind a door, each with its scenarios.
+/// The topics behind a door, each with its scenarios, or with those of one kind.
 #[component]
-fn TopicGroups(door: Door, #[prop(optional)] is_open: bool) -> impl IntoView {
+fn TopicGroups(door: Door, #[prop(optional)] kind: Option<Kind>) -> impl IntoView {
     let page = use_page();
     let (here, done) = (page.title.get_untracked(), progress::done());
     let row = |entry: &'static Entry| {
         let (is_done, is_here) = (done.has(entry.shipped.name), entry.title == here);
         view! { <ScenarioRow entry is_done is_here /> }.into_any()
     };
-    let topics = door.topics(&page.state::<Library>().entries).into_iter().map(|(name, entries)| {
-        let rows = entries.into_iter().map(row).collect();
-        view! { <RowGroup name rows is_open /> }
+    let topics = door.topics(&page.state::<Library>().entries).into_iter().filter_map(|(name, entries)| {
+        let rows: Vec<_> = entries.into_iter().filter(|it| kind.is_none_or(|kind| it.kind == kind)).map(row).collect();
+        (!rows.is_empty()).then(|| view! { <RowGroup name rows /> })
     });
     topics.collect_view()
 }

@@ -199,7 +199,7 @@ fn open(page: Page, asked: RwSignal<Inquiry>, opens: Opens) {
             page.show_tools();
             page.show_panel(PROGRAM);
         }
-        Opens::Exercises => library_view::enter(page, Door::Exercises),
+        Opens::Exercises => library_view::enter(page, Door::Teach),
         Opens::Legend => page.dialog.set(Some(Dialog::Help)),
         Opens::PossibleLogs => page.dialog.set(Some(Dialog::PossibleLogs)),
     });

@@ -61,7 +61,7 @@ pub fn follow(page: Page) {
 }
 
 fn remember(page: Page) {
-    if page.with(|model| !model.untouched) {
+    if page.with(|model| !model.untouched) && !page.has_level() {
         // If this fails, the next visit starts like the first one.
         browser::store(LAST, &fragment(page));
     }

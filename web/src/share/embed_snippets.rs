@@ -11,6 +11,8 @@ pub struct Run {
     pub title: String,
     /// The unchanged scenario of the page, and the time in its link. A release has a picture of it.
     pub shipped: Option<(&'static str, String)>,
+    /// The height of its frame.
+    pub height: u32,
 }
 
 /// A kind of page, and its snippet.
@@ -25,7 +27,7 @@ pub struct Snippet {
 }
 
 /// The height of a figure with a width of 640 pixels: the ring, its legend, the bar.
-const HEIGHT: u32 = 475;
+pub const HEIGHT: u32 = 475;
 
 /// The permissions of a frame: scripts, and the link to the full page.
 const SANDBOX: &str = "sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"";
@@ -57,19 +59,26 @@ pub const SNIPPETS: [Snippet; 17] = [
     name("Slidev", frame),
     name("remark", frame),
     name("Jupyter", |run| {
-        format!("from IPython.display import IFrame\nIFrame(\"{}\", width=\"100%\", height={HEIGHT})", run.figure())
+        format!(
+            "from IPython.display import IFrame\nIFrame(\"{}\", width=\"100%\", height={})",
+            run.figure(),
+            run.height
+        )
     }),
     name("Moodle", frame),
     name("LiaScript", |run| {
         // LiaScript takes the text of an attribute as it is, and replaces macros such as @author.
         let title: String = run.title.chars().filter(|c| !"\"<>{}@".contains(*c)).collect();
-        let (src, size) = (run.figure(), format!("width=\"640\" height=\"{HEIGHT}\""));
+        let (src, size) = (run.figure(), format!("width=\"640\" height=\"{}\"", run.height));
         format!("<iframe src=\"{src}\" title=\"{title}\" {size} {SANDBOX} style=\"width: 100%; border: 0\"></iframe>")
     }),
     // Canvas keeps only these attributes. The figure sends its height itself.
     name("Canvas", |run| {
         let (src, title) = (escaped(&run.figure()), escaped(&run.title));
-        format!("<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{HEIGHT}\" loading=\"lazy\"></iframe>")
+        format!(
+            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{}\" loading=\"lazy\"></iframe>",
+            run.height
+        )
     }),
 ];
 
@@ -144,7 +153,7 @@ fn lazy(run: &Run) -> String {
 }
 
 fn rest(run: &Run) -> String {
-    format!("title=\"{}\" width=\"640\" height=\"{HEIGHT}\" {SANDBOX}", escaped(&run.title))
+    format!("title=\"{}\" width=\"640\" height=\"{}\" {SANDBOX}", escaped(&run.title), run.height)
 }
 
 /// Returns a text that is escaped for an attribute. Braces are escaped, too, because they start an expression in MDX.

@@ -8,7 +8,7 @@ use raft_sim_scenario as scenario;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::embed_snippets::{Run, SNIPPETS};
+use super::embed_snippets::{HEIGHT, Run, SNIPPETS};
 use super::export::ExportForm;
 use super::qr_code;
 use crate::dom::browser;
@@ -18,6 +18,7 @@ use crate::dom::flow::When;
 use crate::dom::take_away::CopyField;
 use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, Page, link_to, use_page};
+use crate::state::embed_options::STAGED_HEIGHT;
 use crate::state::modal::{DialogButton, Modal};
 use crate::state::scenarios;
 use crate::text::common;
@@ -68,7 +69,7 @@ pub fn ShareDialog(lacks: Option<&'static str>) -> impl IntoView {
             </div>
             <CopyField id="share-link" name text=move || copied.clone() notes />
             <QrCodeField link />
-            <EmbedCodeField />
+            <EmbedCodeField starts=starts(page) />
             <CopyField id="share-text" name="The same as text" rows=7 text=move || text.clone() />
             <ExportForm />
         </Modal>
@@ -94,7 +95,7 @@ fn starts(page: Page) -> Vec<(Text, Run)> {
             let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
             let view = View { at: (at > Time::ZERO).then_some(at), ..View::default() };
             let shipped = shipped.map(|shipped| (shipped.name, view.to_string()));
-            (name, Run { page: browser::published(), fragment, title: title.clone(), shipped })
+            (name, Run { page: browser::published(), fragment, title: title.clone(), shipped, height: HEIGHT })
         };
         [present, start].into_iter().chain(marks).map(run).collect()
     })
@@ -137,11 +138,17 @@ fn QrCodePicture(link: String) -> impl IntoView {
     .into_any()
 }
 
+/// Returns the field with the embed code of a level.
+pub fn level_embed_code(fragment: String, title: String) -> AnyView {
+    let run = Run { page: browser::published(), fragment, title, shipped: None, height: STAGED_HEIGHT };
+    view! { <EmbedCodeField starts=vec![(super::text::START.into(), run)] /> }.into_any()
+}
+
 /// The snippet for the selected kind of page and the selected start.
 #[component]
-fn EmbedCodeField() -> impl IntoView {
+fn EmbedCodeField(starts: Vec<(Text, Run)>) -> impl IntoView {
     let (place, start) = (RwSignal::new(0_u64), RwSignal::new(0_u64));
-    let (names, runs): (Vec<Text>, Vec<Run>) = starts(use_page()).into_iter().unzip();
+    let (names, runs): (Vec<Text>, Vec<Run>) = starts.into_iter().unzip();
     let runs = StoredValue::new(runs);
     let moments =
         names.into_iter().enumerate().map(|(n, name)| view! { <Choice value=n.to_string() name is_chosen=false /> });

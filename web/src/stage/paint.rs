@@ -14,6 +14,7 @@ use crate::scene::highlight::{Fact, Highlight};
 use crate::scene::screen::Pass;
 use crate::scene::translated;
 use crate::state::app_state::{Chosen, Model, Page, Target};
+use crate::state::board::BoardRows;
 use crate::state::embed_options::Part;
 use crate::state::layout::Layout;
 use crate::state::lens::{Lens, LensNotes};
@@ -48,7 +49,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
         if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
             (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
-            view.is_phone = screen.is_phone;
+            (view.is_phone, view.is_board) = (screen.is_phone, playback.is_board(view.width));
             screen.show(&moment, &view, pass);
         }
     }
@@ -58,6 +59,10 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
         let seating = &stage.picture.seating;
         let resting = seating.servers.iter().filter(|_| !stage.is_sliding());
         page.seats.set_if_new(resting.map(|seat| seating.body(seat)).collect());
+    }
+    if playback.level().is_some() {
+        let rows = if view.is_board { stage.picture.seating.board_rows() } else { Vec::new() };
+        page.state::<BoardRows>().0.set_if_new(rows);
     }
     page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &stage.picture) });
     if stage.is_visible() && (anew || pass.has_servers) {
@@ -86,9 +91,9 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let is_asked = matches!(playback.waits, Some(Halt::Asked(_))) || is_predicting(page, playback);
     view.has_key = page.figure.shows(Part::Legend) || page.figure.shows(Part::Logs);
     view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
-    view.has_facts = !is_asked && !page.figure.exam && knower.is_none();
+    view.has_facts = !is_asked && !page.figure.exam && knower.is_none() && !playback.is_won_level();
     view.has_progress = has_tools && knower.is_none_or(|id| playback.world().leader() == Some(id));
-    view.has_idle_clients = has_tools && !page.embed || playback.is_lesson();
+    view.has_idle_clients = has_tools && !page.embed || playback.is_staged();
     view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
     view

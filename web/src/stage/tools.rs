@@ -36,17 +36,7 @@ pub fn PictureTools(#[prop(into)] ask: ViewFn, lenses: &'static str) -> impl Int
                 {choice(Arrangement::Ring, words::RING)}
                 {choice(Arrangement::Rows, words::ROWS)}
             </div>
-            <button
-                class="small draw-wall"
-                aria-pressed=move || page.is_drawing.get().to_string()
-                title=t(words::HOW_TO_DRAW)
-                on:click=move |_| _ = page.dispatch(Task::DrawCut)
-            >
-                <svg aria-hidden="true" viewBox="0 0 18 10">
-                    <path d="M1 2l4 6 4-6 4 6 4-6" />
-                </svg>
-                {move || t(if page.is_drawing.get() { words::DRAW_NOW } else { words::DRAW_WALL })}
-            </button>
+            <DrawWallButton />
             <When holds=move || page.arrangement() == Arrangement::Rows>
                 <LogTools ask=ask.clone() />
             </When>
@@ -65,5 +55,24 @@ pub fn PictureTools(#[prop(into)] ask: ViewFn, lenses: &'static str) -> impl Int
                 {t(lenses)}
             </button>
         </div>
+    }
+}
+
+/// The button that lets a finger draw a wall.
+#[component]
+pub fn DrawWallButton() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button
+            class="small draw-wall"
+            aria-pressed=move || page.is_drawing.get().to_string()
+            title=t(words::HOW_TO_DRAW)
+            on:click=move |_| _ = page.dispatch(Task::DrawCut)
+        >
+            <svg aria-hidden="true" viewBox="0 0 18 10">
+                <path d="M1 2l4 6 4-6 4 6 4-6" />
+            </svg>
+            {move || t(if page.is_drawing.get() { words::DRAW_NOW } else { words::DRAW_WALL })}
+        </button>
     }
 }

@@ -20,6 +20,7 @@ use crate::scene::highlight::Fact;
 use crate::scene::painter::{fact_of, point_in};
 use crate::scene::screen::Screen;
 use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target, use_page};
+use crate::state::layout::Layout;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -45,11 +46,12 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
     let label = move || {
         t(page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))))
     };
+    let is_level = page.layout.get_untracked() == Layout::Level;
     let menu = move || page.menu.get().then(|| page.chosen.get())?.map(|chosen| view! { <ActionMenu chosen /> });
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
-            // A lesson has its own buttons, and its own description of the picture.
-            <div class="picture-frame" inert=move || page.lesson.with(Option::is_some) node_ref=frame>
+            // A lesson and a level have their own buttons, and their own description of the picture.
+            <div class="picture-frame" inert=move || is_level || page.lesson.with(Option::is_some) node_ref=frame>
                 <svg
                     class="picture"
                     role="group"

@@ -8,6 +8,9 @@ use super::keymap::Command;
 #[cfg(test)]
 mod table;
 
+/// The height of a figure with a lesson or a level: its picture and its strip.
+pub const STAGED_HEIGHT: u32 = 680;
+
 /// A visible part of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {

@@ -19,7 +19,11 @@ pub enum Layout {
     Start,
     /// A lesson: the picture, with a conversation below it.
     Lesson,
-    /// An answer: the same, with the answer to a question of the reader.
+    /// A level of the game: its goal, the picture with the moves, and a strip.
+    Level,
+    /// An exercise: its task, the picture, and the controls of time.
+    Exercise,
+    /// An answer: like a lesson, with the answer to a question of the reader.
     Answer,
     /// A presentation: the same, large.
     Present,
@@ -35,7 +39,11 @@ impl Layout {
         if !embed && hash.starts_with("#lesson=") {
             return Layout::Lesson;
         }
-        let linked = hash.len() > 1;
+        if hash.starts_with("#level=") {
+            return Layout::Level;
+        }
+        // The map of the game stands over the calm start.
+        let linked = hash.len() > 1 && hash != "#play" && !hash.starts_with("#solved=");
         if embed || linked || prefers_tools() { Layout::Tools } else { Layout::Start }
     }
 
@@ -49,6 +57,8 @@ impl Layout {
         match self {
             Layout::Start => "start",
             Layout::Lesson | Layout::Answer => "lesson",
+            Layout::Level => "level",
+            Layout::Exercise => "exercise",
             Layout::Present => "present",
             Layout::Tools => "tools",
         }
@@ -92,7 +102,7 @@ impl Page {
             Layout::Tools if self.embed => self.figure.shows(Part::Rows),
             Layout::Tools => return self.chosen_arrangement.get(),
             Layout::Start => self.tried.get().write,
-            Layout::Lesson | Layout::Answer | Layout::Present => true,
+            Layout::Lesson | Layout::Level | Layout::Exercise | Layout::Answer | Layout::Present => true,
         };
         if has_rows { Arrangement::Rows } else { Arrangement::Ring }
     }
@@ -115,6 +125,7 @@ impl Page {
     /// Shows all tools, because the reader has asked for one of them.
     pub fn show_tools(&self) {
         self.end_lesson();
+        self.update(|model| model.playback.end_level());
         self.layout.set_if_new(Layout::Tools);
     }
 
@@ -129,6 +140,11 @@ impl Page {
         self.lesson.with_untracked(Option::is_some)
     }
 
+    /// Returns true if a level is open, and does not subscribe to that.
+    pub fn has_level(&self) -> bool {
+        self.read(|playback| playback.level().is_some())
+    }
+
     /// Ends the open lesson. Its run stays, as an ordinary one.
     pub fn end_lesson(&self) {
         if self.has_lesson() {
@@ -137,13 +153,16 @@ impl Page {
         }
     }
 
-    /// Shows an open lesson in its own layout, and any other scenario of the library with all tools.
+    /// Shows an open lesson in its own layout, and an exercise too, unless the reader prefers all tools. Any other
+    /// scenario of the library has all tools.
     pub fn follow_study(&self) {
+        let is_calm = || !self.embed && !self.scenario().goals.is_empty() && !prefers_tools();
         match (self.layout.get_untracked(), self.lesson.with(Option::is_some), self.study.with(Option::is_some)) {
             (Layout::Present, ..) => {}
             (_, true, _) => self.layout.set_if_new(Layout::Lesson),
             (Layout::Answer, ..) if self.answer.with(Option::is_some) => {}
-            (Layout::Answer | Layout::Lesson, ..) | (.., true) => self.show_tools(),
+            (.., true) if is_calm() => self.layout.set_if_new(Layout::Exercise),
+            (Layout::Answer | Layout::Lesson | Layout::Exercise, ..) | (.., true) => self.show_tools(),
             _ => {}
         }
     }

@@ -3,6 +3,7 @@
 mod changes;
 mod guide;
 mod lesson;
+mod level;
 mod texts;
 
 use std::collections::VecDeque;
@@ -29,6 +30,7 @@ use crate::scene::history::History;
 
 use guide::Guide;
 use lesson::NextStop;
+use level::ShownLevel;
 pub use texts::MarkedMoment;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
@@ -150,6 +152,8 @@ pub struct Playback {
     guide: Option<Guide>,
     /// The next stop, if the run is a lesson.
     lesson: Option<NextStop>,
+    /// The level, if the run is a game.
+    level: Option<ShownLevel>,
     /// The reason why the run waits for the reader.
     pub waits: Option<Halt>,
     /// The question whose answer the run determines.
@@ -193,6 +197,7 @@ impl Playback {
             carry: 0,
             guide: None,
             lesson: None,
+            level: None,
             waits: None,
             answered: None,
             next: VecDeque::new(),

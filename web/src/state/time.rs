@@ -122,7 +122,7 @@ impl Page {
 
     /// Starts to play.
     pub fn play(&self) {
-        if self.has_lesson() {
+        if self.read(Playback::is_staged) {
             self.dispatch(Task::Command(Command::Play));
             return;
         }

@@ -19,7 +19,7 @@ pub fn PictureSummary() -> impl IntoView {
     let page = use_page();
     let says = move || {
         let sentences = page.cluster.with(|cluster| {
-            page.watch(|playback| match playback.is_lesson() {
+            page.watch(|playback| match playback.is_staged() {
                 true => lesson_picture(&playback.moment()),
                 false => summary(cluster, playback.world()),
             })
@@ -58,10 +58,10 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
         model.announce_due = real + 1_500_000;
         let since = std::mem::replace(&mut model.announced, current);
-        // In an exam and in a lesson, the description of the picture has to do.
+        // In an exam, a lesson and a level, the description of the picture has to do.
         if since != usize::MAX
             && !page.figure.exam
-            && !playback.is_lesson()
+            && !playback.is_staged()
             && let Some(news) = news(playback, since)
         {
             page.live.set_if_new(news);

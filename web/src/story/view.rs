@@ -166,7 +166,7 @@ fn point_at_selected(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     react(move || {
         if let Some((title, plain, mut sentence)) = replaced.take() {
             sentence.unmount();
-            let _ = title.append_child(&plain);
+            let _ = title.insert_before(&plain, title.first_child().as_ref());
         }
         replaced = built.get().and_then(|line| {
             let title = button(&line)?.query_selector("b").ok()??;

@@ -21,8 +21,9 @@ const MODULE: &str = "application/wasm";
 const TEXT: &str = "text/plain;charset=utf-8";
 
 /// The files that the page uses while it runs and that keep their names, with their types.
-const NAMED: [(&str, &str); 7] = [
+const NAMED: [(&str, &str); 8] = [
     ("later.css", "text/css"),
+    ("levels.css", "text/css"),
     ("boot.js", SCRIPT),
     ("film.js", SCRIPT),
     ("search/search.js", SCRIPT),
@@ -106,9 +107,10 @@ fn packed_files(folder: &Path) -> Result<String, String> {
         ("page.wasm", find(folder, r"playground(-\w+)?_bg\.wasm")?, MODULE),
     ];
     files.extend(NAMED.map(|(name, kind)| (name, folder.join(name), kind)));
-    // Only a release has these four.
+    // Only a release has these five.
     files.extend(find(folder, r"playground-\w+_reader\.wasm").map(|path| ("reader.wasm", path, MODULE)));
     files.extend(find(folder, r"playground-\w+_reserve\.wasm").map(|path| ("reserve.wasm", path, MODULE)));
+    files.extend(find(folder, r"playground-\w+_game\.wasm").map(|path| ("game.wasm", path, MODULE)));
     files.extend(find(folder, r"playground-\w+_tools\.wasm").map(|path| ("tools.wasm", path, MODULE)));
     files.extend(find(folder, r"licences\.txt").map(|path| ("licences.txt", path, TEXT)));
     let mut packed = String::new();

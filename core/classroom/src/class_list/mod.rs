@@ -5,6 +5,7 @@
 //! grades the submissions.
 
 mod headings;
+mod homework;
 mod html;
 mod plain;
 mod results;
@@ -20,6 +21,7 @@ use alloc::vec::Vec;
 use raft_sim_engine::share_link;
 use raft_sim_scenario::characters::is_forbidden;
 
+pub use homework::{Homework, LevelMark};
 pub use results::{Count, Results, Row, unread};
 pub use students::{account_of, of_each_student, of_student, student_of};
 

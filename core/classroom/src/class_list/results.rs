@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use raft_sim_engine::share_link::LinkError;
 
-use super::{Solution, Submission};
+use super::{Homework, LevelMark, Solution, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
 use crate::possible_logs::exam::{Exam, Marks, Misconception};
 
@@ -26,6 +26,8 @@ pub struct Results {
     equal: BTreeMap<String, Vec<usize>>,
     /// True if the submissions are the sheets of an exam.
     is_exam: bool,
+    /// The headings of the levels, if the submissions are a homework.
+    levels: Vec<String>,
 }
 
 /// The frequency of a misconception in a class.
@@ -59,6 +61,8 @@ pub struct Row {
     tries: usize,
     /// The reason why the student's file or sheet cannot be read.
     unread: Option<String>,
+    /// The mark for each level of a homework, and the same in words.
+    levels: Option<(Vec<LevelMark>, String)>,
 }
 
 /// Returns the solution that stands for a file which cannot be read. Its reason has the name of the file, and what it is.
@@ -99,6 +103,22 @@ impl Results {
             }
         }
         self.push(submission, None, row);
+    }
+
+    /// Plays the solutions of a student, and adds a row with a mark for each level.
+    pub fn add_levels(&mut self, homework: &Homework, submission: &Submission) {
+        self.levels = homework.levels().iter().map(|(heading, _)| heading.clone()).collect();
+        let row = match homework.grade(&submission.solutions) {
+            _ if submission.solutions.is_empty() => Row::default(),
+            Ok(marks) => Row { levels: Some((marks.clone(), homework.reason(&marks))), ..Row::default() },
+            Err(why) => Row { unread: Some(why), ..Row::default() },
+        };
+        self.push(submission, None, row);
+    }
+
+    /// Returns the headings of the levels of a homework. [`Row::levels`] has the same order.
+    pub fn levels(&self) -> &[String] {
+        &self.levels
     }
 
     fn push(&mut self, submission: &Submission, author: Option<String>, row: Row) {
@@ -175,6 +195,9 @@ impl Results {
         if self.is_exam {
             return self.exam_csv();
         }
+        if !self.levels.is_empty() {
+            return self.homework_csv();
+        }
         let mut out = String::from("\u{FEFF}number,name,verdict,solved_at_us,reason,same_run_as");
         let has_explanations = self.has_explanations();
         let explanations = has_explanations.then_some("explanations");
@@ -201,6 +224,21 @@ impl Results {
         out
     }
 
+    /// Returns the number of wins, and a column for each level with the number of moves.
+    fn homework_csv(&self) -> String {
+        let mut out = String::from("\u{FEFF}number,name,verdict,reason,levels_won");
+        self.levels.iter().for_each(|heading| out += &format!(",{}", cell(heading)));
+        for (row, number) in self.rows.iter().zip(1..) {
+            let won = row.levels().iter().filter_map(LevelMark::moves).count();
+            out += &format!("\n{number},{},{},{},{won}", cell(&row.name), row.word(), cell(&row.reason()));
+            for place in 0..self.levels.len() {
+                let moves = row.levels().get(place).and_then(LevelMark::moves);
+                out += &format!(",{}", moves.map(|moves| moves.to_string()).unwrap_or_default());
+            }
+        }
+        out + "\n"
+    }
+
     /// Returns the points, and a column for each misconception of the class.
     fn exam_csv(&self) -> String {
         let mut out = String::from("\u{FEFF}number,name,verdict,reason,same_sheet_as,sheet,points");
@@ -221,12 +259,19 @@ impl Results {
 }
 
 impl Row {
+    /// Returns the mark for each level of a homework; none if the student has no link that can be read.
+    pub fn levels(&self) -> &[LevelMark] {
+        self.levels.as_ref().map_or(&[], |(marks, _)| marks)
+    }
+
     /// Returns one word for the result.
     pub fn word(&self) -> &'static str {
         match (&self.verdict, &self.marks) {
             (Some(verdict), _) => verdict.word(),
             (_, Some(marks)) if marks.points == marks.sheet.answers.len() => "solved",
             (_, Some(_)) => "graded",
+            _ if self.levels().iter().any(|mark| mark.moves().is_none()) => "not-reached",
+            _ if self.levels.is_some() => "solved",
             _ if self.unread.is_some() => "unreadable",
             _ => "missing",
         }
@@ -234,6 +279,9 @@ impl Row {
 
     /// Returns the reason in words.
     pub fn reason(&self) -> String {
+        if let Some((_, reason)) = &self.levels {
+            return reason.clone();
+        }
         if let Some(marks) = &self.marks {
             return if self.tries > 1 {
                 format!("{marks}; link {} of {}", self.best + 1, self.tries)

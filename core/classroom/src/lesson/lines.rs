@@ -6,7 +6,8 @@ use alloc::vec::Vec;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::text::Text;
 
-use super::{Button, LessonMistake};
+use super::Button;
+use crate::mistake::{LineMistake, first_word};
 
 /// The greatest number of runs of a lesson.
 const MOST_RUNS: usize = 9;
@@ -27,12 +28,6 @@ pub fn is_lesson(text: &str) -> bool {
     text.lines().any(is_of_lesson) && has_stop() && raft_sim_scenario::has_opening(text)
 }
 
-/// Returns the first word of a line, and the rest.
-fn first_word(line: &str) -> (&str, &str) {
-    let (word, rest) = line.trim().split_once([' ', '\t']).unwrap_or((line.trim(), ""));
-    (word, rest.trim_start())
-}
-
 fn starts_step(statement: &str) -> bool {
     matches!(first_word(statement).0, "at" | "after" | "when")
 }
@@ -49,19 +44,19 @@ fn runs_of(line: &str) -> (Option<Vec<usize>>, &str) {
 }
 
 /// Returns the runs of a lesson: the first one, and one for each `switch`.
-pub(super) fn plain_runs(text: &str) -> Result<Vec<PlainRun>, LessonMistake> {
+pub(super) fn plain_runs(text: &str) -> Result<Vec<PlainRun>, LineMistake> {
     let switches = text.lines().zip(1..).filter(|(line, _)| first_word(runs_of(line).1).0 == "switch");
     if let Some((line, number)) = switches.clone().nth(MOST_RUNS - 1) {
-        return Err(LessonMistake::new(number, line, text!("a lesson has at most {n} runs", n = MOST_RUNS)));
+        return Err(LineMistake::new(number, line, text!("a lesson has at most {n} runs", n = MOST_RUNS)));
     }
     let count = switches.count() + 1;
     (1..=count).map(|run| plain_run(text, run, count)).collect()
 }
 
-fn plain_run(text: &str, run: usize, count: usize) -> Result<PlainRun, LessonMistake> {
+fn plain_run(text: &str, run: usize, count: usize) -> Result<PlainRun, LineMistake> {
     let (mut plain, mut has_step) = (PlainRun::default(), true);
     for (line, number) in text.lines().zip(1..) {
-        let wrong = |why: Text| LessonMistake::new(number, line, why);
+        let wrong = |why: Text| LineMistake::new(number, line, why);
         let (runs, statement) = runs_of(line);
         let is_wrong = |runs: &Vec<usize>| runs.is_empty() || runs.iter().any(|run| !(1..=count).contains(run));
         if runs.as_ref().is_some_and(|runs| is_wrong(runs) || statement.is_empty()) {

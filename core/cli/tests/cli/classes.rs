@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use super::{EXERCISE, handed_in, raftlab};
+use super::{Answer, EXERCISE, handed_in, raftlab};
 
 /// Returns a ZIP file with these texts.
 fn zipped(files: &[(&str, &str)]) -> Vec<u8> {
@@ -209,4 +209,30 @@ fn a_packed_log_is_read_and_a_shorter_film_replaces_a_longer_one() {
             "{to}"
         );
     }
+}
+
+#[test]
+fn grade_takes_levels_by_their_numbers_and_names_each_level() {
+    let list = "Ada #solved=half.w11s12t3s34.echo.t5u541s45.end\nBen https://example.org/#level=half&moves=w11\n";
+    let Answer { code, out, .. } = raftlab(&["grade", "levels=3,5", "-"], list);
+    let lines: Vec<&str> = out.lines().map(str::trim).collect();
+    assert_eq!(
+        lines,
+        [
+            "solved      1: Ada: 2 of 2 levels",
+            "3 Half is enough: 4 moves",
+            "5 Echo: 3 moves",
+            "not-reached 2: Ben: 0 of 2 levels; 3 Half is enough: the moves do not reach the goal",
+            "3 Half is enough: not won",
+            "5 Echo: not won",
+            "1 of 2 solved",
+        ]
+    );
+    assert_eq!(code, 1);
+    let json = raftlab(&["grade", "--json", "core/library/levels/echo.raft", "-"], list).out;
+    assert!(json.contains(r#""levels":[{"level":"Echo","moves":3}]"#), "{json}");
+    let Answer { code, err, .. } = raftlab(&["grade", "levels=1-17", "-"], list);
+    assert!(code == 2 && err.contains("\"1-17\" names no levels: write numbers from 1 to 16"), "{err}");
+    assert_eq!(raftlab(&["check", "core/library/levels/first-write.raft"], "").code, 0);
+    assert!(raftlab(&["run", "core/library/levels/echo.raft"], "").err.contains("makes this a level"));
 }

@@ -5,6 +5,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::exam::{SHEET_LINK, read_sheet};
+use super::{SOLVED_END, SOLVED_LINK};
 
 /// A share link in a text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -18,7 +19,8 @@ pub struct Found {
 }
 
 /// The forms of a link, without `#`.
-const FORMS: [&str; 7] = ["s2.", "s1.", "demo=", "src=", "text=", "sheet=", "sheet%3D"];
+const FORMS: [&str; 10] =
+    ["s2.", "s1.", "demo=", "src=", "text=", "sheet=", "sheet%3D", "solved=", "solved%3D", "level="];
 /// The maximum number of lines for one link.
 const MOST_PIECES: usize = 400;
 
@@ -60,7 +62,14 @@ pub fn find_link(text: &str) -> Option<Found> {
 
 /// Returns true if the next line may have the rest of a link.
 fn is_cut(link: &str) -> bool {
-    if link.contains(SHEET_LINK) { read_sheet(link).is_err() } else { super::is_cut(link) }
+    match link.split_once(SOLVED_LINK) {
+        Some((_, solutions)) => {
+            let solutions = solutions.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
+            !solutions.ends_with(SOLVED_END) && solutions != &SOLVED_END[1..]
+        }
+        None if link.contains(SHEET_LINK) => read_sheet(link).is_err(),
+        None => super::is_cut(link),
+    }
 }
 
 /// Returns true for characters that surround links and never occur in them.
@@ -111,7 +120,7 @@ fn joined_link(text: &str, start: usize, end: usize) -> Found {
         }
         let Some((from, to)) = next_piece(text, last) else { break };
         // A mail has a `=` at the end of a broken line.
-        if joined.ends_with('=') && !joined.ends_with(SHEET_LINK) {
+        if joined.ends_with('=') && !joined.ends_with(SHEET_LINK) && !joined.ends_with(SOLVED_LINK) {
             joined.pop();
         }
         joined.push_str(&text[from..to]);

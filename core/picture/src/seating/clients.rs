@@ -29,7 +29,9 @@ fn visible<'m>(moment: &'m Moment<'_>, view: &View<'_>) -> Vec<&'m ClientState<'
 /// Returns true if the clients have a column.
 fn has_column(moment: &Moment<'_>, view: &View<'_>) -> bool {
     let count = visible(moment, view).len() as f64;
-    view.width >= WIDE && count > 0.0 && count * (CARDS.0 + GAP) + 64.0 <= view.height
+    view.width >= if view.is_board { WIDE + 250.0 } else { WIDE }
+        && count > 0.0
+        && count * (CARDS.0 + GAP) + 64.0 <= view.height
 }
 
 fn per_line(width: f64) -> usize {

@@ -3,7 +3,13 @@
 use super::*;
 
 fn run(title: &str) -> Run {
-    Run { page: "https://host/raft/".into(), fragment: "s1.Kys&at=1.2s".into(), title: title.into(), shipped: None }
+    Run {
+        page: "https://host/raft/".into(),
+        fragment: "s1.Kys&at=1.2s".into(),
+        title: title.into(),
+        shipped: None,
+        height: HEIGHT,
+    }
 }
 
 fn of(place: &str, title: &str) -> String {

@@ -45,6 +45,11 @@ impl Playback {
         self.lesson.is_some()
     }
 
+    /// Returns true for a lesson and a level, which have their own sentences and buttons.
+    pub fn is_staged(&self) -> bool {
+        self.lesson.is_some() || self.level.is_some()
+    }
+
     /// Returns true if this is the run of a stop, and nobody has changed it.
     pub fn is_run_of(&self, stop: &LessonStop) -> bool {
         self.lesson.as_ref().is_some_and(|own| Arc::ptr_eq(&own.run, &stop.run) && own.version == self.version())
@@ -57,9 +62,10 @@ impl Playback {
 
     /// Returns the present moment as the picture shows it.
     pub fn moment(&self) -> Moment<'_> {
-        let mut moment = match &self.lesson {
-            Some(stop) => stop.run.moment(self.world(), self.records()),
-            None => Moment::of(self.world(), self.records()),
+        let mut moment = match (&self.lesson, self.level()) {
+            (Some(stop), _) => stop.run.moment(self.world(), self.records()),
+            (None, Some(level)) => level.moment(self.world(), self.records()),
+            (None, None) => Moment::of(self.world(), self.records()),
         };
         moment.sites = &self.scenario().sites;
         moment

@@ -1,0 +1,80 @@
+//! Levels as a homework: a mark for each level and student.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use super::Solution;
+use crate::game::{Move, Solutions};
+use crate::level::Level;
+
+/// The levels that a class has got, each with the heading of its column.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Homework(Vec<(String, Arc<Level>)>);
+
+/// The result of a student in one level.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum LevelMark {
+    /// These moves win the level.
+    Won(Vec<Move>),
+    /// The student's moves do not win, for this reason.
+    NotWon(String),
+    /// The student has no moves for the level.
+    Missing,
+}
+
+impl Homework {
+    /// Adds a level.
+    pub fn add(&mut self, heading: String, level: Arc<Level>) {
+        self.0.push((heading, level));
+    }
+
+    /// Returns the levels, each with its heading.
+    pub fn levels(&self) -> &[(String, Arc<Level>)] {
+        &self.0
+    }
+
+    /// Returns the best mark for each level, or the reason why no link of a student can be read.
+    pub(super) fn grade(&self, handed_in: &[Solution]) -> Result<Vec<LevelMark>, String> {
+        let (mut read, mut unread) = (Vec::new(), None);
+        for Solution::Link(link) | Solution::Text(link) in handed_in {
+            match Solutions::read(link) {
+                Ok(solutions) => read.push(solutions),
+                Err(why) => unread = Some(why),
+            }
+        }
+        if let Some(why) = unread.filter(|_| read.is_empty()) {
+            return Err(why.into());
+        }
+        let mark = |(_, level): &(String, Arc<Level>)| {
+            let games =
+                read.iter().filter_map(|solutions| solutions.game(level)).map(|game| game.map(|won| won.made()));
+            match games.min_by_key(|made| made.as_ref().map_or(usize::MAX, Vec::len)) {
+                Some(Ok(made)) => LevelMark::Won(made),
+                Some(Err(why)) => LevelMark::NotWon(why.into()),
+                None => LevelMark::Missing,
+            }
+        };
+        Ok(self.0.iter().map(mark).collect())
+    }
+
+    /// Returns the marks of a student in words.
+    pub(super) fn reason(&self, marks: &[LevelMark]) -> String {
+        let mut reason = format!("{} of {} levels", marks.iter().filter_map(LevelMark::moves).count(), marks.len());
+        for ((heading, _), mark) in self.0.iter().zip(marks) {
+            if let LevelMark::NotWon(why) = mark {
+                reason += &format!("; {heading}: {why}");
+            }
+        }
+        reason
+    }
+}
+
+impl LevelMark {
+    /// Returns the number of moves of a win.
+    pub fn moves(&self) -> Option<usize> {
+        if let LevelMark::Won(made) = self { Some(made.len()) } else { None }
+    }
+}

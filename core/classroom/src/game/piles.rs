@@ -1,0 +1,90 @@
+//! The messages that wait for the player, as cards.
+
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Envelope, Index, Message, ServerId, Term};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::caption;
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
+use raft_sim_scenario::text::Text;
+
+use super::Game;
+
+/// The messages that wait on the link from one server to another.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Pile {
+    /// The sender.
+    pub from: ServerId,
+    /// The receiver.
+    pub to: ServerId,
+    /// The messages, the oldest one first. There is at least one.
+    pub cards: Vec<MessageCard>,
+}
+
+/// A message in words.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct MessageCard {
+    /// The paper's name of a request, or the word for a reply.
+    pub name: Text,
+    /// True for a reply.
+    pub is_reply: bool,
+    /// The term in the message.
+    pub term: Term,
+    /// What the sender says; empty for a rare kind of message.
+    pub says: Text,
+}
+
+/// Returns the messages on a link, the oldest one first.
+pub(super) fn waiting(world: &World, from: ServerId, to: ServerId) -> Vec<&Flight> {
+    let link = (Place::Server(from), Place::Server(to));
+    world.network().held.iter().map(|flight| &**flight).filter(|it| (it.from, it.to) == link).collect()
+}
+
+impl Game {
+    /// Returns the messages that wait for a server, by their senders.
+    pub fn piles(&self, to: ServerId) -> Vec<Pile> {
+        let pile =
+            |from| Pile { from, to, cards: waiting(self.world(), from, to).into_iter().filter_map(card).collect() };
+        self.world().ids().map(pile).filter(|pile| !pile.cards.is_empty()).collect()
+    }
+}
+
+fn card(flight: &Flight) -> Option<MessageCard> {
+    let Parcel::Raft(Envelope { term, message, .. }) = &flight.parcel else { return None };
+    let request = |name: &'static str, says| (Text::verbatim(name), false, says);
+    let reply = |says| (text!("Reply"), true, says);
+    let (name, is_reply, says) = match message {
+        Message::RequestVote { last, .. } if last.index == Index(0) => {
+            request("RequestVote", text!("“Vote for me. My log is empty.”"))
+        }
+        Message::RequestVote { last, .. } => request(
+            "RequestVote",
+            text!("“Vote for me. I have entry {index} of term {term}.”", index = last.index, term = last.term),
+        ),
+        Message::RequestVoteReply { refused: None } => reply(text!("“You have my vote.”")),
+        Message::RequestVoteReply { .. } => reply(text!("“You do not get my vote.”")),
+        Message::AppendEntries { previous, entries, .. } => request("AppendEntries", stores(previous.index, entries)),
+        Message::Heartbeat { .. } => request("AppendEntries", text!("“I am the leader.”")),
+        Message::AppendAccepted { matched: Index(0), .. } => reply(text!("“I follow you.”")),
+        Message::AppendAccepted { matched, .. } => {
+            reply(text!("“I have your log up to entry {index}.”", index = matched))
+        }
+        Message::AppendRefused { .. } => reply(text!("“I reject your AppendEntries.”")),
+        Message::HeartbeatReply { .. } => reply(text!("“I have your heartbeat.”")),
+        _ => (Text::from(raft_sim_explain::narration::kind(flight.kind())).capital(), false, Text::default()),
+    };
+    Some(MessageCard { name, is_reply, term: *term, says })
+}
+
+/// Returns what an AppendEntries says.
+fn stores(previous: Index, entries: &[Entry]) -> Text {
+    let writes = Text::list(entries.iter().map(|entry| Text::verbatim(caption(&entry.payload))));
+    match entries.len() {
+        0 if previous == Index(0) => text!("“I am the leader.”"),
+        0 => text!("“I am the leader. Do you have my entry {index}?”", index = previous),
+        1 => text!("“Store {write} as entry {index}.”", write = writes, index = previous.next()),
+        _ => text!("“Store {writes}, from entry {index} on.”", writes, index = previous.next()),
+    }
+}

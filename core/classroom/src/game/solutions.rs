@@ -1,0 +1,87 @@
+//! The link with all wins of a player: `#solved=NAME.MOVES.NAME.MOVES.end`.
+//!
+//! It claims nothing, because each reader plays the moves again.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_sim_engine::share_link::{LinkError, SOLVED_END, SOLVED_LINK};
+use raft_sim_scenario::text::Text;
+
+use super::{Game, Move};
+use crate::level::Level;
+
+/// The start of the link to a level. `&moves=…` can follow its name.
+pub const LEVEL_LINK: &str = "#level=";
+
+/// The moves of a player for each level, by the name of the level.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Solutions(Vec<(String, String)>);
+
+impl Solutions {
+    /// Reads the link with all solutions, or the address of one level with its moves. Characters after it do no harm.
+    pub fn read(link: &str) -> Result<Solutions, Text> {
+        let link = link.replace("%23", "#").replace("%3D", "=").replace("%26", "&").replace("&amp;", "&");
+        if let (Some(name), Some(moves)) = (Solutions::part(&link, LEVEL_LINK), Solutions::part(&link, "&moves=")) {
+            return Ok(Solutions(Vec::from([(name.into(), moves.into())])));
+        }
+        let no_link = || text!("this link has no solutions of levels: it is under the map, and has \"#solved=\"");
+        let (_, rest) = link.split_once(SOLVED_LINK).ok_or_else(no_link)?;
+        let (mut words, mut all) = (rest.split('.').map(word), Vec::new());
+        loop {
+            match (words.next(), words.next()) {
+                (Some(name), _) if name == &SOLVED_END[1..] => return Ok(Solutions(all)),
+                (Some(name), Some(moves)) => all.push((name.into(), moves.into())),
+                _ => return Err(LinkError::Cut.text()),
+            }
+        }
+    }
+
+    /// Returns the value after the name of a part of a link, such as `&moves=`.
+    pub fn part<'a>(link: &'a str, name: &str) -> Option<&'a str> {
+        Some(word(link.split_once(name)?.1))
+    }
+
+    /// Returns the link, from `#` on.
+    pub fn link(&self) -> String {
+        let pairs: String = self.0.iter().map(|(name, moves)| format!("{name}.{moves}.")).collect();
+        [SOLVED_LINK, &pairs, &SOLVED_END[1..]].concat()
+    }
+
+    /// Returns true if it has no solution.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Returns the won game of a level, or the reason why its moves do not win; `None` if it has no moves for it.
+    pub fn game(&self, level: &Arc<Level>) -> Option<Result<Game, Text>> {
+        let (_, moves) = self.0.iter().find(|(name, _)| name == level.name())?;
+        Some(Game::read(level.clone(), moves).and_then(|game| match game.is_won() {
+            true => Ok(game),
+            false => Err(text!("the moves do not reach the goal")),
+        }))
+    }
+
+    /// Adds a won game, unless it has a win with as few moves.
+    pub fn add(&mut self, game: &Game) {
+        let (level, made) = (game.level(), game.made());
+        if self.game(level).and_then(Result::ok).is_none_or(|known| known.made().len() > made.len()) {
+            self.0.retain(|(name, _)| name != level.name());
+            self.0.push((level.name().into(), Move::write_all(&made)));
+        }
+    }
+}
+
+impl Game {
+    /// Returns the game after the moves in a link.
+    pub fn read(level: Arc<Level>, moves: &str) -> Result<Game, Text> {
+        Game::after(level, &Move::read_all(moves)?).map_err(|n| text!("move {n} is not possible in this level", n))
+    }
+}
+
+/// Returns the word at the start of a text.
+fn word(text: &str) -> &str {
+    &text[..text.find(|it: char| !it.is_ascii_alphanumeric() && it != '-').unwrap_or(text.len())]
+}

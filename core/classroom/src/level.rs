@@ -1,0 +1,165 @@
+//! A level of the game "You are the network": a scenario without a clock, with request cards and a goal.
+//!
+//! ```
+//! use raft_sim_classroom::game::{Game, Move};
+//! use raft_sim_classroom::level::Level;
+//!
+//! let level = Level::read(
+//!     "raft 1
+//!      level half
+//!      about Lose a write that was saved.
+//!      servers 4
+//!      rule majority = voters / 2
+//!      card write x=1
+//!      goal a saved write is lost
+//!      at 0ms timeout S1
+//!      settle",
+//! );
+//! let moves = Move::read_all("w11s12t3s34").expect("moves");
+//! assert!(Game::after(level.expect("a level").into(), &moves).is_ok_and(|game| game.is_won()));
+//! ```
+
+mod lines;
+#[cfg(test)]
+mod tests;
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::Record;
+use raft_sim_engine::world::kv_store::{ClientId, Operation};
+use raft_sim_picture::Moment;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Predicate, Scenario};
+
+use crate::mistake::LineMistake;
+pub use lines::is_level;
+
+/// A level.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Level {
+    name: String,
+    /// The prepared start. Its last client only shows the harm of a win.
+    pub(crate) start: Scenario,
+    /// The goal; `None` for "a saved write is lost".
+    pub(crate) goal: Option<Predicate>,
+    pub(crate) cards: Vec<RequestCard>,
+    /// The moves that the page suggests one after another, each with its sentence.
+    pub(crate) guide: Vec<(Action, String)>,
+    /// The sentences after a win.
+    pub(crate) won: Vec<String>,
+    pub(crate) can_give_up: bool,
+    broken: Option<String>,
+    hints: Vec<String>,
+    best: Option<usize>,
+}
+
+/// A request that the player gives to a leader, once.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct RequestCard {
+    /// The client that sends it.
+    pub client: ClientId,
+    /// Its operation.
+    pub operation: Operation,
+}
+
+/// The rule that a level breaks.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct BrokenRule {
+    /// A sentence with the paper's words and the level's in brackets: `A server votes [once in a term|for everybody].`
+    pub sentence: Text,
+    /// The section of the paper.
+    pub section: &'static str,
+    /// The real systems that had this bug; empty if none is known.
+    pub seen: String,
+}
+
+impl Level {
+    /// Reads a level, and plays its start and its guide.
+    pub fn read(text: &str) -> Result<Level, LineMistake> {
+        lines::read(text)
+    }
+
+    /// Returns its name in links.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// Returns its title.
+    pub fn title(&self) -> &str {
+        if self.start.title.is_empty() { &self.name } else { &self.start.title }
+    }
+
+    /// Returns its goal in words: a heading, and perhaps more sentences.
+    pub fn about(&self) -> &[String] {
+        &self.start.about
+    }
+
+    /// Returns its request cards.
+    pub fn cards(&self) -> &[RequestCard] {
+        &self.cards
+    }
+
+    /// Returns its hints, the weakest one first.
+    pub fn hints(&self) -> &[String] {
+        &self.hints
+    }
+
+    /// Returns the least known number of moves.
+    pub fn best(&self) -> Option<usize> {
+        self.best
+    }
+
+    /// Returns the rule that it breaks; `None` if its servers follow all rules.
+    pub fn broken_rule(&self) -> Option<BrokenRule> {
+        let (sentence, section, seen) = match (self.start.bugs.first().map(|bug| bug.row()), self.start.rules.first()) {
+            (Some(bug), _) => {
+                (text!("[{right}|{wrong}]", right = bug.rule, wrong = bug.instead), bug.section, bug.seen)
+            }
+            (None, Some(edited)) => {
+                let (right, wrong) = (Text::verbatim(edited.rule.paper()), Text::verbatim(edited));
+                (text!("[{right}|{wrong}]", right, wrong), edited.rule.row().section, "")
+            }
+            (None, None) => return None,
+        };
+        // The table of bugs also names the mistakes of beginners.
+        let systems: Vec<&str> = seen.split(", ").filter(|part| !part.contains("first")).collect();
+        let sentence = self.broken.as_ref().map_or(sentence, |own| own.to_string().into());
+        Some(BrokenRule { sentence, section, seen: systems.join(", ") })
+    }
+
+    /// Returns the client that reads a lost value after a win.
+    pub(crate) fn witness(&self) -> ClientId {
+        ClientId(self.start.clients)
+    }
+
+    /// Returns a moment of this level as the picture shows it: without timers, and without messages, which are cards.
+    pub fn moment<'a>(&'a self, world: &'a World, records: &[Record]) -> Moment<'a> {
+        let mut moment = Moment::of(world, records);
+        moment.messages.clear();
+        let saved = moment.clients.iter().find(|client| client.verdict.is_some()).and_then(|client| client.operation);
+        let first = self.cards.first().map(|card| &card.operation);
+        moment.key = saved.or(first).map_or(moment.key, |operation| operation.key());
+        moment.clients.retain(|it| it.operation.is_some() || self.cards.iter().any(|card| card.client == it.id));
+        if let Some(witness) = moment.clients.iter_mut().find(|client| client.id == self.witness()) {
+            witness.is_wronged = true;
+            moment.key = witness.operation.map_or(moment.key, |operation| operation.key());
+        }
+        for server in &mut moment.servers {
+            server.timer = None;
+            server.replaced.iter_mut().for_each(|replaced| replaced.fallen = 1.0);
+        }
+        moment
+    }
+}
+
+/// Splits a translated [`BrokenRule::sentence`]: its start, the paper's words, the level's words, and its end.
+pub fn rule_parts(sentence: &str) -> Option<[&str; 4]> {
+    let (start, rest) = sentence.split_once('[')?;
+    let (inside, end) = rest.rsplit_once(']')?;
+    let (right, wrong) = inside.split_once('|')?;
+    Some([start, right, wrong, end])
+}

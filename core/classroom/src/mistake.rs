@@ -1,0 +1,48 @@
+//! The lines that lessons and levels add to a scenario: their first word, and their mistakes.
+
+use alloc::string::String;
+use core::fmt;
+
+use raft_sim_scenario::ParseError;
+use raft_sim_scenario::text::Text;
+
+/// A mistake in a lesson or a level, or a claim that is false.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct LineMistake {
+    /// Its line, from 1.
+    pub line: u32,
+    /// The offending text.
+    pub found: String,
+    /// The mistake and its correction.
+    pub text: Text,
+}
+
+impl LineMistake {
+    pub(crate) fn new(line: u32, found: &str, text: Text) -> LineMistake {
+        LineMistake { line, found: found.trim().chars().filter(|it| !it.is_control()).take(60).collect(), text }
+    }
+
+    /// Returns the mistake in a line of a text.
+    pub(crate) fn in_text(whole: &str, line: u32, text: Text) -> LineMistake {
+        LineMistake::new(line, whole.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default(), text)
+    }
+}
+
+impl From<ParseError> for LineMistake {
+    fn from(error: ParseError) -> LineMistake {
+        LineMistake::new(error.line, &error.found, error.text())
+    }
+}
+
+impl fmt::Display for LineMistake {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}: {}", self.line, self.text.as_str())
+    }
+}
+
+/// Returns the first word of a line, and the rest.
+pub(crate) fn first_word(line: &str) -> (&str, &str) {
+    let (word, rest) = line.trim().split_once([' ', '\t']).unwrap_or((line.trim(), ""));
+    (word, rest.trim_start())
+}

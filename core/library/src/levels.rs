@@ -1,0 +1,61 @@
+//! The levels of the game "You are the network". A release of the page also has each one as a file.
+
+use std::sync::Arc;
+
+use raft_sim_classroom::class_list::Homework;
+use raft_sim_classroom::level::Level;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+macro_rules! levels {
+    ($($name:literal)*) => {
+        /// The names of the levels in their order, as in `#level=NAME`.
+        pub const NAMES: &[&str] = &[$($name),*];
+        // Apart from the names, so that a player loads only the text of one level.
+        const TEXTS: &[&str] = &[$(include_str!(concat!("../levels/", $name, ".raft"))),*];
+    };
+}
+
+levels! {
+    "first-write" "never-promised"
+    "half" "two-votes" "echo" "forgotten-vote"
+    "anyone" "longer-log" "short-memory" "no-means-yes"
+    "late-message" "second-copy" "leftover" "old-news"
+    "figure-8" "raft"
+}
+
+/// Returns the number of a level, from 1. A link has its name, or this number.
+pub fn number(name: &str) -> Option<usize> {
+    let numbered = name.parse().ok().filter(|number| (1..=NAMES.len()).contains(number));
+    numbered.or_else(|| Some(NAMES.iter().position(|known| *known == name)? + 1))
+}
+
+/// Returns the text of a level.
+#[inline(never)]
+pub fn source(name: &str) -> Option<&'static str> {
+    Some(TEXTS[number(name)? - 1])
+}
+
+/// Returns all levels in their order.
+pub fn all() -> Vec<Arc<Level>> {
+    TEXTS.iter().map(|text| Arc::new(Level::read(text).expect("a shipped level is valid"))).collect()
+}
+
+/// Returns the levels of a list such as `1-6, 9`.
+pub fn homework(list: &str) -> Result<Homework, Text> {
+    let mut numbers = Vec::new();
+    for part in list.split(',').map(str::trim) {
+        let (first, last) = part.split_once(['-', '–']).filter(|_| number(part).is_none()).unwrap_or((part, part));
+        let range = number(first.trim()).zip(number(last.trim())).filter(|(first, last)| first <= last);
+        let (first, last) = range.ok_or_else(|| {
+            let (found, all) = (Text::verbatim(raft_sim_scenario::characters::shown(part)), NAMES.len());
+            text!("\"{found}\" names no levels: write numbers from 1 to {all}, such as \"1-6,9\"", found, all)
+        })?;
+        numbers.extend(first..=last);
+    }
+    let mut homework = Homework::default();
+    for (level, number) in all().into_iter().zip(1..).filter(|(_, number)| numbers.contains(number)) {
+        homework.add(format!("{number} {}", level.title()), level);
+    }
+    Ok(homework)
+}

@@ -1,0 +1,59 @@
+//! The board of the game: each row leaves room for the messages that wait for its server, and for buttons.
+
+use alloc::vec::Vec;
+
+use raft_core::ServerId;
+
+use super::{Seating, TIGHT};
+use crate::geometry::{Rect, bounded};
+use crate::view::View;
+
+/// The height of a row above its messages, in a narrow picture.
+const SERVER_ROW: f64 = 62.0;
+
+/// The free areas of a server's row.
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct BoardRow {
+    /// The server.
+    pub id: ServerId,
+    /// The area for its messages.
+    pub inbox: Rect,
+    /// The area for its buttons.
+    pub buttons: Rect,
+    /// True if the messages stand left of the server, and false if they stand under it.
+    pub is_beside: bool,
+}
+
+/// Returns the height for the messages under each row, if the rows have this height together.
+pub(super) fn under_rows(view: &View<'_>, height: f64, rows: f64) -> f64 {
+    if view.is_board && view.width < View::WIDE_BOARD { bounded(height / rows - SERVER_ROW, 60.0, 92.0) } else { 0.0 }
+}
+
+impl Seating {
+    /// Returns the width for the messages left of the rows.
+    pub(super) fn inbox_width(&self, column: f64) -> f64 {
+        if self.width < View::WIDE_BOARD { 0.0 } else { bounded(self.width - column - 610.0, 270.0, 440.0) }
+    }
+
+    /// Returns the width for the buttons right of the rows.
+    pub(super) fn buttons_width(&self) -> f64 {
+        if self.width < TIGHT { 96.0 } else { 150.0 }
+    }
+
+    /// Returns the free areas of a picture with [`View::is_board`].
+    pub fn board_rows(&self) -> Vec<BoardRow> {
+        let (right, is_beside) = (self.logs.1, self.under == 0.0);
+        let row = |seat: &super::Seat| {
+            let (left, top, bottom) =
+                (seat.at.x - self.half.x, seat.at.y - self.pitch / 2.0, seat.at.y + self.pitch / 2.0);
+            let inbox = match is_beside {
+                true => Rect::new(left - self.lane, top, left, bottom),
+                false => Rect::new(left, bottom, right, bottom + self.under),
+            };
+            let buttons = Rect::new(right + 4.0, top, right + self.buttons_width(), bottom + self.under);
+            BoardRow { id: seat.id, inbox, buttons, is_beside }
+        };
+        self.servers.iter().map(row).collect()
+    }
+}

@@ -1,0 +1,69 @@
+//! The calm frames of the door "Play": one for a level, and one for an exercise.
+
+use leptos::prelude::*;
+
+use super::header::Brand;
+use super::stage::PictureArea;
+use super::talk::SpeechStrip;
+use super::text as says;
+use crate::dom::flow::When;
+use crate::game::board_view::GameBoard;
+use crate::game::view::{LevelHead, LevelStrip, LevelTask};
+use crate::learn::exercise_text;
+use crate::learn::exercise_view::ExerciseCard;
+use crate::stage::tools::DrawWallButton;
+use crate::state::app_state::use_page;
+use crate::state::layout::Layout;
+use crate::text::common;
+use crate::text::language::t;
+
+/// The parts of a level.
+#[component]
+pub fn LevelParts() -> impl IntoView {
+    let page = use_page();
+    let header = match page.embed {
+        true => view! { <h1>{t(common::NAME)}</h1> }.into_any(),
+        false => view! {
+            <Brand />
+            <LevelHead />
+        }
+        .into_any(),
+    };
+    view! {
+        <header class=if page.embed { "unseen" } else { "top" }>{header}</header>
+        <LevelTask />
+        <main class="stage" aria-label=t(says::CLUSTER)>
+            <PictureArea />
+            <GameBoard />
+        </main>
+        <LevelStrip />
+    }
+}
+
+/// The parts of an exercise under the header: its task, the picture with its menus, and the controls of time.
+#[component]
+pub fn ExerciseParts() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <main class="stage" aria-label=t(says::CLUSTER)>
+            <div class="notes exercise-task" tabindex="0">
+                <ExerciseCard />
+            </div>
+            <PictureArea />
+            <div class="picture-tools">
+                <DrawWallButton />
+                <When holds=move || page.cluster.with(|cluster| !cluster.cuts.is_empty())>
+                    <button class="small" on:click=move |_| page.heal()>
+                        {t("Heal links")}
+                    </button>
+                </When>
+                <small>{t(exercise_text::HOW)}</small>
+                <span class="space" />
+                <button class="small quiet" on:click=move |_| page.choose_layout(Layout::Tools)>
+                    {t("All tools")}
+                </button>
+            </div>
+        </main>
+        <SpeechStrip />
+    }
+}

@@ -1,0 +1,118 @@
+//! The map: all levels with the player's wins, or with those in a link.
+
+use std::cell::Cell;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_library::levels;
+use raft_sim_classroom::game::{Game, Solutions};
+use raft_sim_classroom::level::Level;
+use raft_sim_engine::share_link::SOLVED_LINK;
+
+use super::share_view::SolutionsField;
+use super::{link, table, text as words};
+use crate::dom::flow::Anew;
+use crate::state::app_state::{Page, use_page};
+use crate::text::common;
+use crate::text::language::t;
+
+/// The solutions in the link that opens the map.
+#[derive(Default)]
+struct LinkedSolutions(Cell<Option<Solutions>>);
+
+/// Lets the next map show the solutions in a link, if it has some. Returns false if the link has an error.
+pub fn take_link(page: Page, link: &str) -> bool {
+    match link.contains(SOLVED_LINK).then(|| Solutions::read(link)).transpose() {
+        Ok(solutions) => page.state::<LinkedSolutions>().0.set(solutions),
+        Err(why) => {
+            page.tell(words::NO_LINK, common::error(why), "");
+            return false;
+        }
+    }
+    true
+}
+
+/// The map.
+#[component]
+pub fn LevelMap() -> impl IntoView {
+    let linked = RwSignal::new(use_page().state::<LinkedSolutions>().0.take());
+    let map = move || {
+        let (is_linked, solutions) = linked.get().map_or_else(|| (false, table::solutions()), |linked| (true, linked));
+        let with_win = |level: Arc<Level>| (solutions.game(&level).and_then(Result::ok), level);
+        let all: Vec<_> = levels::all().into_iter().map(with_win).collect();
+        let wins: Vec<Game> = all.iter().filter_map(|(win, _)| win.clone()).collect();
+        let (won, next) = (wins.len(), all.iter().position(|(win, _)| win.is_none()));
+        let keep = move |_| {
+            wins.iter().cloned().for_each(table::keep);
+            linked.set(None);
+        };
+        let first = match (is_linked, next) {
+            (true, _) => view! { <button on:click=keep>{t(words::KEEP)}</button> }.into_any(),
+            (false, Some(place)) => view! { <GoOnButton place is_new=won == 0 /> }.into_any(),
+            (false, None) => view! { <b>{t(words::FINISHED)}</b> }.into_any(),
+        };
+        let mut tiles =
+            all.into_iter().zip(1..).map(|((win, level), number)| view! { <LevelTile level number win is_linked /> });
+        let groups = words::GROUPS.map(|(name, count)| {
+            let tiles = tiles.by_ref().take(count).collect_view();
+            view! {
+                <div class="level-group">
+                    <h4>{t(name)}</h4>
+                    <ol role="list">{tiles}</ol>
+                </div>
+            }
+        });
+        view! {
+            <p>{t(if is_linked { words::FROM_LINK } else { words::ABOUT })}</p>
+            <div class="why-row">{first} <span class="until">{t(words::progress(won, levels::NAMES.len()))}</span></div>
+            <div class="level-map">{groups.collect_view()}</div>
+            {(!is_linked).then(|| view! { <SolutionsField /> })}
+        }
+    };
+    view! {
+        <section class="course" aria-labelledby="game-name">
+            <h3 id="game-name">{t(words::NAME)}</h3>
+            <Anew view=map />
+        </section>
+    }
+}
+
+fn open(page: Page, address: String) {
+    page.leave_dialog(move || table::go(page, &address));
+}
+
+/// The button that opens the first level without a win.
+#[component]
+fn GoOnButton(place: usize, is_new: bool) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button class="primary" on:click=move |_| open(page, link::address(levels::NAMES[place], &[]))>
+            {t(if is_new { words::START.into() } else { words::go_on_with(place + 1) })}
+        </button>
+    }
+}
+
+/// A level on the map. The tile of a linked win opens its moves.
+#[component]
+fn LevelTile(level: Arc<Level>, number: usize, win: Option<Game>, is_linked: bool) -> impl IntoView {
+    let (page, made) = (use_page(), win.map(|game| game.made()));
+    let address = link::address(level.name(), made.as_deref().filter(|_| is_linked).unwrap_or_default());
+    let count = made.map(|made| made.len());
+    let score = match (count, level.best()) {
+        (Some(count), Some(best)) if count > best => format!("✓ {} · {}", t(words::moves(count)), t(words::best(best))),
+        (Some(count), Some(_)) => format!("★ {}", t(words::moves(count))),
+        (Some(_), None) => t(words::SOLVED),
+        (None, _) => String::new(),
+    };
+    view! {
+        <li>
+            <button class="level-tile" data-won=count.is_some() on:click=move |_| open(page, address.clone())>
+                <i>{number.to_string()}</i>
+                " "
+                <b>{t(level.title().to_owned())}</b>
+                " "
+                <small>{score}</small>
+            </button>
+        </li>
+    }
+}

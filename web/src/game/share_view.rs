@@ -1,0 +1,47 @@
+//! The links of the game: to a level, to its moves, and to all solutions of the player.
+
+use leptos::prelude::*;
+use raft_library::levels;
+use raft_sim_engine::share_link;
+
+use super::table::{solutions, table};
+use super::{link, text as words};
+use crate::dom::browser;
+use crate::dom::take_away::CopyField;
+use crate::state::app_state::use_page;
+use crate::state::modal::Modal;
+use crate::text::language::t;
+
+/// The share dialog of a level. `embed` creates the field with the embed code from a fragment and a title.
+#[component]
+pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
+    let open = table(use_page()).open.get_untracked()?;
+    let (level, made, source) = (open.game.level(), open.game.made(), open.source.clone());
+    let fragment = match levels::number(level.name()) {
+        Some(_) => link::address(level.name(), &[]),
+        None => share_link::deflated(&source),
+    };
+    let whole = [browser::published(), fragment.clone()].concat();
+    let with_moves = (!made.is_empty()).then(|| link::with_moves(&whole, &made));
+    let title = level.title().to_owned();
+    Some(view! {
+        <Modal title=words::SHARE has_fields=true>
+            <CopyField id="share-link" name=words::LEVEL_LINK text=move || whole.clone() />
+            {with_moves
+                .map(|link| {
+                    view! { <CopyField id="moves-link" name=words::MOVES_LINK rows=1 text=move || link.clone() /> }
+                })}
+            <SolutionsField />
+            {embed(fragment[1..].into(), title)}
+            <CopyField id="share-text" name=words::AS_TEXT rows=7 text=move || source.to_string() />
+        </Modal>
+    })
+}
+
+/// The link with all wins of this browser, if it has one.
+#[component]
+pub(super) fn SolutionsField() -> impl IntoView {
+    let link = Some(solutions()).filter(|all| !all.is_empty()).map(|all| browser::published() + &all.link())?;
+    let notes = || view! { <small>{t(words::HAND_IN)}</small> };
+    Some(view! { <CopyField id="solutions-link" name=words::SOLUTIONS rows=2 text=move || link.clone() notes /> })
+}

@@ -1,0 +1,219 @@
+//! The frame of a level: its name, its goal and its rule above the board, and the strip under it.
+
+use leptos::prelude::*;
+use raft_library::levels;
+use raft_sim_classroom::game::{Game, Move};
+use raft_sim_classroom::level::rule_parts;
+use raft_sim_scenario::text::Text;
+
+use super::table::{self, GameScene, table, with_game};
+use super::{link, text as words};
+use crate::dom::flow::{Anew, When};
+use crate::dom::icons::DownIcon;
+use crate::dom::signal::{WithSome as _, react};
+use crate::dom::widgets::CloseButton;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::layout::Layout;
+use crate::state::sentence::Sentence;
+use crate::state::tasks::Task;
+use crate::text::language::t;
+
+/// The parts of the header in a level: its name, which opens the map, and the ways out.
+#[component]
+pub fn LevelHead() -> impl IntoView {
+    let page = use_page();
+    let name = move || with_game(page, |game| words::title(number(game), game.level().title()));
+    view! {
+        <div class="talk-head">
+            <button class="chooser" aria-haspopup="dialog" on:click=move |_| open_map(page)>
+                <span id="level-name">{move || t(name())}</span>
+                <DownIcon />
+            </button>
+            <CloseButton name=words::LEAVE close=move || table::leave(page) />
+        </div>
+        <span class="space" />
+        <ShareButton />
+    }
+}
+
+/// The button that opens the links of the level.
+#[component]
+fn ShareButton() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <button class="quiet" aria-haspopup="dialog" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
+            {t("Share")}
+        </button>
+    }
+}
+
+fn number(game: &Game) -> Option<usize> {
+    levels::number(game.level().name())
+}
+
+fn open_map(page: Page) {
+    page.dispatch(Task::OpenLink("#play".into()));
+}
+
+/// The goal of the level, and its broken rule.
+#[component]
+pub fn LevelTask() -> impl IntoView {
+    let page = use_page();
+    // An embedding page can seek or play. The run is then an ordinary one.
+    react(move || {
+        if page.watch(|playback| playback.level().is_none()) {
+            scheduler::soon(move || end(page));
+        }
+    });
+    let about = Memo::new(move |_| with_game(page, |game| game.level().about().to_vec()));
+    let more = move || about.with(|about| Text::sentences(about.iter().skip(1).cloned().map(Text::from)));
+    view! {
+        <section class="level-task" aria-labelledby="level-goal">
+            <div>
+                <b>{move || t(if with_game(page, Game::is_won) { words::SOLVED } else { words::YOUR_GOAL })}</b>
+                <h2 id="level-goal">{move || t(about.with(|about| about.first().cloned().unwrap_or_default()))}</h2>
+                <p>{move || t(more())}</p>
+            </div>
+            <RuleOfLevel />
+        </section>
+    }
+}
+
+fn end(page: Page) {
+    if page.layout.get_untracked() == Layout::Level && !page.has_level() {
+        page.show_tools();
+    }
+}
+
+/// The rule in one line. The paper's words are struck out, except in the replay.
+#[component]
+fn RuleOfLevel() -> impl IntoView {
+    let page = use_page();
+    let rule = Memo::new(move |_| {
+        let is_kept = table(page).open.with_some(|it| matches!(it.scene, GameScene::Replay { has_rule: true, .. }));
+        with_game(page, |game| game.level().broken_rule()).map(|rule| (t(rule.sentence), is_kept))
+    });
+    let line = move || {
+        let Some((sentence, is_kept)) = rule.get() else {
+            return view! { <p class="level-rule">{t(words::NONE_BROKEN)}</p> }.into_any();
+        };
+        let [start, right, wrong, end] = rule_parts(&sentence).unwrap_or([&sentence, "", "", ""]).map(String::from);
+        let middle = match is_kept {
+            true => view! { <strong>{right}</strong> }.into_any(),
+            false => view! {
+                <span class="unseen">{t(words::NO_LONGER)} " "</span>
+                <del>{right}</del>
+                " "
+                <span class="unseen">{t(words::INSTEAD)} " "</span>
+                <strong>{wrong}</strong>
+            }
+            .into_any(),
+        };
+        view! {
+            <p class="level-rule" data-broken=!is_kept>
+                <b>{t(if is_kept { words::CORRECT } else { words::BROKEN })}</b>
+                " "
+                {start}
+                {middle}
+                {end}
+            </p>
+        }
+        .into_any()
+    };
+    view! { <Anew view=line /> }
+}
+
+/// The strip under the board: what the last move did, a hint, the number of moves, and the buttons that are no moves.
+#[component]
+pub fn LevelStrip() -> impl IntoView {
+    let page = use_page();
+    let made = Memo::new(move |_| with_game(page, |game| game.made().len()));
+    let (best, is_won) = (
+        move || with_game(page, |game| game.level().best().filter(|_| game.guide().is_none())),
+        move || with_game(page, Game::is_won),
+    );
+    let hints = Memo::new(move |_| with_game(page, |game| game.level().hints().to_vec()));
+    let (hint, count) = (table(page).hint, move || hints.with(Vec::len));
+    let shown_hint = move || {
+        let n = Some(hint.get()).filter(|n| *n > 0 && !is_won())?;
+        let text = hints.with(|hints| hints.get(n - 1).cloned())?;
+        Some(view! {
+            <b>{t(words::hint(n, count()))}</b>
+            " "
+            {t(text)}
+        })
+    };
+    let back = move |name: &'static str, is_all: bool| {
+        view! {
+            <button aria-disabled=move || (made.get() == 0).to_string() on:click=move |_| table::undo(page, is_all)>
+                {t(name)}
+            </button>
+        }
+    };
+    view! {
+        <section class="level-strip" aria-label=t(words::STRIP)>
+            <div class="level-says" role="status" tabindex="0">
+                <p id="level-news">
+                    <Sentence text=move || with_game(page, news) />
+                </p>
+                <p id="level-hint">
+                    <Anew view=shown_hint />
+                </p>
+            </div>
+            <p id="level-count">
+                <b>{move || t(words::moves(made.get()))}</b>
+                " "
+                <span>{move || t(best().map(words::best).unwrap_or_default())}</span>
+            </p>
+            <div class="level-buttons">
+                <When holds=move || !is_won() && count() != 0>
+                    <button on:click=move |_| {
+                        hint.set(hint.get_untracked() % untrack(count) + 1)
+                    }>{t(words::HINT)}</button>
+                </When>
+                {back(words::UNDO, false)}
+                {back(words::START_OVER, true)}
+                <When holds=move || with_game(page, |game| game.allows(Move::GiveUp))>
+                    <button on:click=move |_| table::play(page, Move::GiveUp)>{t(words::GIVE_UP)}</button>
+                </When>
+                <When holds=is_won>
+                    <WayOnButton />
+                </When>
+            </div>
+        </section>
+    }
+}
+
+fn news(game: &Game) -> Text {
+    match (game.guide(), game.made().len(), game.news()) {
+        (_, made, _) if game.is_won() => words::score(made, game.level().best()),
+        (Some((_, says)), ..) => says.to_owned().into(),
+        (None, 0, _) => words::FIRST_MOVE.into(),
+        (None, _, news) if news.is_empty() => words::YOUR_MOVE.into(),
+        (None, _, news) => news,
+    }
+}
+
+/// The button that leads on from a won level: to the next one, or to the map. A figure stays at its level.
+#[component]
+pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl IntoView {
+    let page = use_page();
+    if page.embed {
+        return view! { <ShareButton /> }.into_any();
+    }
+    let next = move || with_game(page, |game| levels::NAMES.get(number(game)?));
+    let go_on = move |_| match untrack(next) {
+        Some(name) => {
+            table::go(page, &link::address(name, &[]));
+            browser::focus_soon("board-row-1");
+        }
+        None => open_map(page),
+    };
+    view! {
+        <button id=id on:click=go_on>
+            {move || t(if next().is_some() { words::NEXT } else { words::ALL_LEVELS })}
+        </button>
+    }
+    .into_any()
+}

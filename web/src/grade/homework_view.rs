@@ -1,0 +1,80 @@
+//! The results of a homework: a row for each student, and a column for each level.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_library::levels;
+use raft_sim_classroom::class_list::LevelMark;
+use raft_sim_classroom::game::Move;
+use raft_sim_classroom::level::Level;
+use raft_sim_scenario::text::Text;
+
+use super::results_view::SaveResults;
+use super::view::with_class;
+use super::{Assignment, text as says};
+use crate::dom::charts::NamedTable;
+use crate::state::app_state::use_page;
+use crate::state::tasks::Task;
+use crate::text::language::t;
+
+/// The table; nothing if the class has no levels.
+#[component]
+pub fn HomeworkResults() -> impl IntoView {
+    with_class(use_page(), |class| {
+        let Assignment::Levels(homework) = &class.assignment else { return None };
+        let mut heads: Vec<String> = says::COLUMNS[..3].iter().map(|name| name.to_string()).collect();
+        heads.extend_from_slice(class.results.levels());
+        let students = class.results.rows().iter().enumerate().map(|(n, row)| {
+            let cell = |(place, (heading, level)): (usize, &(String, Arc<Level>))| {
+                let (mark, name) = (row.levels().get(place).cloned(), says::show_level(&class.name(n), heading));
+                let level = levels::number(level.name());
+                view! { <LevelCell mark level name /> }
+            };
+            let cells = homework.levels().iter().enumerate().map(cell).collect_view();
+            view! {
+                <tr>
+                    <th scope="row">{class.name(n)}</th>
+                    <td class="result">{t(says::result(row.word()))}</td>
+                    <td class="reason">{row.reason()}</td>
+                    {cells}
+                </tr>
+            }
+        });
+        let students = students.collect_view();
+        Some(view! {
+            <div class="wide" tabindex="0">
+                <div>
+                    <NamedTable name=says::RESULTS heads>
+                        {students}
+                    </NamedTable>
+                </div>
+            </div>
+            <SaveResults />
+        })
+    })
+}
+
+/// The mark of a level. The number of moves opens the win in a shipped level, which has a number.
+#[component]
+fn LevelCell(mark: Option<LevelMark>, level: Option<usize>, name: Text) -> impl IntoView {
+    let page = use_page();
+    let content = match (mark, level) {
+        (Some(LevelMark::Won(moves)), Some(level)) => {
+            let link = format!("#level={level}&moves={}", Move::write_all(&moves));
+            let open = move |_| {
+                let link = link.clone();
+                page.leave_dialog(move || _ = page.dispatch(Task::OpenLink(link)));
+            };
+            view! {
+                <button class="small" title=t(name) on:click=open>
+                    {format!("✓ {}", moves.len())}
+                </button>
+            }
+            .into_any()
+        }
+        (Some(LevelMark::Won(moves)), None) => format!("✓ {}", moves.len()).into_any(),
+        (Some(LevelMark::NotWon(_)), _) => "✕".into_any(),
+        _ => "–".into_any(),
+    };
+    view! { <td>{content}</td> }
+}

@@ -1,0 +1,50 @@
+//! The playback of a level: the run stands at the end of the player's moves.
+
+use std::sync::Arc;
+
+use raft_core::Time;
+use raft_sim_classroom::level::Level;
+use raft_sim_picture::View;
+use raft_sim_scenario::Scenario;
+
+use super::Playback;
+
+/// The level of a run.
+#[derive(Clone, Debug)]
+pub(super) struct ShownLevel {
+    level: Arc<Level>,
+    /// True if the player can move.
+    has_moves: bool,
+    /// The version of the run, and the number of its events.
+    place: (u64, u64),
+}
+
+impl Playback {
+    /// Replaces the run by a scenario of a level, and goes to its end.
+    pub fn show_level(&mut self, level: Arc<Level>, scenario: Scenario, has_moves: bool) {
+        *self = Playback::new(scenario);
+        self.seek(Time::ZERO);
+        self.level = Some(ShownLevel { level, has_moves, place: (self.version(), self.world().events()) });
+    }
+
+    /// Makes the run an ordinary one.
+    pub fn end_level(&mut self) {
+        self.level = None;
+    }
+
+    /// Returns the level of the run, unless something else than a move has changed the run or its moment.
+    pub fn level(&self) -> Option<&Level> {
+        let is_there = |shown: &&ShownLevel| shown.place == (self.version(), self.world().events());
+        self.level.as_ref().filter(is_there).map(|shown| &*shown.level)
+    }
+
+    /// Returns true after a win, when a count of copies would only distract from the harm.
+    pub fn is_won_level(&self) -> bool {
+        self.level.as_ref().is_some_and(|shown| !shown.has_moves)
+    }
+
+    /// Returns true if a picture of this width needs room for the moves, or for the card of a win.
+    pub fn is_board(&self, width: f64) -> bool {
+        self.level.as_ref().is_some_and(|shown| shown.has_moves || width >= View::WIDE_BOARD)
+    }
+}
