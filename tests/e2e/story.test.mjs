@@ -192,11 +192,11 @@ test("the story tells a screen reader what is new, in one polite region", async 
 });
 
 test("a line that is selected a second time has its sentence once", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=800ms" });
-  const [crash, other] = [/crashes/, /becomes the leader/].map((hasText) => page.locator(".story .line", { hasText }).first());
+  const page = await openPage(t, { hash: `${RUN(["at 0ms timeout S1", "at 100ms crash S2", "at 120ms crash S3"])}&at=130ms` });
+  const [crash, other] = ["S2 crashes", "S3 crashes"].map((hasText) => page.locator(".story .line", { hasText }).first());
   for (const line of [crash, other, crash]) {
     await line.click();
     await line.locator("b .word").first().waitFor();
   }
-  assert.match(await crash.locator("b").innerText(), /^S\d crashes\.$/);
+  assert.match(await crash.locator("b").innerText(), /^S2 crashes\.$/);
 });
