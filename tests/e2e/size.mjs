@@ -46,6 +46,8 @@ async function fetchedBy({ query, hash, act }) {
   const prepare = (page) => (act ? hurry(page) : page.addInitScript(watchPicture));
   const { page, problems, close } = await open(browser, server, { query, hash, layout: "start", prepare, context: { serviceWorkers: "allow" } });
   await act?.(page);
+  // The reserve comes last, and the browser lists a request only when it has ended.
+  await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_reserve.wasm")));
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);
   const later = act ? [] : await page.evaluate(afterPicture);
