@@ -130,11 +130,8 @@ impl CheckedFile {
 }
 
 fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
-    if let Some(text) = text_if(file, is_level) {
-        return (check_level(file, &text), Vec::new());
-    }
-    if let Some(text) = text_if(file, is_lesson) {
-        return check_lesson(file, &text);
+    if let Some(text) = text_if(file, |text| is_level(text) || is_lesson(text)) {
+        return if is_level(&text) { (check_level(file, &text), Vec::new()) } else { check_lesson(file, &text) };
     }
     let loaded = match load(file) {
         Ok(loaded) => loaded,

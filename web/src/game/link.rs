@@ -5,7 +5,7 @@ use raft_sim_classroom::game::{LEVEL_LINK, Move, Solutions};
 use raft_sim_engine::share_link::SOLVED_LINK;
 
 /// The address of the map.
-const MAP: &str = "#play";
+pub const MAP: &str = "#play";
 
 /// The part of an address with the moves.
 const MOVES: &str = "&moves=";

@@ -4,6 +4,7 @@ use raft_core::{ServerId, Term};
 use raft_sim_classroom::game::Handling;
 use raft_sim_classroom::level::{BrokenRule, RequestCard};
 use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_picture::text::value as key_value;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -155,7 +156,7 @@ pub fn of_server(words: impl Into<Text>, server: ServerId) -> Text {
 /// Returns the button that gives a request to a leader.
 pub fn request(card: &RequestCard) -> Text {
     match &card.operation {
-        Operation::Set { key, value } => text!("Write {write}", write = Text::verbatim(format!("{key}={value}"))),
+        Operation::Set { key, value } => text!("Write {write}", write = key_value(key, Some(value))),
         Operation::Get { key } => text!("Read {key}", key = Text::verbatim(key)),
         other => Text::verbatim(other),
     }

@@ -53,7 +53,7 @@ fn number(game: &Game) -> Option<usize> {
 }
 
 fn open_map(page: Page) {
-    page.dispatch(Task::OpenLink("#play".into()));
+    page.dispatch(Task::OpenLink(link::MAP.into()));
 }
 
 /// The goal of the level, and its broken rule.

@@ -13,6 +13,7 @@ use raft_sim_engine::world::client::{Call, Verdict};
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Outcome, Request};
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::text::value as key_value;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Select, Which, Who};
 
@@ -46,7 +47,7 @@ pub(super) struct Lack {
 impl Lack {
     /// Returns the write, such as `x=1`.
     pub fn write(&self) -> Text {
-        Text::verbatim(alloc::format!("{}={}", self.key, self.value))
+        key_value(&self.key, Some(&self.value))
     }
 
     fn is_on(&self, server: &Server) -> bool {
@@ -140,9 +141,7 @@ impl Game {
     /// Returns the values of two servers that differ for the key of the first card.
     fn disagreement(&self) -> Option<Text> {
         let key = self.level.cards.first()?.operation.key();
-        let value = |server: &Server| {
-            Some((server.id, Text::verbatim(alloc::format!("{key}={}", server.store()?.value(key)?))))
-        };
+        let value = |server: &Server| Some((server.id, key_value(key, Some(server.store()?.value(key)?))));
         let mut values = self.world().servers().iter().filter_map(value);
         let (server, value) = values.next()?;
         let (other, another) = values.find(|(_, another)| *another != value)?;
@@ -155,11 +154,7 @@ impl Game {
         let heard = match found {
             None => text!("{client} reads {key} through the log, and finds no value.", client = witness, key = &key),
             Some(value) => {
-                text!(
-                    "{client} reads {value}.",
-                    client = witness,
-                    value = Text::verbatim(alloc::format!("{key}={value}"))
-                )
+                text!("{client} reads {value}.", client = witness, value = key_value(&lack.key, Some(&value)))
             }
         };
         let spread = match after.servers().iter().any(|server| lack.is_on(server)) {

@@ -32,7 +32,7 @@ pub enum Move {
     Talk(ServerId, ServerId),
     /// `d123`, `x123`, `u123`: the third message from S1 to S2 is delivered, dropped or duplicated.
     Message {
-        /// What happens to it.
+        /// The message's fate.
         how: Handling,
         /// The sender.
         from: ServerId,

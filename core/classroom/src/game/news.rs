@@ -8,6 +8,7 @@ use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{Operation, Outcome};
 use raft_sim_explain::narration::line;
+use raft_sim_picture::text::value as key_value;
 use raft_sim_scenario::text::Text;
 
 use super::harm::lacks;
@@ -107,11 +108,7 @@ pub(super) fn sentence(record: &Record) -> Text {
             text!("{client} hears “saved”.", client)
         }
         What::Ended { client, operation, verdict: Verdict::Ok(Outcome::Value(Some(value))) } => {
-            text!(
-                "{client} reads {value}.",
-                client,
-                value = Text::verbatim(alloc::format!("{}={value}", operation.key()))
-            )
+            text!("{client} reads {value}.", client, value = key_value(operation.key(), Some(value)))
         }
         What::Heartbeats(leader) => text!("{leader} sends heartbeats.", leader),
         What::Decided(server, note) => decision(*server, note).unwrap_or_else(|| line(record).text),

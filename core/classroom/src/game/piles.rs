@@ -32,7 +32,7 @@ pub struct MessageCard {
     pub is_reply: bool,
     /// The term in the message.
     pub term: Term,
-    /// What the sender says; empty for a rare kind of message.
+    /// The sender's words; empty for a rare kind of message.
     pub says: Text,
 }
 

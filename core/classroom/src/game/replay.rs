@@ -9,6 +9,7 @@ use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{Outcome, caption};
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::text::value as key_value;
 use raft_sim_scenario::text::Text;
 
 use super::Game;
@@ -22,7 +23,7 @@ pub struct Replay {
     /// The game against correct Raft, up to the first move after which a role, a log, a commit index or a client's
     /// answer differs. It also ends before a move that is not possible there.
     pub correct: Game,
-    /// What a server refuses there, and does not refuse in the player's game; empty if there is no such decision.
+    /// A server's refusal there that the player's game lacks; empty if there is none.
     pub refusal: Text,
     /// The difference between both games.
     pub difference: Text,
@@ -95,16 +96,16 @@ fn difference(right: &World, wrong: &World) -> Option<Text> {
 
 fn answer(client: &Client) -> Text {
     let (call, client) = (client.last_call(), client.id);
-    let key = || Text::verbatim(call.map_or("", |call| call.operation.key()));
+    let key = call.map_or("", |call| call.operation.key());
     match call.map(|call| call.result.as_ref().map(|(_, verdict)| verdict)) {
         None => Text::default(),
         Some(None) => text!("{client} still waits", client),
         Some(Some(Verdict::Ok(Outcome::Done))) => text!("{client} hears “saved”", client),
         Some(Some(Verdict::Ok(Outcome::Value(None)))) => {
-            text!("{client} finds no value for {key}", client, key = key())
+            text!("{client} finds no value for {key}", client, key = Text::verbatim(key))
         }
         Some(Some(Verdict::Ok(Outcome::Value(Some(value))))) => {
-            text!("{client} reads {value}", client, value = Text::verbatim(alloc::format!("{}={value}", key())))
+            text!("{client} reads {value}", client, value = key_value(key, Some(value)))
         }
         Some(Some(_)) => text!("{client} gets another answer", client),
     }
