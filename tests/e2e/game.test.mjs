@@ -179,6 +179,8 @@ test("an instructor's level is shared as a link and as a figure, and its win is 
   const { hash } = new URL(await page.locator("#share-link").inputValue());
   assert.ok((await page.locator("#share-embed").inputValue()).includes(hash.slice(1)));
   const figure = await openPage(t, { ...STILL, query: "?embed=1", hash, viewport: { width: 640, height: 680 } });
+  const { width } = await figure.locator(".level-says").boundingBox();
+  assert.ok(width >= 320, `the sentence has only ${width} px`);
   await makeMoves(figure, "t2");
   await win(figure, "You have reached the goal.").waitFor();
   await button(figure, "Share").click();
