@@ -7,7 +7,7 @@ import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
-import { button, command, openLink, state } from "./lib/play.mjs";
+import { button, command, openLink, paste, state } from "./lib/play.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
 import { DIST, DRAFT } from "./lib/server.mjs";
 import { bestMoves, lessons, shippedScenarios } from "./lib/shipped.mjs";
@@ -90,6 +90,15 @@ describe("the first part", { skip: DRAFT }, () => {
     await page.getByRole("option", { name: /split vote/i }).first().waitFor();
     assert.equal(await page.getByRole("search").getByRole("combobox").inputValue(), "split vote");
     assert.deepEqual(fetched, ["reader", "tools"]);
+  });
+
+  test("keeps the lines of a log that is pasted before the search is there", async (t) => {
+    const { page, bring } = await openCounting(t, { held: ["reader"] });
+    await page.getByRole("search").getByRole("combobox").focus();
+    await paste(page, "S1 became follower at term 5\nS1 became leader at term 6");
+    await loading(page).waitFor();
+    bring("reader");
+    await page.getByRole("option", { name: "Check this log for violations" }).waitFor();
   });
 
   test("plays on when the reader's part does not come, and tries again", async (t) => {

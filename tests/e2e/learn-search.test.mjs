@@ -4,20 +4,12 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, state, until } from "./lib/play.mjs";
+import { button, paste, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const LINE =
   '{"level":"warn","caller":"etcdserver/server.go:1423","msg":"rejecting member add request; not enough healthy members","error":"etcdserver: unhealthy cluster"}';
-
-/** Pastes a text with several lines into the field that has the focus. */
-const paste = (page, text) =>
-  page.evaluate((text) => {
-    const data = new DataTransfer();
-    data.setData("text", text);
-    document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true }));
-  }, text);
 
 /** Types into the search field of the library. */
 async function ask(page, words) {

@@ -2,13 +2,13 @@
 // listeners wait: the browser still scrolls, moves the focus and types.
 
 /** The inputs that somebody waits for. */
-const AWAITED = ["click", "keydown", "input", "drop", "hashchange", "message"];
+const AWAITED = ["click", "keydown", "input", "paste", "drop", "hashchange", "message"];
 
 /** The inputs that belong to those, and are repeated with them. */
 const BESIDE = ["pointerdown", "pointerup", "pointercancel"];
 
 /** The inputs that mean nothing later. */
-const PASSING = ["focus", "blur", "paste", "dragover"];
+const PASSING = ["focus", "blur", "dragover"];
 
 /** The elements whose clicks the first part answers, and the cards of `boot.js`. */
 const EARLY = "[data-early], .boot-stopped";
@@ -28,9 +28,10 @@ export function holdInputs({ lacksCode, isOpening, ask }) {
     const isEarly = target.closest?.(EARLY);
     if (!waits || event === repeated || (isEarly && type === "click")) return;
     event.stopImmediatePropagation();
-    // The browser would leave the page for a dropped file.
-    if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
-    if (PASSING.includes(type)) return;
+    // The browser would leave the page for a dropped file, and join pasted lines. One line comes as an input.
+    const hasLines = event.clipboardData?.getData("text").trim().includes("\n");
+    if (hasLines || event.dataTransfer?.types.includes("Files")) event.preventDefault();
+    if (PASSING.includes(type) || (type === "paste" && !hasLines)) return;
     held.push({ target, event: copyOfInput(event) });
     if (lacksCode() && AWAITED.includes(type) && !isEarly && !["Tab", "Shift"].includes(event.key)) ask();
   }
@@ -54,9 +55,13 @@ export function holdInputs({ lacksCode, isOpening, ask }) {
 }
 
 function copyOfInput(event) {
-  if (event.type !== "drop") return new event.constructor(event.type, event);
-  // The browser takes the files away after the event.
+  if (!["paste", "drop"].includes(event.type)) return new event.constructor(event.type, event);
+  // The browser takes the text and the files away after the event.
   const dataTransfer = new DataTransfer();
+  if (event.type === "paste") {
+    dataTransfer.setData("text", event.clipboardData.getData("text"));
+    return Object.assign(new Event("paste", event), { clipboardData: dataTransfer });
+  }
   for (const file of event.dataTransfer.files) dataTransfer.items.add(file);
   return new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true });
 }

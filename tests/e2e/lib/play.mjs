@@ -45,6 +45,14 @@ export const leader = (state) =>
 /** A button by its name. */
 export const button = (page, name) => page.getByRole("button", { name }).first();
 
+/** Pastes a text with several lines into the field that has the focus. */
+export const paste = (page, text) =>
+  page.evaluate((text) => {
+    const data = new DataTransfer();
+    data.setData("text", text);
+    document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true, cancelable: true }));
+  }, text);
+
 /** Chooses how fast time runs. */
 export const speed = (page, value) => page.getByRole("combobox", { name: /speed/i }).selectOption(value);
 
