@@ -7,7 +7,7 @@ use std::process::Command;
 
 use crate::files;
 use crate::run::{Outcome, command, find, output_of, root, run, target_dir, with_path};
-use crate::system::{Commands, apt_install, command_to_type, is_root_with_apt};
+use crate::system::{Commands, apt_install, command_to_type, is_debian, is_root_with_apt};
 use crate::tools::version;
 
 /// The oldest major version that runs the scripts. `web/program` and `tests/e2e` list their npm packages.
@@ -25,8 +25,11 @@ const COMMANDS: &Commands = &[
     ("winget", "winget install OpenJS.NodeJS.LTS"),
 ];
 
+/// Chromium without a window of its own. The tests need a third less processor time with it.
+const SHELL: &str = "chromium-headless-shell";
+
 /// The names of Chromium and its relatives on the search path.
-const CHROMIUM: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+const CHROMIUM: [&str; 5] = [SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
 const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
@@ -142,12 +145,12 @@ fn chromium() -> Outcome<PathBuf> {
             false => Err(format!("CHROMIUM={} is not a file", named.display())),
         };
     }
+    // A new machine has no font. Ubuntu has no package of Chromium.
+    if find(SHELL).is_none() && is_root_with_apt() && is_debian() {
+        _ = apt_install(&[SHELL, "fonts-dejavu-core"]);
+    }
     if let Some(found) = installed_chromium() {
         return Ok(found);
-    }
-    // A new machine has no font. Ubuntu has no package of Chromium, so a failure is not the end.
-    if is_root_with_apt() && apt_install(&["chromium", "fonts-dejavu-core"]).is_ok() {
-        return installed_chromium().ok_or_else(|| "the package `chromium` contains no program `chromium`".into());
     }
     let with_libraries = is_root_with_apt().then_some("--with-deps");
     let playwright = "node_modules/playwright-core/cli.js";

@@ -1,5 +1,7 @@
 //! Packages of the operating system: installs them where this needs no question, or names the command to type.
 
+use std::fs;
+
 use crate::run::{Outcome, command, find, output_of, run};
 
 /// The command that installs a program, for each package manager.
@@ -22,4 +24,9 @@ pub fn apt_install(packages: &[&str]) -> Outcome {
 /// True if packages of Debian can be installed without a question.
 pub fn is_root_with_apt() -> bool {
     find("apt-get").is_some() && output_of(command("id").arg("-u")).is_some_and(|id| id.trim() == "0")
+}
+
+/// True on Debian itself, and false on the systems that are made from it.
+pub fn is_debian() -> bool {
+    fs::read_to_string("/etc/os-release").is_ok_and(|release| release.lines().any(|line| line == "ID=debian"))
 }

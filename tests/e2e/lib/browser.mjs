@@ -9,7 +9,7 @@ import { chromium } from "playwright-core";
 
 import { servePage } from "./server.mjs";
 
-const NAMES = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
 const FLAGS = [
   // There is no other user to be protected from, and as root Chromium starts in no other way.
