@@ -37,3 +37,7 @@ mod searches;
 mod verdicts;
 mod views;
 mod why;
+
+/// The allocator of `raftlab`. With that of the system, random runs spend a tenth of their time on memory.
+#[global_allocator]
+static MEMORY: mimalloc::MiMalloc = mimalloc::MiMalloc;

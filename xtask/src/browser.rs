@@ -10,7 +10,7 @@ use clap::builder::PossibleValuesParser;
 use crate::engines::{Engine, FIREFOX, WEBKIT};
 use crate::node::{e2e, missing, node, with_web_sockets};
 use crate::run::{Outcome, run, target_dir};
-use crate::{dist, serve};
+use crate::{dist, native, serve};
 
 /// The ending of a test file.
 const TEST: &str = ".test.mjs";
@@ -25,7 +25,7 @@ const TEST_RUNNER: [&str; 2] = ["--test", "--test-reporter=spec"];
 
 /// Runs all browser tests on the release folder, in Chromium.
 pub fn tests() -> Outcome {
-    run(test_runner()?.args(test_files().iter().map(path)))
+    run(test_runner()?.env("RAFTLAB", native::raftlab()?).args(test_files().iter().map(path)))
 }
 
 /// Runs the tests of the main paths and of the parts in Chromium, on the page that trunk builds.

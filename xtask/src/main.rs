@@ -39,6 +39,7 @@ mod explore;
 mod files;
 mod format;
 mod licences;
+mod native;
 mod node;
 mod one_file;
 mod packages;
@@ -208,7 +209,7 @@ fn main() -> ExitCode {
         Task::Mutants { options } => {
             tools::cargo_mutants().and_then(|mut cargo| run(cargo.arg("mutants").args(options)))
         }
-        Task::Fuzz { options } => program("raft-fuzz", test::CHECKED, &options),
+        Task::Fuzz { options } => program("raft-fuzz", native::CHECKED, &options),
         Task::Compat => compat::compat(),
         Task::Translations => translations::translations(true),
         Task::Deny { checks } => deny::deny(&checks),

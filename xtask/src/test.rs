@@ -1,14 +1,15 @@
 //! `cargo xtask test`: runs all tests in order and prints a summary.
 
-use std::process::Command;
+use std::thread;
 use std::time::{Duration, Instant};
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use crate::engines::{FIREFOX, WEBKIT};
-use crate::run::{Outcome, cargo, output_of, run, with_path};
+use crate::native::CHECKED;
+use crate::run::{Outcome, cargo, output_of, run};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
-use crate::{browser, compat, dist, etcd, format, node, packages, tools, workspaces};
+use crate::{browser, compat, dist, etcd, format, native, node, packages, tools, workspaces};
 
 /// A group of tests that can run alone.
 struct Part {
@@ -29,7 +30,7 @@ const PARTS: [Part; 16] = [
     part("lint", "warnings of clippy", lint),
     part("packages", "the crates can be packed", packages::pack),
     part("core", "the core builds without std and other crates", core),
-    part("native", "the tests without a browser", native),
+    part("native", "the tests without a browser", native::tests),
     Part {
         left_out: node::missing,
         ..part("page", "the page of `trunk build` is whole, and its main paths work in Chromium", browser::page)
@@ -38,7 +39,7 @@ const PARTS: [Part; 16] = [
         "long",
         "the tests without a browser that are marked as long",
         "more seeds of tests that also run without `--all`, and programs of students",
-        long_native,
+        native::long_tests,
     ),
     Part {
         left_out: compat::left_out,
@@ -55,16 +56,16 @@ const PARTS: [Part; 16] = [
         "builds raft-rs, and only a change of the core can break it",
         workspaces::peer_tests,
     ),
+    long(DIST, "the release folder builds", "optimises the page for its size, which takes many minutes", dist::dist),
     Part {
         left_out: etcd::missing,
         ..long(
             "etcd",
             "`raftlab trace` tells the truth about three real servers of etcd",
             "installs etcd, and waits a minute for its elections",
-            real_etcd,
+            native::etcd_tests,
         )
     },
-    long(DIST, "the release folder builds", "optimises the page for its size, which takes many minutes", dist::dist),
     on_dist(
         "browser",
         "all browser tests of the release, in Chromium",
@@ -89,12 +90,6 @@ const PARTS: [Part; 16] = [
 ];
 
 const DIST: &str = "dist";
-
-/// The module of the tests that need etcd.
-const REAL_ETCD: &str = "real_etcd::";
-
-/// The profile for long simulations: see Cargo.toml.
-pub const CHECKED: &str = "checked";
 
 const fn part(name: &'static str, about: &'static str, run: fn() -> Outcome) -> Part {
     Part { name, about, long: None, needs_dist: false, left_out: || None, run }
@@ -155,21 +150,41 @@ pub fn test(names: &[String], choice: Choice, built: bool) -> Outcome {
     };
     let started = Instant::now();
     let mut reports: Vec<Report> = vec![];
-    for part in PARTS.iter().filter(|part| is_run(part)) {
-        println!("\n━━ {}: {}", part.name, part.about);
-        let started = Instant::now();
-        let dist_failed = reports.iter().any(|report| report.part.name == DIST && report.outcome.is_err());
-        let outcome = match part.needs_dist && dist_failed {
-            true => Err("not run: the release folder did not build".into()),
-            false => (part.run)(),
-        };
-        if let Err(error) = &outcome {
-            println!("{error}");
-        }
-        reports.push(Report { part, took: started.elapsed(), outcome });
+    let chosen: Vec<&Part> = PARTS.iter().filter(|part| is_run(part)).collect();
+    let compiles = chosen.iter().any(|part| part.name == DIST);
+    for group in chosen.chunk_by(|one, next| is_beside_dist(one) == is_beside_dist(next)) {
+        thread::scope(|scope| {
+            if compiles && is_beside_dist(group[0]) {
+                // The part `dist` repeats this step, and reports its errors.
+                scope.spawn(dist::compile);
+            }
+            for part in group {
+                reports.push(report(part, &reports));
+            }
+        });
     }
     let not_chosen = PARTS.iter().filter(|part| names.is_empty() && choice == Choice::Quick && !is_run(part));
     summarise(&reports, not_chosen, started.elapsed())
+}
+
+/// True for the long parts before `dist`. The release is compiled meanwhile, because its linker uses one processor.
+fn is_beside_dist(part: &Part) -> bool {
+    part.long.is_some() && PARTS.iter().take_while(|other| other.name != DIST).any(|other| other.name == part.name)
+}
+
+/// Runs a part, unless it needs a release that did not build.
+fn report(part: &'static Part, earlier: &[Report]) -> Report {
+    println!("\n━━ {}: {}", part.name, part.about);
+    let started = Instant::now();
+    let dist_failed = earlier.iter().any(|report| report.part.name == DIST && report.outcome.is_err());
+    let outcome = match part.needs_dist && dist_failed {
+        true => Err("not run: the release folder did not build".into()),
+        false => (part.run)(),
+    };
+    if let Err(error) = &outcome {
+        println!("{error}");
+    }
+    Report { part, took: started.elapsed(), outcome }
 }
 
 fn summarise<'a>(reports: &[Report], not_chosen: impl Iterator<Item = &'a Part>, took: Duration) -> Outcome {
@@ -212,34 +227,6 @@ fn lint() -> Outcome {
     let page = clippy(&["-p", "raft-web", "-p", "raft-worker", "--target", PAGE_TARGET]);
     // Both have run by now: one report shows all warnings.
     workspace.and(page)
-}
-
-/// Runs the tests of the workspace. One command for all packages builds the simulator once.
-fn native() -> Outcome {
-    run(&mut workspace_tests())
-}
-
-/// Runs the tests with the attribute `#[ignore = "long: …"]`.
-fn long_native() -> Outcome {
-    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD]))
-}
-
-/// Runs the tests that need etcd.
-fn real_etcd() -> Outcome {
-    if etcd::missing().is_some() {
-        return Ok(());
-    }
-    let mut tests = workspace_tests();
-    with_path(&mut tests, &[etcd::install()?]);
-    run(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
-}
-
-/// The command for the tests of all packages. The two tools of xtask are tested by the pages that they build.
-fn workspace_tests() -> Command {
-    let mut cargo = cargo();
-    cargo.args(["test", "--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
-    cargo.args(["--no-fail-fast", "--profile", CHECKED]);
-    cargo
 }
 
 fn core() -> Outcome {

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::native;
 use crate::run::{Outcome, cargo, run, target_dir};
 
 /// Measures the core beside raft-rs: see docs/bench.md.
@@ -36,5 +37,10 @@ pub fn cargo_for(workspace: &str, command: &str) -> Command {
 pub fn peer_tests() -> Outcome {
     run(cargo_for(PEERS, "clippy").args(["--all-targets", "--", "--deny", "warnings"]))?;
     // The output of these tests is the result, so it is shown.
-    run(cargo_for(PEERS, "test").args(["--no-fail-fast", "--", "--nocapture", "--test-threads=1"]))
+    run(cargo_for(PEERS, "test").env("RAFTLAB", native::raftlab()?).args([
+        "--no-fail-fast",
+        "--",
+        "--nocapture",
+        "--test-threads=1",
+    ]))
 }

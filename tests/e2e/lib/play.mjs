@@ -137,10 +137,10 @@ export function counts(text) {
   return { runs: Number(runs), events: Number(events), worlds: Number(worlds), seconds: Number(seconds) };
 }
 
-/** The command line, for what a page must agree with; built when it is first asked. */
+/** The command line, for what a page must agree with. */
 export const raftlab = (...words) => execFileSync(raftlabPath(), words, FROM);
 
-/** The path of the command line. */
+/** The path of the command line: the one that `RAFTLAB` names, or one that is built when it is first asked for. */
 export function raftlabPath() {
   built ??= execFileSync("cargo", ["build", "--quiet", "--package", "raftlab", "--message-format", "json"], FROM)
     .split("\n")
@@ -150,7 +150,7 @@ export function raftlabPath() {
   return built;
 }
 
-let built = null;
+let built = process.env.RAFTLAB;
 const FROM = { cwd: ROOT, encoding: "utf8" };
 
 /** Plays the figure of an embedding page until the next event. Returns its simulated time. */

@@ -4,11 +4,9 @@ use std::process::Command;
 
 /// Runs `raftlab test` with options and arguments of the program. Returns true if all runs pass, and the output.
 fn test(options: &[&str], arguments: &[&str]) -> (bool, String) {
-    let workspace = concat!(env!("CARGO_MANIFEST_DIR"), "/../../Cargo.toml");
     let failures = std::env::temp_dir().join(format!("raft-rs-{}", std::process::id()));
-    let mut raftlab = Command::new(env!("CARGO"));
-    raftlab.args(["run", "--quiet", "--profile", "checked", "--manifest-path", workspace, "--package", "raftlab"]);
-    raftlab.args(["--", "test", "--failures"]).arg(&failures).args(options);
+    let mut raftlab = Command::new(std::env::var_os("RAFTLAB").expect("`cargo xtask test peers` builds raftlab"));
+    raftlab.args(["test", "--failures"]).arg(&failures).args(options);
     let output = raftlab.args(["--", env!("CARGO_BIN_EXE_raft_rs")]).args(arguments).output().expect("raftlab starts");
     let _ = std::fs::remove_dir_all(failures);
     let text = [output.stdout, output.stderr].map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).concat();
