@@ -35,9 +35,14 @@ pub fn dist() -> Outcome {
     let mut trunk = tools::trunk()?;
     let folder = root().join("dist");
     files::remove(&folder)?;
-    let bindgen = compile()?;
+    let flags = encoded(&FLAGS.map(str::to_owned).into_iter().chain(path_flags()).collect::<Vec<_>>());
+    let mut page = cargo();
+    page.args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]);
+    page.args(["--profile", PROFILE]).env("CARGO_ENCODED_RUSTFLAGS", &flags);
+    // The linker of each module uses one processor, so both modules are built at the same time.
+    let ((), bindgen) = beside(|| run(&mut page), || parts::prepare(Build::Release))?;
     // The flags of the page would also reach trunk's hook, which compiles xtask. So the hook does nothing here.
-    trunk.env("CARGO_ENCODED_RUSTFLAGS", page_flags()).env("CARGO_ALIAS_PAGE_PARTS", "version");
+    trunk.env("CARGO_ENCODED_RUSTFLAGS", flags).env("CARGO_ALIAS_PAGE_PARTS", "version");
     run(trunk.args(["build", "--release", "--dist", "dist"]))?;
     parts::write_simulator(Build::Release, &bindgen, &folder)?;
     parts::write_editor(&folder)?;
@@ -51,20 +56,6 @@ pub fn dist() -> Outcome {
     run(&mut node("xtask/offline.mjs")?)?;
     run(&mut node("xtask/compress.mjs")?)?;
     translations::translations(false)
-}
-
-/// Compiles the page and the workers, and returns the path of wasm-bindgen.
-pub fn compile() -> Outcome<PathBuf> {
-    tools::targets()?;
-    let mut page = cargo();
-    page.args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]);
-    page.args(["--profile", PROFILE]).env("CARGO_ENCODED_RUSTFLAGS", page_flags());
-    // The linker of each module uses one processor, so both modules are built at the same time.
-    beside(|| run(&mut page), || parts::prepare(Build::Release)).map(|((), bindgen)| bindgen)
-}
-
-fn page_flags() -> String {
-    encoded(&FLAGS.map(str::to_owned).into_iter().chain(path_flags()).collect::<Vec<_>>())
 }
 
 /// Builds the release folder, and from it the page as one file. Returns the path of this file.

@@ -1,13 +1,12 @@
 //! `cargo xtask test`: runs all tests in order and prints a summary.
 
-use std::thread;
 use std::time::{Duration, Instant};
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use crate::engines::{FIREFOX, WEBKIT};
 use crate::native::CHECKED;
-use crate::run::{Outcome, cargo, output_of, run};
+use crate::run::{Outcome, beside, cargo, output_of, run};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
 use crate::{browser, compat, dist, etcd, format, native, node, packages, tools, workspaces};
 
@@ -151,25 +150,20 @@ pub fn test(names: &[String], choice: Choice, built: bool) -> Outcome {
     let started = Instant::now();
     let mut reports: Vec<Report> = vec![];
     let chosen: Vec<&Part> = PARTS.iter().filter(|part| is_run(part)).collect();
-    let compiles = chosen.iter().any(|part| part.name == DIST);
-    for group in chosen.chunk_by(|one, next| is_beside_dist(one) == is_beside_dist(next)) {
-        thread::scope(|scope| {
-            if compiles && is_beside_dist(group[0]) {
-                // The part `dist` repeats this step, and reports its errors.
-                scope.spawn(dist::compile);
-            }
-            for part in group {
-                reports.push(report(part, &reports));
-            }
-        });
+    for group in chosen.chunk_by(|one, next| is_with_dist(one) && is_with_dist(next)) {
+        let (dist, others): (Vec<&Part>, Vec<&Part>) = group.iter().partition(|part| part.name == DIST);
+        let run_all = |parts: &[&'static Part]| Ok(Vec::from_iter(parts.iter().map(|part| report(part, &reports))));
+        let (of_dist, of_others) = beside(|| run_all(&dist), || run_all(&others))?;
+        reports.extend(of_others.into_iter().chain(of_dist));
     }
     let not_chosen = PARTS.iter().filter(|part| names.is_empty() && choice == Choice::Quick && !is_run(part));
     summarise(&reports, not_chosen, started.elapsed())
 }
 
-/// True for the long parts before `dist`. The release is compiled meanwhile, because its linker uses one processor.
-fn is_beside_dist(part: &Part) -> bool {
-    part.long.is_some() && PARTS.iter().take_while(|other| other.name != DIST).any(|other| other.name == part.name)
+/// True for `dist` and the long parts before it. They run beside it, because most of its steps use one processor.
+fn is_with_dist(part: &Part) -> bool {
+    let place = |name| PARTS.iter().position(|other| other.name == name);
+    part.long.is_some() && place(part.name) <= place(DIST)
 }
 
 /// Runs a part, unless it needs a release that did not build.
