@@ -2,9 +2,13 @@
 
 use alloc::borrow::Cow;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 /// The maximum size of a tag in bytes. A tag can contain the address of a link.
 const MOST_TAG: usize = 32 * 1024;
+/// The maximum numbers of columns and rows of a merged cell. They keep the text of a small file small.
+const WIDEST_CELL: usize = 20;
+const HIGHEST_CELL: usize = 100;
 
 /// Returns a text without tags and entities. The address of a link replaces its tag. A row of a table becomes a line,
 /// and its cells end with a tab. A text without tags and entities does not change.
@@ -15,6 +19,7 @@ pub fn text(html: &str) -> Cow<'_, str> {
     // In HTML with these tags, tags break lines and line ends do not.
     let has_blocks = ["</p>", "</td>", "</div>", "</li>"].iter().any(|tag| html.contains(tag));
     let (mut out, mut from) = (String::with_capacity(html.len()), 0);
+    let mut cells = MergedCells::default();
     let push = |out: &mut String, text: &str| match has_blocks {
         true => out.extend(text.chars().map(|c| if c == '\n' || c == '\r' { ' ' } else { c })),
         false => out.push_str(text),
@@ -25,15 +30,52 @@ pub fn text(html: &str) -> Cow<'_, str> {
         let name = tag.split(char::is_whitespace).next().unwrap_or_default().to_ascii_lowercase();
         from = end;
         match name.as_str() {
-            "a" => out.extend([" ", address(tag).unwrap_or_default(), " "]),
-            "/td" | "/th" => out.push('\t'),
-            "br" | "br/" | "/p" | "/div" | "/li" | "/tr" => out.push('\n'),
+            "a" => out.extend([" ", attribute(tag, "href").unwrap_or_default(), " "]),
+            "td" | "th" => out += &"\t".repeat(cells.start(tag)),
+            "/td" | "/th" => out += &"\t".repeat(cells.width.max(1)),
+            "/tr" => {
+                cells.end_row();
+                out.push('\n');
+            }
+            "br" | "br/" | "/p" | "/div" | "/li" => out.push('\n'),
             "script" | "style" => from = html[end..].find("</").map_or(html.len(), |at| end + at),
             _ => {}
         }
     }
     push(&mut out, &html[from..]);
     Cow::Owned(decode(&out).into_owned())
+}
+
+/// The cells of a table that cover several rows or columns. HTML leaves out the places that they cover.
+#[derive(Default)]
+struct MergedCells {
+    /// For each column, the number of rows from this one on that an earlier cell covers.
+    covered: Vec<usize>,
+    /// The column after the last cell.
+    column: usize,
+    /// The number of columns of the last cell.
+    width: usize,
+}
+
+impl MergedCells {
+    /// Starts the cell of a tag. Returns the number of covered places before it.
+    fn start(&mut self, tag: &str) -> usize {
+        let span = |name| attribute(tag, name).and_then(|count| count.parse().ok()).unwrap_or(1);
+        let skipped = self.covered[self.column..].iter().take_while(|rows| **rows > 0).count();
+        let first = self.column + skipped;
+        self.width = span("colspan").clamp(1, WIDEST_CELL);
+        self.column = first + self.width;
+        self.covered.resize(self.covered.len().max(self.column), 0);
+        self.covered[first..self.column].fill(span("rowspan").min(HIGHEST_CELL));
+        skipped
+    }
+
+    fn end_row(&mut self) {
+        self.column = 0;
+        self.covered.iter_mut().for_each(|rows| *rows = rows.saturating_sub(1));
+        let used = self.covered.iter().rposition(|rows| *rows > 0).map_or(0, |last| last + 1);
+        self.covered.truncate(used);
+    }
 }
 
 /// Replaces entities: `&uuml;` is `ü`.
@@ -55,9 +97,11 @@ fn next_tag(html: &str, from: usize) -> Option<(usize, usize)> {
     })
 }
 
-/// Returns the address in a tag `a`.
-fn address(tag: &str) -> Option<&str> {
-    let value = tag.split_once("href=")?.1;
-    let quote = value.chars().next().filter(|c| ['"', '\''].contains(c))?;
-    value[1..].split(quote).next()
+/// Returns the value of an attribute in a tag. Excel writes numbers without quotes.
+fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+    let value = tag.match_indices(name).find_map(|(at, _)| tag[at + name.len()..].strip_prefix('='))?;
+    match value.chars().next().filter(|c| ['"', '\''].contains(c)) {
+        Some(quote) => value[1..].split(quote).next(),
+        None => value.split_whitespace().next(),
+    }
 }

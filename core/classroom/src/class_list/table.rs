@@ -36,8 +36,15 @@ fn score(rows: &[Vec<String>]) -> (usize, usize) {
     }
     let (width, count) = widths.into_iter().max_by_key(|(_, count)| *count).unwrap_or((0, 0));
     // Lines above a table, such as its title, have other widths.
-    let is_table = width > 1 && count > 1 && 2 * count >= rows.len();
+    let is_table = width > 1 && count > 1 && 2 * count >= rows.len() || matches!(rows[..], [row] if is_head(row));
     (if 2 * clean >= linked { clean } else { 0 }, if is_table { count } else { 0 })
+}
+
+/// Returns true if a row names a column of links and a column of students, so that it is a table without other rows.
+fn is_head(row: &[String]) -> bool {
+    let (links, others): (Vec<&str>, Vec<&str>) =
+        row.iter().map(String::as_str).partition(|cell| headings::is_link(cell));
+    !links.is_empty() && headings::is_header(&others) && row.iter().all(|cell| find_link(cell).is_none())
 }
 
 /// Splits a text into rows and cells. Empty lines are left out.

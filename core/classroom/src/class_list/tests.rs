@@ -124,6 +124,13 @@ const LISTS: &[(&str, &str, &str)] = &[
         "Ada Example 1, Ben 2",
     ),
     ("one mail", "Hello,\nhere is my solution:\n{1}\nBest regards\nAda\n", " 1"),
+    ("only the head", "Name,Email,Link\r\n", ""),
+    (
+        "a name beside two rows",
+        "<table><tr><th colspan=2>Homework</th></tr><tr><th>Name</th><th>Try</th><th>Link</th></tr><tr><td rowspan=2>Ada</td><td>1</td>\
+         <td>{1}</td></tr><tr><td>2</td><td>{2}</td></tr><tr><td colspan=\"2\">Eve</td><td>{2}</td></tr></table>",
+        "Ada 1+2, Eve 2",
+    ),
     ("a page", "<table><tr><th>Name</th><th>Link</th></tr><tr><td>Ada</td><td>{1}</td></tr></table>", "Ada 1"),
     ("two solutions of one student", "Name,Link,Second try\nAda,{1},{2}\n", "Ada 1+2"),
     ("an answer that is no link", "Name,Link\nAda,I forgot it\nBen,{1}\n", "Ada `I forgot it`, Ben 1"),

@@ -117,7 +117,10 @@ fn of_file(file: &File, groups: &BTreeSet<String>, encoding: Option<&'static Enc
 fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result<(Vec<Handed>, bool), String> {
     let plain = |list: Vec<Submission>| list.into_iter().map(|one| (String::new(), one)).collect::<Vec<_>>();
     if is_workbook(bytes) {
-        let sheets = workbook::read(file, bytes).map_err(|_| OTHERS[7].1.to_owned())?;
+        let sheets = workbook::read(file, bytes).map_err(|_| match workbook::has_password(bytes) {
+            true => "a document with a password: save it without one".to_owned(),
+            false => OTHERS[7].1.to_owned(),
+        })?;
         return Ok((
             sheets.into_iter().flat_map(|(name, rows)| plain(list(&name, ClassList::of_rows(rows)))).collect(),
             false,

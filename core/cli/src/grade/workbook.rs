@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Read, Write};
 
-use calamine::{Range, Reader, SheetVisible, Sheets};
+use calamine::{Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
 use raft_sim_classroom::class_list::ClassList;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
@@ -11,6 +11,14 @@ use super::archive::MOST_BYTES;
 use crate::output::note;
 
 type Rows = Vec<Vec<String>>;
+
+/// Returns true if a workbook opens only with a password.
+pub fn has_password(bytes: &[u8]) -> bool {
+    let file = || Cursor::new(bytes);
+    matches!(Xlsx::new(file()), Err(XlsxError::Password))
+        || matches!(Xls::new(file()), Err(XlsError::Password))
+        || matches!(Ods::new(file()), Err(OdsError::Password))
+}
 
 /// Returns the rows of each visible sheet with solutions. If no sheet has one, returns the rows of all visible sheets.
 pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::Error> {

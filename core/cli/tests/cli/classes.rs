@@ -194,6 +194,16 @@ fn all_visible_sheets_count_with_the_addresses_behind_their_words() {
 }
 
 #[test]
+fn a_workbook_with_a_password_says_so() {
+    let manifest = "<manifest:manifest><manifest:file-entry manifest:full-path=\"content.xml\">\
+                    <manifest:encryption-data></manifest:encryption-data></manifest:file-entry></manifest:manifest>";
+    let kind = "application/vnd.oasis.opendocument.spreadsheet";
+    let file = zipped(&[("mimetype", kind), ("META-INF/manifest.xml", manifest), ("content.xml", "")]);
+    let (_, err) = Folder::new("password", &[("class.ods", &file)]).grade("class.ods");
+    assert!(err.contains("class.ods is a document with a password: save it without one"), "{err}");
+}
+
+#[test]
 fn a_packed_log_is_read_and_a_shorter_film_replaces_a_longer_one() {
     let packed = b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x02\xff";
     let folder = Folder::new("film", &[("a.log.gz", packed), ("film/299.svg", b"mine")]);
