@@ -35,6 +35,43 @@ test("each key changes the answer, and a contradiction is marked in the grid", a
   assert.match(await page.locator("#logs-link").inputValue(), /#logs=1_2_1&no-op$/);
 });
 
+test("a pasted table keeps its names and facts, and its link is a question", async (t) => {
+  const page = await openPage(t, { hash: "#logs=1" });
+  await dialog(page).getByText("Paste the logs of a question").click();
+  const read = async (text) => {
+    await dialog(page).getByRole("textbox", { name: "Paste the logs of a question" }).fill(text);
+    await button(page, "Read these logs").click();
+  };
+  await read("a: 1 - 2");
+  await dialog(page).getByRole("alert").filter({ hasText: "entry 2 is missing" }).waitFor();
+  await read("index 10 11\n(a) [3][3] leader\n(b) [3][3]\n(c) [3]");
+  await cell(page, "(b), entry 11: term 3").waitFor();
+  await dialog(page).getByRole("row", { name: "11 3 (a) (b) yes no" }).waitFor();
+  const facts = dialog(page).getByRole("textbox", { name: "(a)" });
+  await facts.fill("vote");
+  assert.match(await answer(page), /^These logs cannot be read\. log 1: "vote" needs a server/);
+  await facts.fill("down");
+  await dialog(page).getByText("(c) cannot win: no running server would vote for it.").waitFor();
+  await page.getByLabel("The link opens without the answer").check();
+  await axe(page);
+
+  const student = await openPage(t, { hash: new URL(await page.locator("#logs-link").inputValue()).hash });
+  assert.match(await answer(student), /^Can the servers have these logs\?/);
+  assert.equal(await student.locator(".logs-future").count(), 0);
+  await button(student, "Show the answer").click();
+  await dialog(student).getByText("(a) is down.").waitFor();
+  await button(student, "Go on from here").click();
+  await until(student, "the logs", ({ servers }) => servers.length === 3 && servers[1].log.length >= 11);
+});
+
+test("terms with two digits are typed with spaces, also into new columns", async (t) => {
+  const page = await openPage(t, { hash: "#logs=0" });
+  await cell(page, "S1, entry 1: empty").focus();
+  await page.keyboard.type("17 18 18 19 20 20");
+  await dialog(page).locator(":focus[aria-label='S1, entry 7: empty']").waitFor();
+  assert.match(await page.locator("#logs-link").inputValue(), /#logs=17\.18\.18\.19\.20\.20$/);
+});
+
 /** The figures of the paper and the questions of exams, from the simulator's test: logs, and a part of the answer. */
 function questions() {
   const source = readFileSync(new URL("../../core/classroom/src/possible_logs/tests/questions.rs", import.meta.url), "utf8");

@@ -138,7 +138,7 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
         Err(errors) => return (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
     };
     let mut warnings: Vec<Warning> = texts_that_name_servers(&loaded.parsed).collect();
-    let impossible = Logs::of_start(&loaded.parsed.scenario).and_then(|logs| logs.run().err());
+    let impossible = Logs::of_start(&loaded.parsed.scenario).and_then(|logs| logs.objection());
     warnings.extend(impossible.map(|reason| Warning { line: None, text: reason.at_start().into() }));
     let lines = loaded.parsed.lines;
     let (run, is_over) = Run::played(loaded.parsed.scenario, MOST_EVENTS);

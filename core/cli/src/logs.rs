@@ -4,9 +4,12 @@ use std::io::Write;
 
 use clap::Args;
 use raft_core::{ServerId, Term};
-use raft_sim_classroom::possible_logs::{Candidate, Committed, Contradiction, Fate, Logs as Given, Origin, Outlook};
+use raft_sim_classroom::possible_logs::{
+    Candidate, Committed, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, ServerLog,
+};
 use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario::parse;
+use raft_sim_scenario::text::Text;
 use serde_json::{Value, json};
 
 use crate::outcome::{Outcome, verdict};
@@ -16,7 +19,7 @@ use crate::output::Output;
 #[derive(Args)]
 #[command(after_help = FORMS)]
 pub struct Logs {
-    /// The log of each server: the terms of its entries from index 1
+    /// The log of each server: the terms of its entries. One argument can be a whole table
     #[arg(required = true, value_name = "LOG")]
     logs: Vec<String>,
     /// Let each new leader append an empty entry (§8)
@@ -38,75 +41,115 @@ Forms of a log:
   \"S1: 1 1 2\"                  three entries
   \"S1: none\"                   no entry
   \"S1: 1 1 2 term 3 vote S2\"   the current term, and the vote in this term
-  \"S1: 1 1 2 commit 2\"         the commit index that the server knows";
+  \"S1: 1 1 2 commit 2\"         the commit index that the server knows
+  \"S1: 1 1 2 leader\"           the leader of the newest term
+  \"S1: 1 1 2 down\"             a server that stays down
+  \"(a) [1][1][2]\"              other names and brackets, as a course prints them
+  \"index 10 11 12\"             before the logs: they start at index 10";
 
 impl Logs {
     /// Prints the answer. Exit code 1 means that no run has these logs.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let mut logs = Given::read(self.logs.iter().map(String::as_str)).map_err(|error| error.to_string())?;
-        logs.no_op = self.no_op;
+        let mut table = LogTable::read(self.logs.iter().map(String::as_str)).map_err(|error| error.to_string())?;
+        table.logs.no_op = self.no_op;
         for entry in &self.confirmed {
-            let entry = logs.read_entry(entry).map_err(|error| format!("--confirmed {entry}: {error}"))?;
-            logs.confirmed.push(entry);
+            let entry = table.logs.read_entry(entry).map_err(|error| format!("--confirmed {entry}: {error}"))?;
+            table.logs.confirmed.push(entry);
         }
-        let answer = logs.run();
-        let is_possible = answer.is_ok();
-        match answer {
-            Ok(run) if self.run => write!(out, "{}", run.scenario)?,
-            Ok(run) if self.json => writeln!(out, "{}", possible(&run, &logs.outlook()))?,
-            Ok(run) => print(&run, &logs.outlook(), out)?,
-            Err(reason) if self.json => writeln!(out, "{}", impossible(&reason))?,
-            Err(reason) => writeln!(out, "These logs are impossible.\n{}", reason.text)?,
+        let answer = table.answer();
+        match &answer {
+            Ok(answer) if self.run => write!(out, "{}", answer.origin.scenario)?,
+            Ok(answer) if self.json => writeln!(out, "{}", possible(&table, answer))?,
+            Err(reason) if self.json => writeln!(out, "{}", impossible(&table, reason))?,
+            Ok(answer) => {
+                writeln!(out, "These logs are possible.")?;
+                print_table(&table, out)?;
+                print_answer(&table, answer, out)?;
+            }
+            Err(reason) => {
+                writeln!(out, "These logs are impossible.\n{}", table.with_names(&reason.text))?;
+                print_table(&table, out)?;
+            }
         }
-        Ok(verdict(is_possible))
+        Ok(verdict(answer.is_ok()))
     }
 }
 
-fn print(run: &Origin, outlook: &Outlook, out: &mut Output) -> std::io::Result<()> {
-    writeln!(out, "These logs are possible.\n\nNext election:")?;
-    for candidate in &outlook.candidates {
-        writeln!(out, "  {}", candidate.text())?;
+/// Prints the logs as they were read, in a form that the command reads, too.
+fn print_table(table: &LogTable, out: &mut Output) -> std::io::Result<()> {
+    let (rows, first) = (&table.logs.servers, table.first().0 as usize);
+    let width = rows.iter().map(|row| table.name(row.server).len() + 1).fold("index".len(), usize::max);
+    let last = rows.iter().map(|row| row.log.len()).fold(first, usize::max);
+    writeln!(out, "\nThe logs as read, for a cluster of {}:", rows.len())?;
+    let mut line = |name: &str, cells: &dyn Fn(usize) -> Option<String>, facts: &str| {
+        let cells: String = (first..=last).map(|index| format!("{:>3}", cells(index).unwrap_or_default())).collect();
+        writeln!(out, "{}", format!("  {name:width$}{cells}  {facts}").trim_end())
+    };
+    line("index", &|index| Some(index.to_string()), "")?;
+    for ServerLog { server, log, .. } in rows {
+        line(&(table.name(*server) + ":"), &|index| log.get(index - 1).map(Term::to_string), &table.facts(*server))?;
     }
-    if !outlook.entries.is_empty() {
-        writeln!(out, "\nEntry  Term  Committed  Can be lost       Servers")?;
+    table.assumptions().iter().try_for_each(|sentence| writeln!(out, "  {}", table.with_names(sentence)))
+}
+
+fn print_answer(table: &LogTable, answer: &LogAnswer, out: &mut Output) -> std::io::Result<()> {
+    let print_all = |title: &str, sentences: &[Text], out: &mut Output| {
+        writeln!(out, "\n{title}")?;
+        sentences.iter().try_for_each(|sentence| writeln!(out, "  {}", table.with_names(sentence)))
+    };
+    print_all("Next election:", &answer.candidates, out)?;
+    let risks = answer.risks.iter().map(|risk| table.with_names(&risk.text));
+    let entries: Vec<_> =
+        answer.outlook.entries.iter().zip(risks).filter(|(fate, _)| fate.at.index >= table.first()).collect();
+    let width = entries.iter().map(|(_, risk)| risk.len()).fold(16, usize::max);
+    if !entries.is_empty() {
+        writeln!(out, "\nEntry  Term  Committed  {:width$}  Servers", "Can be lost")?;
     }
-    for fate @ Fate { at, servers, committed, .. } in &outlook.entries {
-        let lost = outlook.loss(fate);
-        let servers: Vec<String> = servers.iter().map(ToString::to_string).collect();
+    for (Fate { at, servers, committed, .. }, risk) in entries {
+        let servers: Vec<String> = servers.iter().map(|server| table.name(*server)).collect();
         let (index, term, committed) = (at.index.0, at.term.0, committed.name());
-        writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {lost:<16}  {}", servers.join(" "))?;
+        writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {risk:width$}  {}", servers.join(" "))?;
     }
-    let leaders: Vec<String> = run.leaders.iter().map(|(term, server)| format!("{server} in term {term}")).collect();
-    let leaders = if leaders.is_empty() { "none".into() } else { leaders.join(", ") };
-    writeln!(out, "\nLeaders of the shortest run: {leaders}")?;
-    let link = parse(&run.scenario).map(|parsed| encode(&parsed.scenario, &View::default()));
+    print_all("The shortest run:", &answer.history, out)?;
+    table.names_in_runs().iter().try_for_each(|sentence| writeln!(out, "  {sentence}"))?;
+    let link = parse(&answer.origin.scenario).map(|parsed| encode(&parsed.scenario, &View::default()));
     writeln!(out, "{}", link.unwrap_or_default())
 }
 
-fn possible(run: &Origin, outlook: &Outlook) -> Value {
+fn possible(table: &LogTable, answer: &LogAnswer) -> Value {
     let leader = |(term, server): &(Term, ServerId)| json!({ "term": term.0, "server": name(server) });
     let candidate = |Candidate { server, voters, can_win }: &Candidate| json!({ "server": name(server), "canWin": can_win, "voters": voters.iter().map(name).collect::<Vec<_>>() });
-    let entry = |Fate { at, servers, committed, lost_if_wins }: &Fate| {
+    let entry = |(Fate { at, servers, committed, lost_if_wins }, risk): (&Fate, &EntryRisk)| {
         json!({
             "index": at.index.0,
             "term": at.term.0,
             "servers": servers.iter().map(name).collect::<Vec<_>>(),
             "committed": Committed::name(*committed),
             "lostIfWins": lost_if_wins.as_ref().map(name),
+            "neverCommitted": risk.is_doomed,
         })
     };
     json!({
         "possible": true,
-        "candidates": outlook.candidates.iter().map(candidate).collect::<Vec<_>>(),
-        "entries": outlook.entries.iter().map(entry).collect::<Vec<_>>(),
-        "leaders": run.leaders.iter().map(leader).collect::<Vec<_>>(),
-        "run": run.scenario,
+        "logs": as_read(table),
+        "candidates": answer.outlook.candidates.iter().map(candidate).collect::<Vec<_>>(),
+        "entries": answer.outlook.entries.iter().zip(&answer.risks).map(entry).collect::<Vec<_>>(),
+        "leaders": answer.origin.leaders.iter().map(leader).collect::<Vec<_>>(),
+        "run": answer.origin.scenario,
     })
 }
 
-fn impossible(reason: &Contradiction) -> Value {
+fn impossible(table: &LogTable, reason: &Contradiction) -> Value {
     let cells = reason.cells.map(|cell| json!({ "server": name(&cell.server), "index": cell.index.0 }));
-    json!({ "possible": false, "reason": reason.text.to_string(), "cells": cells })
+    json!({ "possible": false, "logs": as_read(table), "reason": reason.text.to_string(), "cells": cells })
+}
+
+fn as_read(table: &LogTable) -> Value {
+    let row = |ServerLog { server, log, .. }: &ServerLog| {
+        let terms: Vec<u64> = log.iter().map(|term| term.0).collect();
+        json!({ "server": name(server), "name": table.name(*server), "terms": terms, "facts": table.facts(*server) })
+    };
+    table.logs.servers.iter().map(row).collect()
 }
 
 fn name(server: &ServerId) -> String {

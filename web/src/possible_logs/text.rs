@@ -11,6 +11,24 @@ use crate::text::common;
 pub const TITLE: &str = common::POSSIBLE_LOGS;
 /// The explanation of the grid.
 pub const ABOUT: &str = "Type or click the term of each entry. Each row is the log of a server.";
+/// The title of the field for a printed table.
+pub const PASTE: &str = "Paste the logs of a question";
+/// The button that reads it.
+pub const READ: &str = "Read these logs";
+/// The title of the fields for the things that a question says about each server.
+pub const FACTS: &str = "Leader, crashes, terms and votes";
+/// The explanation of these fields.
+pub const ABOUT_FACTS: &str = "Write what the question says about a server:";
+/// The answer while these fields have a mistake.
+pub const UNREADABLE: &str = "These logs cannot be read.";
+/// The label of the switch that makes the link a question.
+pub const AS_QUESTION: &str = "The link opens without the answer";
+/// The task of such a link.
+pub const TASK: &str = "Can the servers have these logs? Who can win the next election, and which entries can be lost?";
+/// The button below it.
+pub const SHOW: &str = "Show the answer";
+/// The heading of the elections of the run.
+pub const HISTORY: &str = "Who voted in the shortest run?";
 /// The name of the grid.
 pub const GRID: &str = "Logs";
 /// The label of the number of servers.
@@ -37,7 +55,7 @@ pub const GO_ON: &str = "Go on from here";
 pub const LINK: &str = "Link to these logs";
 
 /// Returns the name of a cell for screen readers.
-pub fn cell(server: ServerId, index: usize, term: Option<u64>) -> Text {
+pub fn cell(server: Text, index: usize, term: Option<u64>) -> Text {
     match term {
         Some(term) => text!("{server}, entry {index}: term {term}", server, index, term),
         None => text!("{server}, entry {index}: empty", server, index),

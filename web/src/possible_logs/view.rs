@@ -1,19 +1,16 @@
 //! The dialog "Could these logs exist?". The logs stay while the reader looks at a run.
 
 use leptos::prelude::*;
-use leptos::web_sys::KeyboardEvent;
-use raft_core::{Index, ServerId, Term};
-use raft_sim_classroom::possible_logs::{Cell, Contradiction, Fate, Logs, MOST_ENTRIES, MOST_SERVERS, Origin, Outlook};
+use raft_sim_classroom::possible_logs::{Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, QUESTION};
 use raft_sim_engine::share_link::View;
+use raft_sim_scenario::text::Text;
 
+use super::grid_view::{LogGrid, LogGridSettings, NamedCell, ServerFacts};
 use super::{Grid, text as says};
 use crate::dom::browser;
-use crate::dom::events::on_number;
-use crate::dom::fields::Labelled;
-use crate::dom::flow::{Anew, Repeat};
-use crate::dom::signal::SetIfNew as _;
+use crate::dom::fields::PasteField;
+use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
-use crate::scene::tint;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::modal::Modal;
 use crate::state::tasks::Task;
@@ -21,23 +18,51 @@ use crate::text::language::t;
 
 /// The grid, which outlives the dialog.
 #[derive(Default)]
-struct KeptGrid(RwSignal<Grid>);
+struct KeptGrid {
+    grid: RwSignal<Grid>,
+    /// True while a link that is a question hides its answer.
+    is_asked: RwSignal<bool>,
+}
 
 /// The answer for the logs in the grid.
 #[derive(Clone, PartialEq)]
 enum Answer {
-    Possible(Origin, Outlook),
-    Impossible(Contradiction),
+    Possible(LogTable, Box<LogAnswer>),
+    Impossible(LogTable, Contradiction),
+    Unreadable(String),
+}
+
+impl Answer {
+    /// Returns the verdict, and the sentences after it.
+    fn words(&self) -> (&'static str, String) {
+        let with_reason = |table: &LogTable, reason| {
+            table.with_names(&t(Text::sentences([reason].into_iter().chain(table.assumptions()))))
+        };
+        match self {
+            Answer::Possible(table, answer) => {
+                (says::POSSIBLE, with_reason(table, says::leaders(&answer.origin.leaders)))
+            }
+            Answer::Impossible(table, reason) => (says::IMPOSSIBLE, with_reason(table, reason.text.clone())),
+            Answer::Unreadable(mistake) => (says::UNREADABLE, mistake.clone()),
+        }
+    }
+
+    fn clashes(&self) -> Vec<NamedCell> {
+        let Answer::Impossible(table, reason) = self else { return Vec::new() };
+        reason.cells.map(|Cell { server, index }| (table.name(server), index.0 as usize)).into()
+    }
 }
 
 /// Opens the dialog with the logs of a link. Returns false if the text is no such link.
 pub fn open_link(page: Page, link: &str) -> bool {
-    let logs = Logs::from_link(link);
-    if let Some(logs) = &logs {
-        page.state::<KeptGrid>().0.set(Grid::of(logs));
+    let table = LogTable::from_link(link);
+    if let Some(table) = &table {
+        let KeptGrid { grid, is_asked } = page.state();
+        grid.set(Grid::of(table));
+        is_asked.set(link.trim().ends_with(QUESTION));
         page.dialog.set(Some(Dialog::PossibleLogs));
     }
-    logs.is_some()
+    table.is_some()
 }
 
 /// The dialog with the grid and its answer. Its child is the button for exam questions.
@@ -45,47 +70,64 @@ pub fn open_link(page: Page, link: &str) -> bool {
 pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
     let page = use_page();
     page.pause();
-    let &KeptGrid(grid) = page.state();
-    let answer = Memo::new(move |_| {
-        let logs = grid.with(Grid::logs);
-        match logs.run() {
-            Ok(run) => Answer::Possible(run, logs.outlook()),
-            Err(reason) => Answer::Impossible(reason),
-        }
+    let &KeptGrid { grid, is_asked } = page.state();
+    let table = Memo::new(move |_| grid.with(Grid::table));
+    let answer = Memo::new(move |_| match table.get() {
+        Ok(table) => match table.answer() {
+            Ok(answer) => Answer::Possible(table, Box::new(answer)),
+            Err(reason) => Answer::Impossible(table, reason),
+        },
+        Err(mistake) => Answer::Unreadable(mistake.to_string()),
     });
-    let verdict = move || {
-        answer.with(|answer| match answer {
-            Answer::Possible(..) => says::POSSIBLE,
-            Answer::Impossible(_) => says::IMPOSSIBLE,
-        })
-    };
-    let reason = move || {
-        answer.with(|answer| match answer {
-            Answer::Possible(run, _) => says::leaders(&run.leaders),
-            Answer::Impossible(reason) => reason.text.clone(),
-        })
-    };
+    let clashes = Memo::new(move |_| if is_asked.get() { Vec::new() } else { answer.with(Answer::clashes) });
+    let words = move || if is_asked.get() { (says::TASK, String::new()) } else { answer.with(Answer::words) };
     let future = move || match answer.get() {
-        Answer::Possible(run, outlook) => Some(view! { <LogsFuture grid scenario=run.scenario outlook /> }),
-        Answer::Impossible(_) => None,
+        Answer::Possible(table, answer) if !is_asked.get() => Some(view! { <LogsFuture table answer=*answer /> }),
+        _ => None,
     };
-    let link = move || [browser::here(), grid.with(|grid| grid.logs().link())].concat();
+    let show = move |_| {
+        is_asked.set(false);
+        browser::focus("logs-answer");
+    };
+    let as_question = RwSignal::new(false);
+    let link = move || {
+        let link = table.with(|table| table.as_ref().map(LogTable::link).ok());
+        link.map(|link| browser::here() + &link + if as_question.get() { QUESTION } else { "" }).unwrap_or_default()
+    };
     view! {
         <Modal title=says::TITLE>
             <div class="compare possible-logs">
                 <div>
                     <p>{t(says::ABOUT)}</p>
-                    <LogGrid grid answer />
+                    <LogGrid grid clashes />
                     <LogGridSettings grid />
+                    <PrintedLogsField grid />
+                    <ServerFacts grid />
                     <CopyField id="logs-link" name=says::LINK text=link />
-                    <div class="with">{children()}</div>
+                    <div class="with">
+                        <label>
+                            <input
+                                type="checkbox"
+                                on:change=move |event| as_question.set(event_target_checked(&event))
+                            />
+                            <span>{t(says::AS_QUESTION)}</span>
+                        </label>
+                        {children()}
+                    </div>
                 </div>
                 <div>
-                    <div class="logs-answer" role="status">
-                        <b>{move || t(verdict())}</b>
+                    <div class="logs-answer" id="logs-answer" role="status" tabindex="-1">
+                        <b>{move || t(words().0)}</b>
                         " "
-                        <span>{move || t(reason())}</span>
+                        <span>{move || words().1}</span>
                     </div>
+                    <When holds=move || is_asked.get()>
+                        <div class="with">
+                            <button class="primary" on:click=show>
+                                {t(says::SHOW)}
+                            </button>
+                        </div>
+                    </When>
                     <Anew view=future />
                 </div>
             </div>
@@ -93,146 +135,31 @@ pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
     }
 }
 
-/// The grid. One cell is in the tab order, and the arrow keys lead to the others.
+/// The field for a printed table. The grid shows how it was read.
 #[component]
-fn LogGrid(grid: RwSignal<Grid>, answer: Memo<Answer>) -> impl IntoView {
-    let key = move |event: KeyboardEvent| {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
+fn PrintedLogsField(grid: RwSignal<Grid>) -> impl IntoView {
+    let mistake = RwSignal::new(String::new());
+    let take = move |text: String| match LogTable::read([text.as_str()]) {
+        Ok(mut table) => {
+            table.logs.no_op = grid.with_untracked(|grid| grid.no_op);
+            grid.set(Grid::of(&table));
+            mistake.set(String::new());
         }
-        let mut new = grid.get_untracked();
-        if new.key(&event.key()) {
-            event.prevent_default();
-            event.stop_propagation();
-            let at = new.at;
-            grid.set(new);
-            browser::focus(&id(at));
-        }
-    };
-    let hidden = move |column: usize| grid.with(|grid| column >= grid.columns());
-    let head = move |column: usize| {
-        view! {
-            <th scope="col" hidden=move || hidden(column)>
-                {(column + 1).to_string()}
-            </th>
-        }
-    };
-    let row = move |row: usize| {
-        let server = ServerId(row as u32 + 1);
-        let cell = move |column: usize| {
-            view! {
-                <td hidden=move || hidden(column)>
-                    <LogCell grid answer server at=(row, column) />
-                </td>
-            }
-        };
-        view! {
-            <tr>
-                <th scope="row">{server.to_string()}</th>
-                {(0..MOST_ENTRIES).map(cell).collect_view()}
-            </tr>
-        }
+        Err(error) => mistake.set(error.to_string()),
     };
     view! {
-        <div class="scroll">
-            <table class="log-grid" role="grid" aria-label=t(says::GRID) on:keydown=key>
-                <thead>
-                    <tr>
-                        <td />
-                        {(0..MOST_ENTRIES).map(head).collect_view()}
-                    </tr>
-                </thead>
-                <tbody>
-                    <Repeat count=move || grid.with(Grid::servers) children=row />
-                </tbody>
-            </table>
-        </div>
-    }
-}
-
-fn id((row, column): (usize, usize)) -> String {
-    format!("log-{}-{}", row + 1, column + 1)
-}
-
-/// The button with the term of one entry.
-#[component]
-fn LogCell(grid: RwSignal<Grid>, answer: Memo<Answer>, server: ServerId, at: (usize, usize)) -> impl IntoView {
-    let term = move || grid.with(|grid| grid.term(at));
-    let here = Cell { server, index: Index(at.1 as u64 + 1) };
-    let clashes =
-        move || answer.with(|answer| matches!(answer, Answer::Impossible(reason) if reason.cells.contains(&here)));
-    let class = move || {
-        let tint = term().map_or(0, |term| tint(Term(term)));
-        format!(
-            "log-cell bg{tint}{}{}",
-            if term().is_none() { " none" } else { "" },
-            if clashes() { " clash" } else { "" }
-        )
-    };
-    let click = move |_| {
-        let mut new = grid.get_untracked();
-        new.click(at);
-        let at = new.at;
-        grid.set(new);
-        browser::focus(&id(at));
-    };
-    let focus = move |_| {
-        let mut new = grid.get_untracked();
-        new.select(at);
-        grid.set_if_new(new);
-    };
-    view! {
-        <button
-            id=id(at)
-            class=class
-            tabindex=move || if grid.with(|grid| grid.at == at) { "0" } else { "-1" }
-            aria-label=move || t(says::cell(server, at.1 + 1, term()))
-            aria-invalid=move || clashes().to_string()
-            on:focus=focus
-            on:click=click
-        >
-            {move || term().map(|term| term.to_string()).unwrap_or_default()}
-        </button>
-    }
-}
-
-/// The number of servers, and the switch for empty entries.
-#[component]
-fn LogGridSettings(grid: RwSignal<Grid>) -> impl IntoView {
-    let option = move |count: usize| {
-        let is_chosen = move || grid.with(Grid::servers) == count;
-        view! {
-            <option value=count.to_string() selected=is_chosen>
-                {count.to_string()}
-            </option>
-        }
-    };
-    let resize = move |count| grid.update(|grid| grid.resize(count as usize));
-    view! {
-        <div class="with">
-            <Labelled name=says::SERVERS>
-                " " <select on:change=on_number(resize)>{(1..=MOST_SERVERS).map(option).collect_view()}</select>
-            </Labelled>
-            <label>
-                <input
-                    type="checkbox"
-                    prop:checked=move || grid.with(|grid| grid.no_op)
-                    on:change=move |event| grid.update(|grid| grid.no_op = event_target_checked(&event))
-                />
-                <span>{t(says::NO_OP)}</span>
-            </label>
-        </div>
+        <PasteField id="logs-paste" title=says::PASTE button=says::READ example="a: 1 1 2\nb: [1][1][3]" take />
+        <When holds=move || mistake.with(|mistake| !mistake.is_empty())>
+            <p class="warm" role="alert">
+                {move || mistake.get()}
+            </p>
+        </When>
     }
 }
 
 /// The things that can happen next, and the buttons that show them.
 #[component]
-fn LogsFuture(
-    grid: RwSignal<Grid>,
-    /// The text of the run to these logs.
-    scenario: String,
-    outlook: Outlook,
-) -> impl IntoView {
+fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let page = use_page();
     let open = move |text: String| {
         page.leave_dialog(move || {
@@ -241,50 +168,60 @@ fn LogsFuture(
             page.dispatch(Task::OpenText(text, View::default()));
         })
     };
-    let candidates = outlook.candidates.iter().map(|candidate| {
+    let named = |text: &Text| table.with_names(&t(text));
+    let candidates = answer.outlook.candidates.iter().zip(&answer.candidates).map(|(candidate, text)| {
         view! {
             <li>
                 <span aria-hidden="true">{if candidate.can_win { "✓ " } else { "✕ " }}</span>
-                {t(candidate.text())}
+                {named(text)}
             </li>
         }
     });
     let candidates = candidates.collect_view();
+    let history = answer.history.iter().map(|text| view! { <li>{named(text)}</li> }).collect_view();
+    let names = table.names_in_runs().map(|names| view! { <small>{t(names)}</small> });
+    let (run, start, has_history) = (answer.origin.scenario.clone(), table.start(), !answer.history.is_empty());
+    let has_entries = answer.outlook.entries.iter().any(|fate| fate.at.index >= table.first());
     view! {
         <div class="logs-future">
             <div class="with">
-                <button class="primary" on:click=move |_| open(scenario.clone())>
+                <button class="primary" on:click=move |_| open(run.clone())>
                     {t(says::PLAY)}
                 </button>
-                <button on:click=move |_| open(
-                    grid.with_untracked(|grid| grid.logs().start()),
-                )>{t(says::GO_ON)}</button>
+                <button on:click=move |_| open(start.clone())>{t(says::GO_ON)}</button>
             </div>
+            {names}
             <section>
                 <h3>{t(says::ELECTION)}</h3>
                 <ul>{candidates}</ul>
             </section>
-            {(!outlook.entries.is_empty()).then(|| view! { <EntryFates outlook /> })}
+            {has_entries.then(|| view! { <EntryFates table answer /> })}
+            <section hidden=!has_history>
+                <h3>{t(says::HISTORY)}</h3>
+                <ul>{history}</ul>
+            </section>
         </div>
     }
 }
 
 /// The table that says which entries are safe.
 #[component]
-fn EntryFates(outlook: Outlook) -> impl IntoView {
+fn EntryFates(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let head = |name| view! { <th scope="col">{t(name)}</th> };
-    let row = |fate: &Fate| {
-        let servers: Vec<String> = fate.servers.iter().map(ServerId::to_string).collect();
+    let row = |(fate, risk): (&Fate, &EntryRisk)| {
+        let servers: Vec<String> = fate.servers.iter().map(|server| table.name(*server)).collect();
         view! {
             <tr>
                 <td>{fate.at.index.to_string()}</td>
                 <td>{fate.at.term.to_string()}</td>
                 <td>{servers.join(" ")}</td>
                 <td>{t(says::committed(fate.committed))}</td>
-                <td>{t(outlook.loss(fate))}</td>
+                <td>{table.with_names(&t(&risk.text))}</td>
             </tr>
         }
     };
+    let entries = answer.outlook.entries.iter().zip(&answer.risks);
+    let rows = entries.filter(|(fate, _)| fate.at.index >= table.first()).map(row).collect_view();
     view! {
         <section>
             <h3>{t(says::ENTRIES)}</h3>
@@ -293,7 +230,7 @@ fn EntryFates(outlook: Outlook) -> impl IntoView {
                     <thead>
                         <tr>{says::COLUMNS.map(head).collect_view()}</tr>
                     </thead>
-                    <tbody>{outlook.entries.iter().map(row).collect_view()}</tbody>
+                    <tbody>{rows}</tbody>
                 </table>
             </div>
             <p>

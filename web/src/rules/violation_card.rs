@@ -92,7 +92,7 @@ pub fn ImpossibleStartCard() -> impl IntoView {
     let logs = found(page, |playback| Logs::of_start(playback.scenario()));
     let card = move || {
         let logs = logs.get()?;
-        let reason = logs.run().err()?;
+        let reason = logs.objection()?;
         let show = move |_| _ = page.dispatch(Task::OpenLink(logs.link()));
         Some(view! {
             <div class="still" role="note">

@@ -38,6 +38,8 @@ pub(super) struct ElectionSearch<'a> {
     pub votes: &'a [Option<usize>],
     /// A new leader appends an empty entry.
     pub no_op: bool,
+    /// The term of the newest entry is the last one with a leader.
+    pub has_leader: bool,
     /// Entries that the leader of their term stores on a majority.
     pub committed: &'a [Position],
     /// Servers that learn in this term that an entry is committed.
@@ -178,7 +180,7 @@ impl ElectionSearch<'_> {
         let free = match chains.get(count) {
             Some(next) => (next.term.0 - chains[previous].term.0 - 1).min(more as u64) as usize,
             // The empty entry of the last leader stays in its log.
-            None if self.no_op => 0,
+            None if self.no_op || self.has_leader => 0,
             None => more,
         };
         let free = free.min(self.most_copying(moment));

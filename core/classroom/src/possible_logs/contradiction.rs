@@ -32,6 +32,11 @@ impl Contradiction {
     }
 }
 
+/// Returns the last entry of a log before those of a term.
+fn end_before(log: &[Term], term: Term) -> Position {
+    end(&log[..log.iter().take_while(|other| **other < term).count()])
+}
+
 impl Logs {
     fn cell(&self, server: usize, index: u64) -> Cell {
         Cell { server: self.servers[server].server, index: Index(index) }
@@ -116,8 +121,8 @@ impl Logs {
         if let Some(reason) = self.wrong_vote() {
             return reason;
         }
-        if let Some(chain) = view.chains.iter().find(|chain| fails(&[chain.term])) {
-            return self.no_majority(*chain);
+        if let Some(chain) = self.unelected() {
+            return self.no_majority(chain);
         }
         let pairs = view.chains.iter().flat_map(|one| view.chains.iter().map(move |other| (one, other)));
         let pair =
@@ -129,6 +134,28 @@ impl Logs {
             other = other.term
         );
         Contradiction { text, cells: [self.first_cell(*one), self.first_cell(*other)] }
+    }
+
+    /// Returns the first term whose leader could get no majority, whatever happened in the other terms.
+    pub(super) fn unelected(&self) -> Option<Chain> {
+        let view = SearchInput::new(self);
+        let fails = |chain: &Chain| view.search(&super::Commitments::default(), None, &[chain.term]).run().is_none();
+        self.static_contradiction().map_or_else(|| view.chains.iter().copied().find(fails), |_| None)
+    }
+
+    /// Names the servers whose logs stand against the election of a term, if they are at least so many.
+    pub(super) fn refusals(&self, chain: Chain, least: usize) -> Option<Text> {
+        let rows = self.servers.iter().filter(|row| end_before(&row.log, chain.term) > chain.start);
+        let servers: Vec<ServerId> = rows.map(|row| row.server).collect();
+        (servers.len() >= least).then(|| {
+            text!(
+                "The leader of term {term} needed {votes} of {all} votes. Entries that were newer than its log are in {servers}.",
+                term = chain.term,
+                votes = self.servers.len() / 2 + 1,
+                all = self.servers.len(),
+                servers = Text::list(servers)
+            )
+        })
     }
 
     /// Returns the first entry of a term in the first log that has it.
@@ -159,8 +186,7 @@ impl Logs {
     /// The leader of a term had a log that is too old for a majority (§5.4.1).
     fn no_majority(&self, chain: Chain) -> Contradiction {
         let Chain { term, start, .. } = chain;
-        let older = |log: &[Term]| end(&log[..log.iter().take_while(|other| **other < term).count()]);
-        let rows = self.servers.iter().enumerate().map(|(place, row)| (older(&row.log), place));
+        let rows = self.servers.iter().enumerate().map(|(place, row)| (end_before(&row.log, term), place));
         let newest = rows.filter(|(last, _)| *last > start).max_by_key(|(last, place)| (*last, usize::MAX - place));
         let Some((newest, place)) = newest else {
             let text = text!("Too few servers have reached term {term}: its leader needed votes of a majority.", term);

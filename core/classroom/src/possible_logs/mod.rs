@@ -3,7 +3,8 @@
 //! All servers start in term 0 with empty logs. They follow Figure 2 of the paper, lose no data, and have no snapshots
 //! and no membership changes.
 //!
-//! - [`read`]: logs from text such as `S1: 1 1 2`.
+//! - [`table`]: the logs of a question, with its names and roles. [`read`], [`row`] and [`link`] read them from text.
+//! - [`answer`]: the whole answer for such a table.
 //! - [`backwards`]: the elections that lead to the logs.
 //! - [`contradiction`]: the reason why no run has these logs.
 //! - [`outlook`]: who can win the next election, which entries are committed, and which ones can be lost.
@@ -30,16 +31,23 @@ use core::cell::RefCell;
 use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_scenario::{Scenario, Start};
 
+pub use self::answer::{EntryRisk, LogAnswer};
 use self::backwards::{Chain, Election, ElectionSearch, ServerSet, chains, common, end, has};
 pub use self::contradiction::{Cell, Contradiction};
+pub use self::link::QUESTION;
 pub use self::outlook::{Candidate, Committed, Fate, Outlook};
 pub use self::read::ReadError;
+pub use self::table::LogTable;
 
+mod answer;
 mod contradiction;
 pub mod exam;
+mod link;
 mod outlook;
 mod read;
+mod row;
 mod run;
+mod table;
 mod backwards;
 
 #[cfg(test)]
@@ -47,8 +55,8 @@ mod tests;
 
 /// The maximum number of servers.
 pub const MOST_SERVERS: usize = backwards::MOST_SERVERS;
-/// The maximum number of entries in a log. Figure 7 of the paper has 12.
-pub const MOST_ENTRIES: usize = 12;
+/// The maximum number of entries in a log.
+pub const MOST_ENTRIES: usize = 40;
 /// The highest term.
 pub const MOST_TERMS: u64 = 99;
 
@@ -123,8 +131,12 @@ impl Logs {
     /// Returns a run with the fewest elections that leads to these logs, or the reason why there is none.
     pub fn run(&self) -> Result<Origin, Contradiction> {
         let (facts, elections) = self.elections()?;
-        let leaders = elections.iter().map(|election| (election.term, self.servers[election.leader].server)).collect();
-        Ok(Origin { leaders, scenario: self.scenario(&facts, &elections) })
+        Ok(self.origin(&facts, &elections, ""))
+    }
+
+    /// Returns the reason why no run leads to these logs; `None` if one does. Unlike [`Logs::run`], it writes no run.
+    pub fn objection(&self) -> Option<Contradiction> {
+        self.elections().err()
     }
 
     /// Returns the highest term of an entry or a server.
@@ -136,13 +148,17 @@ impl Logs {
     fn elections(&self) -> Result<(Commitments, Vec<Election>), Contradiction> {
         match self.static_contradiction() {
             Some(reason) => Err(reason),
-            None => self.find(None, None).ok_or_else(|| self.contradiction()),
+            None => self.find(&SearchInput::new(self), None, None).ok_or_else(|| self.contradiction()),
         }
     }
 
     /// Returns the shortest run in which one entry is committed, or another one is not.
-    fn find(&self, committed: Option<Position>, open: Option<Position>) -> Option<(Commitments, Vec<Election>)> {
-        let view = SearchInput::new(self);
+    fn find(
+        &self,
+        view: &SearchInput,
+        committed: Option<Position>,
+        open: Option<Position>,
+    ) -> Option<(Commitments, Vec<Election>)> {
         let mut facts: Vec<(Option<usize>, Position)> = Vec::new();
         facts.extend(committed.into_iter().chain(self.confirmed.iter().copied()).map(|entry| (None, entry)));
         for (server, known) in self.servers.iter().enumerate().filter(|(_, known)| known.commit > Index(0)) {
@@ -173,6 +189,7 @@ struct SearchInput {
     votes: Vec<Option<usize>>,
     chains: Vec<Chain>,
     no_op: bool,
+    has_leader: bool,
 }
 
 impl SearchInput {
@@ -181,14 +198,33 @@ impl SearchInput {
         let until = logs.servers.iter().map(|server| server.term).collect();
         let place = |vote| logs.servers.iter().position(|row| row.server == vote);
         let votes = logs.servers.iter().map(|row| row.vote.and_then(place)).collect();
-        SearchInput { chains: chains(&terms), logs: terms, until, votes, no_op: logs.no_op }
+        SearchInput { chains: chains(&terms), logs: terms, until, votes, no_op: logs.no_op, has_leader: false }
+    }
+
+    /// Makes a server the leader of the last term. Its log gets one more entry, which only this leader can have appended.
+    fn led_by(mut self, leader: usize, term: Term) -> SearchInput {
+        self.logs[leader].push(term);
+        // No later term has a leader, and the search is faster without known terms.
+        self.until[leader] = self.until[leader].filter(|_| self.votes[leader].is_some());
+        SearchInput { chains: chains(&self.logs), has_leader: true, ..self }
     }
 
     fn search<'a>(&'a self, facts: &'a Commitments, open: Option<Position>, only: &'a [Term]) -> ElectionSearch<'a> {
         let Commitments { committed, learns } = facts;
-        let SearchInput { logs, until, votes, no_op, .. } = self;
+        let SearchInput { logs, until, votes, no_op, has_leader, .. } = self;
         let failed = RefCell::default();
-        ElectionSearch { logs, until, votes, no_op: *no_op, committed, learns, open, only, failed }
+        ElectionSearch {
+            logs,
+            until,
+            votes,
+            no_op: *no_op,
+            has_leader: *has_leader,
+            committed,
+            learns,
+            open,
+            only,
+            failed,
+        }
     }
 
     /// Chooses the term in which each fact becomes true, and returns the shortest run for the first choice that works.

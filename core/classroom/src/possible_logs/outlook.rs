@@ -6,7 +6,7 @@ use raft_core::compact;
 use raft_core::{Position, ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Logs, SearchInput, end, has};
+use super::{Logs, SearchInput, ServerLog, end, has};
 
 /// The future of some logs that exist.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -68,26 +68,38 @@ impl Committed {
 impl Logs {
     /// Returns what can happen next. The logs must be possible.
     pub fn outlook(&self) -> Outlook {
-        let candidates: Vec<Candidate> =
-            self.servers.iter().map(|row| self.candidate(row.server, end(&row.log))).collect();
+        self.outlook_of(&SearchInput::new(self), &[])
+    }
+
+    /// Returns what can happen next while some servers stay down.
+    pub(super) fn outlook_of(&self, view: &SearchInput, down: &[ServerId]) -> Outlook {
+        let candidates = self.servers.iter().map(|row| self.candidate(row, down)).collect();
         let logs = self.servers.iter().flat_map(|row| (1..=row.log.len()).map(|length| end(&row.log[..length])));
         let mut entries: Vec<Position> = logs.collect();
         compact::sort_by_key(&mut entries, |entry| (entry.index, entry.term));
         entries.dedup();
-        let view = SearchInput::new(self);
-        let next = candidates.iter().filter(|candidate| candidate.can_win).map(|candidate| candidate.server);
-        let winners: Vec<ServerId> = next.chain(self.later_winners()).collect();
+        let winners = self.winners(down);
         let fate = |at: Position| {
             let holders = self.servers.iter().filter(|row| has(&row.log, at));
             let lacks = |winner: &ServerId| self.servers.iter().any(|row| row.server == *winner && !has(&row.log, at));
             Fate {
                 at,
                 servers: holders.map(|row| row.server).collect(),
-                committed: self.committed(&view, at),
+                committed: self.committed(view, at),
                 lost_if_wins: winners.iter().copied().find(lacks),
             }
         };
         Outlook { entries: entries.into_iter().map(fate).collect(), candidates }
+    }
+
+    /// Returns the servers that can win the next election, and then those that can win a later one.
+    pub(super) fn winners(&self, down: &[ServerId]) -> Vec<ServerId> {
+        let next = self.servers.iter().filter(|row| self.candidate(row, down).can_win);
+        next.map(|row| row.server).chain(self.later_winners(down)).collect()
+    }
+
+    fn running(&self, down: &[ServerId]) -> impl Iterator<Item = &ServerLog> {
+        self.servers.iter().filter(|row| !down.contains(&row.server))
     }
 
     /// Returns the servers that cannot win the next election, but a later one with the same log.
@@ -95,34 +107,35 @@ impl Logs {
     /// A log becomes older when a leader replaces its end by an older entry. This needs two possible leaders whose logs
     /// differ in an entry that is not newer than the candidate's last one: one of them copies its log to the others, and
     /// the second one replaces it only up to this entry.
-    pub(super) fn later_winners(&self) -> Vec<ServerId> {
-        let ends = || self.servers.iter().map(|row| end(&row.log));
+    pub(super) fn later_winners(&self, down: &[ServerId]) -> Vec<ServerId> {
+        let ends = || self.running(down).map(|row| end(&row.log));
         let loses = |last: &Position| ends().filter(|other| other <= last).count() <= self.servers.len() / 2;
         let (mut winners, mut next) = (Vec::new(), ends().filter(loses).max());
         while let Some(last) = next {
             let not_newer = |log: &[Term]| (0..=log.len()).map(|length| end(&log[..length])).rfind(|at| *at <= last);
-            let mut parts = self.servers.iter().filter(|row| end(&row.log) > last).map(|row| not_newer(&row.log));
+            let mut parts = self.running(down).filter(|row| end(&row.log) > last).map(|row| not_newer(&row.log));
             let first = parts.next();
             if parts.all(|part| Some(part) == first) {
                 break;
             }
-            winners.extend(self.servers.iter().filter(|row| end(&row.log) == last).map(|row| row.server));
+            winners.extend(self.running(down).filter(|row| end(&row.log) == last).map(|row| row.server));
             next = ends().filter(|other| *other < last).max();
         }
         winners
     }
 
-    fn candidate(&self, server: ServerId, last: Position) -> Candidate {
-        let voters = self.servers.iter().filter(|row| row.server == server || end(&row.log) <= last);
+    fn candidate(&self, own: &ServerLog, down: &[ServerId]) -> Candidate {
+        let server = own.server;
+        let voters = self.running(down).filter(|row| !down.contains(&server) && end(&row.log) <= end(&own.log));
         let voters: Vec<ServerId> = voters.map(|row| row.server).collect();
         Candidate { server, can_win: voters.len() > self.servers.len() / 2, voters }
     }
 
     fn committed(&self, view: &SearchInput, entry: Position) -> Committed {
-        if view.commits_of(entry).is_empty() || self.find(Some(entry), None).is_none() {
+        if view.commits_of(entry).is_empty() || self.find(view, Some(entry), None).is_none() {
             return Committed::No;
         }
-        match self.find(None, Some(entry)) {
+        match self.find(view, None, Some(entry)) {
             Some(_) => Committed::Maybe,
             None => Committed::Yes,
         }

@@ -1,7 +1,8 @@
-//! Logs from text: `S1: 1 1 2`, and the current term and commit index in the words of a `start` line.
+//! Logs from text: one text for each server, or a whole table in one text.
 
 use alloc::format;
 use alloc::string::{String, ToString};
+use alloc::vec;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -9,7 +10,8 @@ use raft_core::compact;
 use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_scenario::{MAX_SERVER_NUMBER, units};
 
-use super::{Logs, MOST_ENTRIES, MOST_SERVERS, MOST_TERMS, ServerLog};
+use super::row::{Mistake, PrintedRow, bare, is_role, label_and_cells, words};
+use super::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog};
 
 /// A mistake in the text of a log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,30 +32,22 @@ impl fmt::Display for ReadError {
 
 impl core::error::Error for ReadError {}
 
+fn error(place: usize, word: &str, text: String) -> ReadError {
+    ReadError { place, word: word.into(), text }
+}
+
+/// The first words of a line with indexes.
+const HEADS: [&str; 7] = ["index", "idx", "log index", "entry", "slot", "server", "#"];
+
 impl Logs {
-    /// Reads one text for each server. A text without a name belongs to the server with its number.
+    /// Reads logs as [`LogTable::read`] does, but refuses a leader and a server that is down.
     pub fn read<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<Logs, ReadError> {
-        let mut servers: Vec<ServerLog> = Vec::new();
-        for (place, text) in texts.into_iter().enumerate() {
-            let error = |(word, text): (&str, String)| ReadError { place, word: word.to_string(), text };
-            let log = server_log(text, place).map_err(error)?;
-            if servers.iter().any(|other| other.server == log.server) {
-                let name = log.server;
-                return Err(error((&name.to_string(), format!("{name} has two logs: give each server one log"))));
-            }
-            if servers.len() == MOST_SERVERS {
-                return Err(error(("", format!("at most {MOST_SERVERS} servers are possible"))));
-            }
-            servers.push(log);
+        let table = LogTable::read(texts)?;
+        let has_role = |row: &ServerLog| table.is_down(row.server) || table.leader == Some(row.server);
+        match table.logs.servers.iter().position(has_role) {
+            Some(place) => Err(error(place, "", "these logs have no roles: leave out \"leader\" and \"down\"".into())),
+            None => Ok(table.logs),
         }
-        let has_voted = |log: &ServerLog| log.vote.is_some_and(|vote| servers.iter().all(|other| other.server != vote));
-        if let Some(place) = servers.iter().position(has_voted) {
-            let (server, vote) = (servers[place].server, servers[place].vote.unwrap_or(ServerId(0)));
-            let text = format!("{server} cannot vote for {vote}: {vote} has no log here");
-            return Err(ReadError { place, word: vote.to_string(), text });
-        }
-        compact::sort_by_key(&mut servers, |log| log.server);
-        Ok(Logs { servers, ..Logs::default() })
     }
 
     /// Reads an entry that a client knows to be committed, in the form `INDEX@TERM`.
@@ -71,80 +65,145 @@ impl Logs {
     }
 }
 
-/// The start of a link that opens logs.
-const LINK: &str = "#logs=";
-/// The end of a link to a cluster whose new leaders append an empty entry.
-const NO_OP: &str = "&no-op";
-
-impl Logs {
-    /// Returns the link that opens the terms of these logs in the playground, such as `#logs=1.1.2_1.1.3_0`.
-    pub fn link(&self) -> String {
-        let row = |row: &ServerLog| match row.log.is_empty() {
-            true => "0".into(),
-            false => row.log.iter().map(Term::to_string).collect::<Vec<_>>().join("."),
-        };
-        let rows: Vec<String> = self.servers.iter().map(row).collect();
-        [LINK, &rows.join("_"), if self.no_op { NO_OP } else { "" }].concat()
-    }
-
-    /// Returns the logs of a link. Returns `None` for any other text.
-    pub fn from_link(link: &str) -> Option<Logs> {
-        let (_, given) = link.trim().split_once(LINK)?;
-        let (rows, no_op) = given.strip_suffix(NO_OP).map_or((given, false), |rows| (rows, true));
-        let rows: Vec<String> =
-            rows.split('_').map(|row| if row == "0" { "".into() } else { row.replace('.', " ") }).collect();
-        Some(Logs::read(rows.iter().map(String::as_str)).ok()?.with_no_op(no_op))
+impl LogTable {
+    /// Reads one text for each server, or a table with a line for each server. docs/raftlab.md lists the forms. A log
+    /// without a name belongs to the server with its number.
+    pub fn read<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<LogTable, ReadError> {
+        let texts: Vec<&str> = texts.into_iter().collect();
+        let mut lines = lines(&texts);
+        let first = take_head(&mut lines, texts.len() == 1).map_err(|(word, text)| error(0, &word, text))?;
+        check_quotes(&lines)?;
+        if lines.len() > MOST_SERVERS {
+            return Err(error(MOST_SERVERS, "", format!("at most {MOST_SERVERS} servers are possible")));
+        }
+        if lines.is_empty() && !texts.is_empty() {
+            return Err(error(0, "", "the text has no log: write \"S1: 1 1 2\"".into()));
+        }
+        let mut rows = Vec::new();
+        for (place, line) in lines.iter().enumerate() {
+            let row = PrintedRow::read(line, first).map_err(|(word, text)| error(place, &word, text))?;
+            check_against(&row, &rows, first)?;
+            rows.push(row);
+        }
+        table_of(&rows, first)
     }
 }
 
-type Mistake<'a> = (&'a str, String);
-
-fn server_log(text: &str, place: usize) -> Result<ServerLog, Mistake<'_>> {
-    let (name, rest) = text.split_once([':', '=']).unwrap_or(("", text));
-    let server = match name.trim() {
-        "" => ServerId(place as u32 + 1),
-        name => server_id(name)
-            .ok_or_else(|| (name, format!("\"{name}\" is not the name of a server: write \"S1: 1 1 2\"")))?,
+/// Returns the lines with content. In a single line, `|` stands between two logs.
+fn lines<'a>(texts: &[&'a str]) -> Vec<&'a str> {
+    let is_rule = |line: &str| line.chars().all(|c| "-=+|: \t".contains(c)) && line.matches(['-', '=']).count() > 2;
+    let of_text = |text: &&'a str| match text.trim() {
+        "" => vec![""],
+        _ => text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty() && !is_rule(line)).collect(),
     };
-    let mut known = ServerLog { server, log: Vec::new(), term: None, vote: None, commit: Index(0) };
-    let mut words = rest.split([' ', ',', '\t']).filter(|word| !word.is_empty());
-    while let Some(word) = words.next() {
-        match word {
-            "none" | "-" => {}
-            "term" => known.term = Some(Term(value(word, words.next())?)),
-            "vote" => {
-                let vote = words.next().unwrap_or_default();
-                let wrong = || (vote, format!("\"{vote}\" is not a server: write \"term 3 vote S2\""));
-                known.vote = Some(server_id(vote).ok_or_else(wrong)?);
-            }
-            "commit" => known.commit = Index(value(word, words.next())?),
-            _ if known.log.len() == MOST_ENTRIES => {
-                return Err((word, format!("{server} has more than {MOST_ENTRIES} entries")));
-            }
-            _ => known.log.push(Term(number(word).filter(|term| *term > 0).ok_or_else(|| {
-                (word, format!("\"{word}\" is not a term from 1 to {MOST_TERMS}: write \"{server}: 1 1 2\""))
-            })?)),
+    let texts: Vec<&str> = texts.iter().map(|text| text.trim_start_matches('\u{feff}')).collect();
+    match texts.iter().flat_map(of_text).collect::<Vec<_>>()[..] {
+        [line] if !line.trim().starts_with('|') => line.split('|').collect(),
+        ref lines => lines.to_vec(),
+    }
+}
+
+/// Removes the line with the indexes, if there is one, and returns the first index. In a table whose logs have names,
+/// this line needs no name.
+fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Index, Mistake> {
+    let Some((head, logs)) = lines.split_first() else { return Ok(Index(1)) };
+    let head = head.trim_start().strip_prefix("log ").filter(|rest| rest.starts_with("index")).unwrap_or(head);
+    let (label, cells) = label_and_cells(head);
+    let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
+    let first = indexes.first().and_then(|word| units::number(word)).unwrap_or_default();
+    let follows = |(place, word): &(usize, &&str)| units::number(word) == first.checked_add(*place as u64);
+    let wrong = indexes.iter().enumerate().find(|index| !follows(index)).map(|(_, word)| *word);
+    let is_unnamed_head = is_table && label.is_empty() && indexes.len() > 1 && wrong.is_none() && !logs.is_empty();
+    let all_have_names = || logs.iter().all(|line| !label_and_cells(line).0.is_empty());
+    if !(HEADS.contains(&label.to_ascii_lowercase().as_str()) || is_unnamed_head && all_have_names()) {
+        return Ok(Index(1));
+    }
+    if let Some(word) =
+        wrong.or((!(1..=MOST_ENTRIES as u64).contains(&first)).then(|| indexes.first().map_or("", |w| w)))
+    {
+        let text = format!("\"{word}\" is not the next index from 1 to {MOST_ENTRIES}: write \"index 10 11 12\"");
+        return Err((word.into(), text));
+    }
+    lines.remove(0);
+    Ok(Index(first))
+}
+
+/// Refuses a name without a log before a log without a name: a shell has split one line.
+fn check_quotes(lines: &[&str]) -> Result<(), ReadError> {
+    let is_split = |pair: &[&str]| {
+        let [(name, cells), (next, _)] = [pair[0], pair[1]].map(label_and_cells);
+        !name.is_empty() && !is_role(name) && cells.is_empty() && next.is_empty() && !pair[1].is_empty()
+    };
+    lines.windows(2).position(is_split).map_or(Ok(()), |place| {
+        let word = lines[place].trim();
+        let text = format!("\"{word}\" has no log: write \"S1: 1 1 2\" with quotation marks, or \"S1: none\"");
+        Err(error(place, word, text))
+    })
+}
+
+/// Compares a row with the rows before it.
+fn check_against(row: &PrintedRow, earlier: &[PrintedRow], first: Index) -> Result<(), ReadError> {
+    let (place, name) = (earlier.len(), row.name_at(earlier.len()));
+    if HEADS.contains(&name.to_ascii_lowercase().as_str()) {
+        return Err(error(
+            place,
+            &name,
+            format!("\"{name}\" starts the line with the indexes: write it before the logs"),
+        ));
+    }
+    for (other, other_name) in earlier.iter().enumerate().map(|(place, other)| (other, other.name_at(place))) {
+        if bare(&other_name) == bare(&name) || server_id(&name).is_some_and(|id| server_id(&other_name) == Some(id)) {
+            return Err(error(place, &name, format!("{name} has two logs: give each server one log")));
+        }
+        if row.leads && other.leads {
+            let text = format!("{other_name} is the leader already: write \"leader\" only for that of the newest term");
+            return Err(error(place, "leader", text));
+        }
+        let differs = |at: &usize| {
+            let commands = [&row.commands[*at], &other.commands[*at]];
+            row.log[*at] == other.log[*at] && commands[0] != commands[1] && commands.iter().all(|it| !it.is_empty())
+        };
+        if let Some(at) = (0..row.log.len().min(other.log.len())).find(differs) {
+            let (index, term) = (first.0 + at as u64, row.log[at]);
+            let text = format!(
+                "{other_name} has another command in entry {index} of term {term}, which Raft never produces (§5.3)"
+            );
+            return Err(error(place, &row.commands[at], text));
         }
     }
-    if known.vote.is_some() && known.term.is_none() {
-        return Err(("vote", "a vote needs its term: write \"term 3 vote S2\"".into()));
+    Ok(())
+}
+
+/// Gives each row its server. Servers keep their numbers only if all have names such as `S2`.
+fn table_of(rows: &[PrintedRow], first: Index) -> Result<LogTable, ReadError> {
+    let names: Vec<String> = rows.iter().enumerate().map(|(place, row)| row.name_at(place)).collect();
+    let numbered: Option<Vec<ServerId>> = names.iter().map(|name| server_id(name)).collect();
+    let ids = numbered.clone().unwrap_or_else(|| (1..=rows.len() as u32).map(ServerId).collect());
+    let mut table = LogTable { first, ..LogTable::default() };
+    for (place, (row, name)) in rows.iter().zip(&names).enumerate() {
+        let server = ids[place];
+        // Names with a space have none in a vote.
+        let is_voted =
+            |other: &String| row.vote.as_ref().is_some_and(|vote| bare(vote) == bare(&other.replace(' ', "")));
+        let vote = names.iter().position(is_voted).map(|place| ids[place]);
+        if let Some(word) = row.vote.as_ref().filter(|_| vote.is_none()) {
+            return Err(error(place, word, format!("{name} cannot vote for {word}: {word} has no log here")));
+        }
+        let log = [vec![Term(1); first.0 as usize - 1], row.log.clone()].concat();
+        if row.commit.0 > log.len() as u64 {
+            let text = format!("the commit index of {name} is {}, and its log has {} entries", row.commit, log.len());
+            return Err(error(place, "commit", text));
+        }
+        table.logs.servers.push(ServerLog { server, log, term: row.term, vote, commit: row.commit });
+        table.leader = table.leader.or(row.leads.then_some(server));
+        table.down.extend(row.is_down.then_some(server));
+        table.names.extend(numbered.is_none().then(|| name.to_string()));
     }
-    if known.commit.0 > known.log.len() as u64 {
-        let (commit, count) = (known.commit, known.log.len());
-        return Err(("commit", format!("the commit index of {server} is {commit}, and its log has {count} entries")));
-    }
-    Ok(known)
+    compact::sort_by_key(&mut table.logs.servers, |log| log.server);
+    compact::sort(&mut table.down);
+    Ok(table)
 }
 
 fn server_id(name: &str) -> Option<ServerId> {
     units::named(name, 'S').or(units::named(name, 's')).filter(|number| *number <= MAX_SERVER_NUMBER).map(ServerId)
-}
-
-fn number(word: &str) -> Option<u64> {
-    units::number(word).filter(|number| *number <= MOST_TERMS)
-}
-
-fn value<'a>(name: &'a str, word: Option<&'a str>) -> Result<u64, Mistake<'a>> {
-    word.and_then(number)
-        .ok_or_else(|| (word.unwrap_or(name), format!("\"{name}\" needs a number: write \"{name} 2\"")))
 }

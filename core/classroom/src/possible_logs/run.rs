@@ -11,7 +11,7 @@ use raft_core::compact;
 use raft_core::{Index, Position, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Commitments, Election, Logs, ServerSet};
+use super::{Commitments, Election, Logs, Origin, ServerSet};
 
 /// The settings with which nothing happens without a step, and each message takes the same time.
 pub(super) const CALM: &str =
@@ -69,7 +69,8 @@ impl Logs {
         format!("raft 1\ntitle {title}\nabout {about}\nservers {}\n{no_op}", names.join(" "))
     }
 
-    pub(super) fn scenario(&self, facts: &Commitments, elections: &[Election]) -> String {
+    /// Returns the run with these elections. `last_steps` are lines of the scenario for the moment with the logs.
+    pub(super) fn origin(&self, facts: &Commitments, elections: &[Election], last_steps: &str) -> Origin {
         let text = self.header("How these logs arise") + CALM + "set batch 1\n\n";
         let terms = vec![Term(0); self.servers.len()];
         let (links, reached) = (String::new(), Vec::new());
@@ -82,8 +83,37 @@ impl Logs {
             script.replicate(election, facts);
         }
         script.lose_until(Term(u64::MAX), None);
-        script.end();
-        script.text
+        script.end(last_steps);
+        let leaders = elections.iter().map(|election| (election.term, self.servers[election.leader].server)).collect();
+        Origin { leaders, scenario: script.text }
+    }
+
+    /// Returns the known vote of a server in a term, as a place in the list of servers.
+    fn vote_in(&self, server: usize, term: Term) -> Option<usize> {
+        let row = &self.servers[server];
+        let vote = row.vote.filter(|_| row.term == Some(term))?;
+        self.servers.iter().position(|row| row.server == vote)
+    }
+
+    /// Returns the other servers that vote for a leader: those with a known vote, and as many more as it needs.
+    fn voters(&self, election: &Election) -> Vec<usize> {
+        let Election { term, leader, voters, .. } = *election;
+        let others = (0..self.servers.len()).filter(|server| *server != leader && voters & 1 << server != 0);
+        let (mut voters, others): (Vec<usize>, Vec<usize>) =
+            others.partition(|server| self.vote_in(*server, term) == Some(leader));
+        voters.extend(others.into_iter().take((self.servers.len() / 2).saturating_sub(voters.len())));
+        voters
+    }
+
+    /// Says who wins an election, and with which votes.
+    pub(super) fn victory(&self, election: &Election) -> Text {
+        let (server, term, voters) = (self.servers[election.leader].server, election.term, self.voters(election));
+        let votes = Text::list(voters.iter().map(|voter| self.servers[*voter].server));
+        match voters.len() {
+            0 => text!("{server} wins term {term}.", server, term),
+            1 => text!("{server} wins term {term} with the vote of {votes}.", server, term, votes),
+            _ => text!("{server} wins term {term} with the votes of {votes}.", server, term, votes),
+        }
     }
 }
 
@@ -136,13 +166,6 @@ impl ScenarioWriter<'_> {
         self.line("after 10ms");
     }
 
-    /// Returns the known vote of a server in a term, as a place in the list of servers.
-    fn vote_in(&self, server: usize, term: Term) -> Option<usize> {
-        let row = &self.logs.servers[server];
-        let vote = row.vote.filter(|_| row.term == Some(term))?;
-        self.logs.servers.iter().position(|row| row.server == vote)
-    }
-
     /// Lets each candidate with a known vote lose its election, in all terms up to this one.
     fn lose_until(&mut self, last: Term, winner: Option<&Election>) {
         let mut terms: Vec<Term> =
@@ -153,7 +176,7 @@ impl ScenarioWriter<'_> {
             let wins = |candidate| winner.is_some_and(|winner| winner.term == term && winner.leader == candidate);
             for candidate in 0..self.terms.len() {
                 let votes_for =
-                    |voter: &usize| self.vote_in(*voter, term) == Some(candidate) && self.terms[*voter] < term;
+                    |voter: &usize| self.logs.vote_in(*voter, term) == Some(candidate) && self.terms[*voter] < term;
                 let voters: Vec<usize> = (0..self.terms.len()).filter(votes_for).collect();
                 if !voters.is_empty() && !wins(candidate) {
                     self.lose(candidate, term, &voters);
@@ -200,18 +223,10 @@ impl ScenarioWriter<'_> {
     }
 
     fn elect(&mut self, election: &Election) {
-        let Election { term, leader, voters, .. } = *election;
-        let others = (0..self.terms.len()).filter(|server| *server != leader && voters & 1 << server != 0);
-        let (mut voters, others): (Vec<usize>, Vec<usize>) =
-            others.partition(|server| self.vote_in(*server, term) == Some(leader));
-        voters.extend(others.into_iter().take((self.terms.len() / 2).saturating_sub(voters.len())));
+        let Election { term, leader, .. } = *election;
+        let (name, voters) = (self.name(leader), self.logs.voters(election));
         self.link(leader, &voters);
-        let (name, names) = (self.name(leader), Text::list(self.names(voters.iter().copied())));
-        self.line(&match voters.len() {
-            0 => format!("note {name} wins term {term}."),
-            1 => format!("note {name} wins term {term} with the vote of {names}."),
-            _ => format!("note {name} wins term {term} with the votes of {names}."),
-        });
+        self.line(&format!("note {}", self.logs.victory(election)));
         self.campaign(leader, term);
         for voter in &voters {
             self.joins(*voter, term);
@@ -273,7 +288,7 @@ impl ScenarioWriter<'_> {
     }
 
     /// Isolates all servers, so that nothing changes any more, and checks the logs.
-    fn end(&mut self) {
+    fn end(&mut self, last_steps: &str) {
         self.separate();
         for server in 0..self.terms.len() {
             if let Some(term) = self.logs.servers[server].term
@@ -291,6 +306,7 @@ impl ScenarioWriter<'_> {
                 self.text += &format!("expect {} vote = {vote}\n", row.server);
             }
         }
+        self.text += last_steps;
         self.line("stop These are the logs.");
     }
 }

@@ -1,7 +1,9 @@
 //! The answers against an exhaustive search of a small model, and their runs in the real core.
 
 mod facts;
+mod printed;
 mod questions;
+mod roles;
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};
@@ -13,7 +15,7 @@ use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::parse;
 
-use super::{Committed, Logs};
+use super::{Committed, Logs, Outlook};
 
 /// The terms of a log's entries.
 type Log = Vec<u8>;
@@ -54,7 +56,7 @@ impl Model {
                 for (place, log) in logs.iter().enumerate() {
                     let votes = logs.iter().filter(|other| newness(other) <= newness(log)).count();
                     if 2 * votes > logs.len() && (place == 0 || logs[place - 1] != *log) {
-                        self.lead(logs, committed, place, term, &mut new);
+                        self.lead(logs, committed, place, term, &mut |_, state| _ = new.insert(state));
                     }
                 }
             }
@@ -63,7 +65,8 @@ impl Model {
         all
     }
 
-    fn lead(&self, logs: &[Log], committed: &Log, leader: usize, term: u8, new: &mut BTreeSet<State>) {
+    /// Calls `new` with the leader's log and the state, for each end of its term.
+    fn lead(&self, logs: &[Log], committed: &Log, leader: usize, term: u8, new: &mut dyn FnMut(&Log, State)) {
         let mut own = logs[leader].clone();
         if self.no_op {
             own.push(term);
@@ -75,7 +78,7 @@ impl Model {
                 let commits = (1..=own.len()).rev().find(|end| own[end - 1] == term && stored(end));
                 let committed = commits.map_or_else(|| committed.clone(), |end| own[..end].to_vec());
                 state.sort();
-                new.insert((state, committed));
+                new(&own, (state, committed));
             }
             own.push(term);
         }
@@ -150,7 +153,7 @@ fn all_combinations_of_three_short_logs_agree_with_an_exhaustive_search() {
             match (known.get(&terms), logs.run()) {
                 (Some(committed), Ok(run)) => {
                     possible += 1;
-                    check_committed(&logs, committed);
+                    check_committed(&logs, &logs.outlook(), committed);
                     if possible % 8 == 0 {
                         check_run(&run.scenario);
                     }
@@ -164,8 +167,8 @@ fn all_combinations_of_three_short_logs_agree_with_an_exhaustive_search() {
 }
 
 #[track_caller]
-fn check_committed(logs: &Logs, committed: &BTreeSet<Log>) {
-    for fate in logs.outlook().entries {
+fn check_committed(logs: &Logs, outlook: &Outlook, committed: &BTreeSet<Log>) {
+    for fate in &outlook.entries {
         let row = logs.servers.iter().find(|row| row.server == fate.servers[0]).expect("a server");
         let entry: Log = row.log[..fate.at.index.0 as usize].iter().map(|term| term.0 as u8).collect();
         let with = committed.iter().filter(|committed| committed.starts_with(&entry)).count();

@@ -199,8 +199,10 @@ fn a_workbook_with_a_password_says_so() {
                     <manifest:encryption-data></manifest:encryption-data></manifest:file-entry></manifest:manifest>";
     let kind = "application/vnd.oasis.opendocument.spreadsheet";
     let file = zipped(&[("mimetype", kind), ("META-INF/manifest.xml", manifest), ("content.xml", "")]);
-    let (_, err) = Folder::new("password", &[("class.ods", &file)]).grade("class.ods");
-    assert!(err.contains("class.ods is a document with a password: save it without one"), "{err}");
+    let folder = Folder::new("password", &[("class.ods", &file)]);
+    let Answer { code, err, .. } =
+        raftlab(&["grade", EXERCISE, folder.0.join("class.ods").to_str().expect("a name")], "");
+    assert!(code == 2 && err.contains("class.ods is a document with a password: save it without one"), "{err}");
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod command_lines;
 mod exams;
 mod json;
 mod kv_store;
+mod logs;
 mod seeds;
 mod own_raft;
 mod page;

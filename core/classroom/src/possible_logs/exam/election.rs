@@ -67,7 +67,7 @@ pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Que
     let cluster = Electorate { logs: draw::logs(chance, level, count, true), down: 0 };
     let (logs, safe, on_majority) = (&cluster.logs, cluster.safe(None), cluster.safe(Some(MajorityIsSafe)));
     // The next election alone decides, and only hard questions have the case of Figure 8.
-    if (safe != on_majority) != (aim == MajorityIsSafe) || !logs.later_winners().is_empty() {
+    if (safe != on_majority) != (aim == MajorityIsSafe) || !logs.later_winners(&[]).is_empty() {
         return None;
     }
     let answer = |belief| format!("Up to index {}: {}", cluster.safe(belief).len(), boxes(cluster.safe(belief)));

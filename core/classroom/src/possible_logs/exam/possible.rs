@@ -44,11 +44,11 @@ pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option
     let found = logs.elections();
     let is_possible = contradiction.is_none() && aim != AnyLogWins;
     // A student who thinks of the empty entry of §8 gets the same answer.
-    if found.is_ok() != is_possible || is_possible && logs.clone().with_no_op(true).find(None, None).is_none() {
+    if found.is_ok() != is_possible || is_possible && logs.clone().with_no_op(true).objection().is_some() {
         return None;
     }
     let (reason, proof) = match found {
-        Ok((facts, elections)) => (history(&logs, &elections), Some(logs.scenario(&facts, &elections))),
+        Ok((facts, elections)) => (history(&logs, &elections), Some(logs.origin(&facts, &elections, "").scenario)),
         Err(reason) => (refutation(&logs, aim, reason)?, None),
     };
     let choice =

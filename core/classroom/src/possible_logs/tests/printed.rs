@@ -1,0 +1,101 @@
+//! Logs as courses print them.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+
+use crate::possible_logs::{LogTable, Logs, MOST_ENTRIES};
+
+/// Returns the link of a table without its start, or the mistake.
+fn read(texts: &[&str]) -> String {
+    match LogTable::read(texts.iter().copied()) {
+        Ok(table) => {
+            assert_eq!(LogTable::from_link(&table.link()).map(|linked| linked.link()), Some(table.link()));
+            table.link().replace("#logs=", "")
+        }
+        Err(error) => error.to_string(),
+    }
+}
+
+#[test]
+fn each_printed_form_is_read() {
+    for (texts, expected) in [
+        (&["S2: 1 2", "s1 = 1", "3: none"][..], "1_1.2_0"),
+        (&["S2: 1", "S5:"], "S2:1_S5:none"),
+        (&["\u{feff}S1: 2 2\r\nS2: 2\r\n\r\nS3: -\r\n"], "2.2_2_0"),
+        (&["1 2 | 1 | none"], "1.2_1_0"),
+        (&["S1: 1 2; S2: 1"], "1.2_1"),
+        (&["17 18", "[17,18]", "[]"], "17.18_17.18_0"),
+        (&["   index  1  2  3\n   S1    [1][2][2]\n   S2    [1]"], "1.2.2_1"),
+        (&["|    | 1 | 2 |\n|---|---|---|\n| S1 | 1 | 3 |\n| S2 | 1 |   |"], "1.3_1"),
+        (&["| Server | 1 | 2 |\n| Node a | 1 | 1 |\n| Node b | 1 |"], "Node.a:1.1_Node.b:1"),
+        (&["\t1\t2\nP1\t1\t1\nP2\t1\t"], "P1:1.1_P2:1"),
+        (&["S1\t\t1 1 2", "S2\t\t1"], "1.1.2_1"),
+        (&["(1,x=3) (2, y ← 1)", "(x = 3, 1)", "1.1 2.2"], "1.2_1_1.2"),
+        (&["leader 1 1", "(a) 1", "(b)"], "leader:1.1.leader_(a):1_(b):none"),
+        (&["S0 (leader): 1", "S1: 1 (crashed)", "S2: term 1 vote S0"], "S0:1.leader_S1:1.down_S2:none.term.1.vote.S0"),
+        (&["log index 3 4", "2 2 commit 3", "none"], "1.1.2.2.commit.3_1.1"),
+    ] {
+        assert_eq!(read(texts), expected, "{texts:?}");
+    }
+}
+
+#[test]
+fn nothing_is_dropped_in_silence() {
+    let long = "1 ".repeat(MOST_ENTRIES + 1);
+    for (texts, expected) in [
+        (&["1", "1 1 - 2"][..], "log 2: entry 3 is missing, and a log has no holes"),
+        (&["| S1 | 1 |  | 2 |"], "log 1: entry 2 is missing"),
+        (&["| S1 |  | 2 |"], "log 1: entry 1 is missing"),
+        (&["S1\t1\t\t2"], "log 1: entry 2 is missing"),
+        (&["1 2 | 1", "1"], "log 1: \"|\" stands between entries or between logs"),
+        (&["S1:", "2", "2", "4"], "log 1: \"S1:\" has no log"),
+        (&["(1,2)"], "log 1: \"(1,2)\" is not a term"),
+        (&["1.1 1.3"], "log 1: \"1.3\" is not a term"),
+        (&["1 x"], "log 1: \"x\" is not a term"),
+        (&["(1,x=1)", "(1,x=2)"], "log 2: S1 has another command in entry 1 of term 1"),
+        (&["index 0 1", "1 1"], "log 1: \"0\" is not the next index"),
+        (&["index 1 3", "1 1"], "log 1: \"3\" is not the next index"),
+        (&["1 1", "index 1 2"], "log 2: \"index\" starts the line with the indexes"),
+        (&["index 1 2"], "log 1: the text has no log"),
+        (&["a: 1", "(A): 1"], "log 2: (A) has two logs"),
+        (&["a<b: 1"], "log 1: \"a<b\" is not the name of a server"),
+        (&["1 leader", "1 leader"], "log 2: S1 is the leader already"),
+        (&["1 term 2 vote b"], "log 1: S1 cannot vote for b"),
+        (&["1 commit 2"], "log 1: the commit index of S1 is 2"),
+        (&[&long], "log 1: a log can have at most 40 entries"),
+    ] {
+        assert!(read(texts).starts_with(expected), "{texts:?}: {}", read(texts));
+    }
+    assert!(Logs::read(["1 down"]).is_err());
+}
+
+#[test]
+fn no_short_text_stops_the_reader() {
+    let pieces = ["", "1", " ", "|", "\t", "\n", ":", "(", ")", "é", "a", "index", "term", "-", "[", "leader"];
+    for n in 0..pieces.len().pow(4) {
+        let text: String = (0..4).map(|place| pieces[n / pieces.len().pow(place) % pieces.len()]).collect();
+        read(&[&text]);
+    }
+}
+
+#[test]
+fn a_reason_names_the_servers_that_could_not_vote_and_a_larger_cluster() {
+    for (texts, part) in [
+        (&["2 2", "2 3", "2 5"][..], "needed 2 of 3 votes. Entries that were newer than its log are in S1 and S2."),
+        (&["(a) 1 leader term 2", "(b) 1 2"], "(a) cannot be the leader of term 2: it lacks entry 2"),
+        (&["1 2 2", "1 3"], "A cluster of 3 servers can have these logs"),
+        (&["S0 1 leader", "S1 1 2", "S2 1 2"], "No run to these logs ends with S0 as the leader of term 3."),
+        (&["1 leader term 1", "1 2", "none"], "S1 does not lead the newest term: S2 has term 2."),
+    ] {
+        let table = LogTable::read(texts.iter().copied()).expect("logs");
+        let reason = table.with_names(&table.answer().expect_err("a contradiction").text);
+        assert!(reason.contains(part), "{texts:?}: {reason}");
+    }
+}
+
+#[test]
+fn the_longest_logs_have_a_run() {
+    let table = LogTable::read([&*format!("index {}\n3 4 leader\n3\nnone down", MOST_ENTRIES - 1)]).expect("logs");
+    super::check_run(&table.answer().expect("possible logs").origin.scenario);
+    super::check_run(&table.start());
+}
