@@ -12,7 +12,7 @@ const modules = (parent, names) => `${parent}::(${names.replaceAll(" ", "|")})`;
 const OF_READERS = anyOf(
   "raft_(core|paxos|sim_scenario|sim_engine|sim_picture)::",
   modules("raft_sim_explain", "narration intervals state"),
-  modules("raft_sim_classroom", "lesson mistake level::lines::is_level exercise prediction possible_logs::(?!exam|read|outlook)"),
+  modules("raft_sim_classroom", "lesson mistake level::lines::is_level exercise prediction possible_logs::(?!exam|read|row|table|answer|outlook)"),
   modules("raft_web", "dom text scene state stage story embed spacetime inspector rules::violation_card rules::ViolationFacts saved::offer_view game::(link|text::no_level)"),
   modules("raft_web::timeline", "scrubber transport landmarks preview"),
   modules("raft_web::learn", "lesson quiz course found_rules exercise next_step"),
@@ -57,13 +57,22 @@ function withChance(graph, recorded) {
   return all;
 }
 
+/** The most scenarios that a function of the reserve brings along. The exercises are fewer. */
+const MOST_SCENARIOS = 30;
+
+/** Returns true if a function reads a table of scenarios. A number that only looks like its place must not bring it. */
+const hasManyScenarios = ({ things }) => follow(things, new Set()).filter(({ isScenario }) => isScenario).length > MOST_SCENARIOS;
+
 /** Returns these functions, and those that they reach on ways through wanted ones. */
 function reach(graph, starts, wants) {
   const [reached, things] = [new Set(starts), new Set()];
   for (const number of reached) {
     const { calls, places, things: own } = graph.functions[number];
     const pointed = [...places, ...follow(own, things).flatMap((thing) => thing.calls)].map((place) => functionAt(graph, place));
-    for (const next of [...calls, ...pointed]) if (next !== undefined && wants(graph.functions[next].name)) reached.add(next);
+    for (const next of [...calls, ...pointed]) {
+      const found = !reached.has(next) && graph.functions[next];
+      if (found && wants(found.name) && !hasManyScenarios(found)) reached.add(next);
+    }
   }
   return reached;
 }
