@@ -82,7 +82,7 @@ impl LogTable {
         self.down.contains(&server)
     }
 
-    /// Returns the leader and its term. Without a given term, this is the newest one that it can lead.
+    /// Returns the leader and its term. Without a given term, this is the lowest one that it can lead.
     pub fn leader(&self) -> Option<(ServerId, Term)> {
         let row = self.row(self.leader?)?;
         let newest = self.logs.newest_term().max(Term(1));
