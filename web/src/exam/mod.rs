@@ -4,6 +4,11 @@ pub mod text;
 #[cfg(target_arch = "wasm32")]
 mod paper_view;
 #[cfg(target_arch = "wasm32")]
+mod sample_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod sheet_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
+
+#[cfg(target_arch = "wasm32")]
+pub use self::sample_view::ExamSample;
