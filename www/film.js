@@ -27,7 +27,24 @@ async function png(svg, scale) {
   await draw(svg);
   const blob = await new Promise((made) => canvas.toBlob(made, "image/png"));
   if (!blob) throw new Error("the picture is too large for this browser");
-  return URL.createObjectURL(blob);
+  const link = /id="raft-link">([^<]*)/.exec(svg)?.[1].replaceAll("&#39;", "'").replaceAll("&amp;", "&");
+  // The signature and the first chunk have 33 bytes.
+  return link ? new Blob([blob.slice(0, 33), linkChunk(link), blob.slice(33)], { type: blob.type }) : blob;
+}
+
+/**
+ * Returns the chunk of a PNG with the link to its run, which `core/explain/src/export/link.rs` reads.
+ * @param {string} link
+ */
+function linkChunk(link) {
+  const content = new TextEncoder().encode(`tEXtRaft link\0${link}`);
+  let crc = -1;
+  for (const byte of content) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  const number = (value) => Uint8Array.of(value >> 24, value >> 16, value >> 8, value);
+  return new Blob([number(content.length - 4), content, number(~crc)]);
 }
 
 /** The colours of a film: those that it is drawn with, and what lies between each and white. */
@@ -203,7 +220,7 @@ globalThis.raftFilm = (order, tell) => {
   let ended = false;
   const goesOn = () => !ended;
   const making = order.svg
-    ? png(order.svg, order.scale).then((url) => tell({ type: "done", url }))
+    ? png(order.svg, order.scale).then((blob) => tell({ type: "done", blob, url: URL.createObjectURL(blob) }))
     : gif(order, tell, goesOn);
   making.catch((error) => goesOn() && tell({ type: "failed", what: String(error?.message ?? error) }));
   return () => (ended = true);

@@ -1,4 +1,4 @@
-// Bundles the editor and the interpreter for a reader's program into a folder, with the licences of their packages.
+// Bundles the editor and the interpreter for a reader's program, and the script that saves slides, into a folder, with the licences of their packages.
 // Usage: node program.mjs INSTALLED FOLDER
 // INSTALLED is the folder in which the packages of web/program/package.json are installed.
 
@@ -14,7 +14,8 @@ const require = createRequire(join(installed, "package.json"));
 const packages = join(installed, "node_modules");
 
 const { metafile, outputFiles } = await require("esbuild").build({
-  entryPoints: ["editor", "files", "worker"].map((name) => at(`web/program/${name}.js`)),
+  entryPoints: ["program/editor", "program/files", "program/worker", "slides/slides"].map((name) => at(`web/${name}.js`)),
+  entryNames: "[name]",
   bundle: true,
   format: "esm",
   minify: true,
@@ -44,7 +45,7 @@ write("quickjs.wasm", readFileSync(join(quickjs, "emscripten-module.wasm")));
 
 const used = Object.keys(metafile.inputs).map((input) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(input)?.[1]);
 const licences = [...new Set(used.filter(Boolean))].sort().map((name) => {
-  const file = ["LICENSE", "LICENSE.md"].map((file) => join(packages, name, file)).find(existsSync);
+  const file = ["LICENSE", "LICENSE.md", "LICENSE.markdown"].map((file) => join(packages, name, file)).find(existsSync);
   return `${name}\n\n${file ? readFileSync(file, "utf8") : "MIT"}`;
 });
 write("licences.txt", licences.join("\n\n"));

@@ -19,7 +19,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 22
-      - run: cargo xtask dist --single
+      - run: cargo xtask dist
       - name: The packages can be installed
         run: cargo xtask packages --built
       - run: mkdir out && mv dist/raft-playground.html dist/licences.txt target/package/*.tgz out

@@ -87,7 +87,7 @@ test("the styles, the script for pictures and the text about the simulation load
   await page.waitForFunction(() => [...document.styleSheets].some((sheet) => sheet.href?.endsWith("later.css") && sheet.cssRules.length > 0));
 
   await button(page, "Share").click();
-  await page.getByRole("combobox", { name: "For slides and other tools" }).selectOption({ label: "servers at the end, as SVG" });
+  await page.getByRole("combobox", { name: "Other formats" }).selectOption({ label: "servers at the end, as SVG" });
   await button(page, "Create a PNG").click();
   await bring("film.js");
   await page.getByRole("link", { name: "Save the PNG" }).waitFor();

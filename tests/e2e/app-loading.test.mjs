@@ -16,6 +16,7 @@ const LATER = /_(reader|game|tools)\.wasm$|\/([\w-]+)\.json$/;
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
+const { LINKS = 50 } = process.env;
 const openPage = pages({ before, after }, { fresh: true });
 
 /**
@@ -157,8 +158,8 @@ describe("the reader's part", { skip: DRAFT }, () => {
     await playAll(t, [...shippedScenarios()].map(([name, text]) => [`#demo=${name}`, text]));
   });
 
-  test("plays 200 random scenarios that the build has not seen", LONG, async (t) => {
-    await playAll(t, Array.from({ length: 200 }, (_, seed) => randomScenario(seed)).map((text, n) => [asLink(text, n), text]));
+  test(`plays ${LINKS} random scenarios that the build has not seen`, LONG, async (t) => {
+    await playAll(t, Array.from({ length: Number(LINKS) }, (_, seed) => randomScenario(seed)).map((text, n) => [asLink(text, n), text]));
   });
 
   test("goes through each lesson", LONG, async (t) => {

@@ -47,7 +47,7 @@ describe("without a network", { skip: DRAFT }, () => {
     await button(page, /^Crash (the )?leader/).click();
     await pause(page);
     await button(page, "Share").click();
-    await page.getByRole("combobox", { name: "For slides and other tools" }).selectOption({ label: "servers at the end, as SVG" });
+    await page.getByRole("combobox", { name: "Other formats" }).selectOption({ label: "servers at the end, as SVG" });
     await button(page, "Create a PNG").click();
     await page.getByRole("link", { name: "Save the PNG" }).waitFor();
     assert.deepEqual(await problems(), []);

@@ -7,21 +7,16 @@ import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { pages } from "./lib/browser.mjs";
-import { button, command, leader, state, until } from "./lib/play.mjs";
+import { command, leader, state, until } from "./lib/play.mjs";
 import { serveSite } from "./lib/server.mjs";
+import { embedCode } from "./lib/share.mjs";
 
 const openPage = pages({ before, after });
 
 const here = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 
-/** Returns the snippet of the share dialog for this kind of page. */
-async function snippet(t, kind) {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=900ms" });
-  await button(page, "Share").click();
-  const dialog = page.getByRole("dialog", { name: "Share this run" });
-  await dialog.getByRole("combobox", { name: "Kind of page" }).selectOption(kind);
-  return dialog.getByRole("textbox", { name: "Embed code" }).inputValue();
-}
+/** Returns the code of a form of the share dialog. */
+const snippet = async (t, form) => embedCode(await openPage(t, { hash: "#demo=leader-crash&at=900ms" }), form);
 
 async function openSite(t, files) {
   const site = await serveSite(files);
@@ -32,7 +27,7 @@ async function openSite(t, files) {
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 test("in a deck of reveal.js a figure comes with its slide, plays there, and leaves the keys to the deck", async (t) => {
-  const figure = await snippet(t, "reveal.js");
+  const figure = await snippet(t, "Frame");
   const reveal = (file) => here(`node_modules/reveal.js/dist/${file}`);
   const page = await openSite(t, {
     "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>Raft</title>
@@ -47,7 +42,7 @@ test("in a deck of reveal.js a figure comes with its slide, plays there, and lea
   });
   await page.waitForFunction(() => globalThis.Reveal?.isReady());
   const frame = page.locator("iframe");
-  assert.equal(await frame.getAttribute("src"), null, "not before its slide");
+  assert.ok(!page.frames().some((loaded) => loaded.url().includes("embed=1")), "not before its slide");
   await page.keyboard.press("ArrowRight");
   const shown = frame.contentFrame();
   await shown.getByText("900.0 ms", { exact: true }).waitFor();
@@ -68,32 +63,11 @@ test("in a deck of reveal.js a figure comes with its slide, plays there, and lea
 });
 
 test("an exported Jupyter notebook shows its figure", async (t) => {
-  const [, src, width, height] = /IFrame\("(.*?)", width="(.*?)", height=(\d+)\)/.exec(await snippet(t, "Jupyter"));
+  const [, src] = /src="(.*?)"/.exec(await snippet(t, "Frame"));
   const book = here("../embeds/hosts/jupyter.html").replaceAll("{SRC}", src.replaceAll("&", "&amp;"));
-  assert.ok(book.includes(`width="${width}"`) && book.includes(`height="${height}"`), "the notebook is of today's snippet");
   const page = await openSite(t, { "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>Notebook</title>${book}` });
   await page.getByRole("heading", { name: "Leader election" }).waitFor();
   await page.locator("iframe").contentFrame().getByText("900.0 ms", { exact: true }).waitFor();
-});
-
-test("a chapter of an mdBook shows its figure, twice in the page that is the whole book", async (t) => {
-  // mdBook reads the HTML in a chapter and writes it anew, the element in a paragraph of its own.
-  const [, site, link, title] = /^<script src="(.*?)\/embed\/v1\.js" async><\/script>\n<raft-playground link="(.*?)" title="(.*?)"><\/raft-playground>$/
-    .exec(await snippet(t, "mdBook"));
-  const chapter = here("../embeds/hosts/mdbook.html").replaceAll("{SITE}", site).replaceAll("{LINK}", link);
-  assert.ok(chapter.includes(`title="${title}"`), "the chapter is of today's snippet");
-  const head = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Book</title>`;
-  const page = await openSite(t, { "/": head + chapter, "/print.html": head + chapter + chapter });
-  await page.getByRole("heading", { name: "Leader election" }).waitFor();
-  await page.locator("iframe").contentFrame().getByText("900.0 ms", { exact: true }).waitFor();
-  // All chapters in one page: the script is there as often as the figure.
-  const errors = [];
-  page.on("pageerror", (error) => errors.push(error.message));
-  await page.goto(new URL("print.html", page.url()).href);
-  await page.locator("iframe").first().contentFrame().getByText("900.0 ms", { exact: true }).waitFor();
-  await page.locator("raft-playground").nth(1).scrollIntoViewIfNeeded();
-  await page.locator("iframe").nth(1).contentFrame().getByText("900.0 ms", { exact: true }).waitFor();
-  assert.deepEqual(errors, []);
 });
 
 test("a page that embedded version 1 goes on working", async (t) => {

@@ -7,16 +7,18 @@ import { fileURLToPath } from "node:url";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { button, pause, raftlab } from "./lib/play.mjs";
+import { shownPicture } from "./lib/share.mjs";
 
 const openPage = pages({ before, after });
 
 const RUN = { hash: "#demo=leader-crash&at=800ms" };
 
 const choose = (page, format) =>
-  page.getByRole("combobox", { name: "For slides and other tools" }).selectOption({ label: format });
+  page.getByRole("combobox", { name: "Other formats" }).selectOption({ label: format });
 
 const textOf = async (page, format) => {
   await choose(page, format);
+  if (format.endsWith("as SVG")) return shownPicture(page);
   return page.getByRole("textbox", { name: format }).inputValue();
 };
 
@@ -54,9 +56,9 @@ test("the share dialog gives what raftlab gives, and a file of it", async (t) =>
     ["report with pictures at each mark, as a web page", "report.html", "report"],
   ]) {
     const text = await textOf(page, format);
-    const printed = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", "--as", ...asked);
+    const printed = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", "--url", openPage.server.url(), "--as", ...asked);
     assert.equal(text.trim(), printed.trim(), format);
-    const file = await download(page, "Save as a file");
+    const file = await download(page, name.endsWith(".svg") ? "Save the SVG" : "Save as a file");
     assert.equal(file.name, name);
     assert.equal(file.bytes.toString(), printed, format);
   }
@@ -131,6 +133,12 @@ test("a stretch is chosen by its times, and what is no stretch is said to be non
   await page.getByText("Write both times in milliseconds").waitFor();
   await between(page, "", "");
   assert.ok((await page.getByRole("textbox", { name: "sequence diagram for PlantUML" }).inputValue()).length > text.length);
+});
+
+test("at the start of a run, an export reaches to its last step", async (t) => {
+  const page = await openPage(t, { hash: "#demo=figure-8&at=0ms" });
+  await button(page, "Share").click();
+  assert.match(await textOf(page, "servers with their logs at the end, as SVG"), /its logs at 803\.4 ms/);
 });
 
 test("a picture becomes a PNG of twice its size", async (t) => {

@@ -70,9 +70,8 @@ describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo x
     await inDialog("?");
     await inDialog("o");
     await inDialog("s", async () => {
-      const kinds = page.getByRole("combobox", { name: "Kind of page" });
-      for (let index = 0; index < (await kinds.locator("option").count()); index += 1) {
-        await kinds.selectOption({ index });
+      for (const form of [/^Frame/, /^Component/, /^Picture/]) {
+        await page.getByRole("button", { name: form }).click();
         await collect();
       }
     });

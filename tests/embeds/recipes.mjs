@@ -1,7 +1,7 @@
 // How each tool makes a page or a deck from a snippet of the Share dialog. `tools.mjs` runs these recipes.
 //
-// - `kind`: the kind of page in the Share dialog;
-// - `npm`, `conda`, `debian`: the packages of the tool, with their versions;
+// - `form`: the form in the Share dialog, as `embedCode` names it;
+// - `npm`, `pip`, `conda`, `debian`: the packages of the tool, with their versions;
 // - `make({ folder, packages, run }, figure)`: writes the page into `folder`, and returns the folder to serve;
 // - `at`: the address of the figure below this folder. In a deck, it is on the second slide;
 // - `deck`: true if the arrow keys change the slide.
@@ -17,9 +17,39 @@ const write = (folder, name, text) => {
 /** A deck with the figure on the second of three slides. */
 const slides = (figure) => `# Terms\n\n---\n\n# A leader crashes\n\n${figure}\n\n---\n\n# Questions\n`;
 
+/** Builds a site of MkDocs with more lines of its configuration. */
+const mkdocs = (settings) => ({
+  form: "Code block",
+  at: "",
+  make({ folder, run }, figure) {
+    write(folder, "mkdocs.yml", `site_name: Raft\n${settings}`);
+    write(folder, "docs/index.md", `# A leader crashes\n\n${figure}\n`);
+    run("python3", "-m", "mkdocs", "build", "--quiet");
+    return join(folder, "site");
+  },
+});
+
 export const TOOLS = {
+  mdbook: {
+    form: "Code block",
+    conda: ["mdbook=0.5.2"],
+    at: "",
+    make({ folder, run }, figure) {
+      write(folder, "book.toml", '[book]\ntitle = "Raft"\n');
+      write(folder, "src/SUMMARY.md", "- [A leader crashes](crash.md)\n- [Once more](again.md)\n");
+      for (const name of ["crash", "again"]) write(folder, `src/${name}.md`, `# A leader crashes\n\n${figure}\n`);
+      run("mdbook", "build");
+      return join(folder, "book");
+    },
+  },
+  // Its own theme would load a highlighter from another site.
+  mkdocs: { pip: ["mkdocs==1.6.1"], ...mkdocs("theme: { name: mkdocs, highlightjs: false }\n") },
+  material: {
+    pip: ["mkdocs-material==9.6.21"],
+    ...mkdocs("theme: { name: material, font: false }\nmarkdown_extensions: [pymdownx.highlight, pymdownx.superfences]\n"),
+  },
   marp: {
-    kind: "Marp",
+    form: "Frame",
     npm: ["@marp-team/marp-cli@4.5.1"],
     deck: true,
     at: "#2",
@@ -30,7 +60,7 @@ export const TOOLS = {
     },
   },
   slidev: {
-    kind: "Slidev",
+    form: "Frame",
     npm: ["@slidev/cli@53.1.0", "@slidev/theme-default@0.25.0", "node@22"],
     deck: true,
     at: "#/2",
@@ -41,7 +71,7 @@ export const TOOLS = {
     },
   },
   remark: {
-    kind: "remark",
+    form: "Frame",
     debian: "libjs-remark-slide",
     deck: true,
     at: "#2",
@@ -54,7 +84,7 @@ export const TOOLS = {
     },
   },
   hugo: {
-    kind: "Hugo",
+    form: "Frame",
     conda: ["hugo=0.162.1"],
     at: "",
     make({ folder, run }, figure) {
@@ -66,7 +96,7 @@ export const TOOLS = {
     },
   },
   quarto: {
-    kind: "Quarto",
+    form: "Component",
     conda: ["quarto=1.8.27"],
     at: "",
     make({ folder, run }, figure) {
@@ -76,7 +106,7 @@ export const TOOLS = {
     },
   },
   docusaurus: {
-    kind: "Docusaurus",
+    form: "Frame",
     npm: ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.3.1", "react-dom@19.3.1"],
     at: "",
     make({ folder, packages, run }, figure) {
@@ -95,7 +125,7 @@ export const TOOLS = {
     },
   },
   liascript: {
-    kind: "LiaScript",
+    form: "Frame",
     npm: ["@liascript/editor@1.1.41--1.0.1"],
     at: "?course.txt#2",
     make({ folder, packages }, figure) {
@@ -107,7 +137,7 @@ export const TOOLS = {
   // Moodle is in no registry. This is its editor with Moodle's settings for frames. Moodle shows the pages of teachers
   // as the editor returns them.
   moodle: {
-    kind: "Moodle",
+    form: "Frame",
     npm: ["tinymce@8.2.2"],
     at: "",
     make({ folder, packages }, figure) {

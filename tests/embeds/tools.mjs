@@ -2,69 +2,20 @@
 // deck with it, and plays the figure in Chromium. The page of the playground is the folder `dist`, or PLAYGROUND_PAGE.
 // Usage: node tests/embeds/tools.mjs [NAME]…, by default all of recipes.mjs
 
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 import { launch, open } from "../e2e/lib/browser.mjs";
-import { button } from "../e2e/lib/play.mjs";
 import { servePage } from "../e2e/lib/server.mjs";
+import { embedCode } from "../e2e/lib/share.mjs";
+import { install, runner } from "./install.mjs";
 import { TOOLS } from "./recipes.mjs";
 
-/** The folder of the installed tools. */
-const INSTALLED = fileURLToPath(new URL("../../target/embeds", import.meta.url));
-
-/** Runs a program, and shows its output only after a failure. */
-function execute(program, words, options) {
-  try {
-    return execFileSync(program, words, { encoding: "utf8", stdio: ["ignore", "pipe", "pipe"], ...options });
-  } catch (error) {
-    if (error.code === "ENOENT") throw new Error(`the program ${program} is missing: install it first`);
-    throw new Error(`${program} ${words.join(" ")} failed\n${error.stdout}${error.stderr}`);
-  }
-}
-
-/** Installs the packages of a tool once, and returns their folder. */
-function install(name, { npm, conda, debian }) {
-  const packages = join(INSTALLED, name);
-  const done = join(packages, "installed");
-  if (existsSync(done)) return packages;
-  rmSync(packages, { recursive: true, force: true });
-  mkdirSync(packages, { recursive: true });
-  if (npm) execute("npm", ["install", "--prefix", packages, "--no-audit", "--no-fund", ...npm]);
-  if (conda) execute("micromamba", ["create", "--yes", "--prefix", packages, "--channel", "conda-forge", ...conda]);
-  if (debian) {
-    execute("apt-get", ["download", debian], { cwd: packages });
-    const file = readdirSync(packages).find((file) => file.endsWith(".deb"));
-    execute("dpkg", ["--extract", file, "."], { cwd: packages });
-  }
-  mkdirSync(done);
-  return packages;
-}
-
-/** Runs a program of a tool in a folder. */
-function runner(packages, { conda }, folder) {
-  const programs = ["node_modules/node/bin", "node_modules/.bin"].map((path) => join(packages, path));
-  const env = { ...process.env, PATH: [...programs, process.env.PATH].join(delimiter) };
-  // An environment of conda also sets variables for its programs.
-  const before = conda ? ["micromamba", "run", "--prefix", packages] : [];
-  return (...words) => {
-    const [program, ...rest] = [...before, ...words];
-    execute(program, rest, { cwd: folder, env });
-  };
-}
-
-/** Returns the snippet of the Share dialog for this kind of page. */
-async function snippet(browser, server, kind) {
+/** Returns the code of a form of the Share dialog. */
+async function snippet(browser, server, form) {
   const { page, close } = await open(browser, server, { hash: "#demo=leader-crash&at=900ms" });
-  await button(page, "Share").click();
-  const dialog = page.getByRole("dialog", { name: "Share this run" });
-  await dialog.getByRole("combobox", { name: "Kind of page" }).selectOption(kind);
-  const text = await dialog.getByRole("textbox", { name: "Embed code" }).inputValue();
-  await close();
-  return text;
+  return embedCode(page, form).finally(close);
 }
 
 /** Opens the page of a tool, plays its figure, and in a deck goes to the next slide. */
@@ -92,7 +43,7 @@ async function attempt(browser, server, name) {
   const packages = install(name, tool);
   const folder = mkdtempSync(join(tmpdir(), `raft-${name}-`));
   try {
-    const figure = await snippet(browser, server, tool.kind);
+    const figure = await snippet(browser, server, tool.form);
     const root = tool.make({ folder, packages, run: runner(packages, tool, folder) }, figure);
     const site = await servePage({ root, prefix: "/", plain: true });
     // Another host name, so that the page of the tool is on another site than the playground.

@@ -95,6 +95,7 @@ pub mod grade;
 pub mod editor;
 pub mod program;
 pub mod share;
+pub mod slides;
 pub mod saved;
 pub mod embed;
 pub mod trace;

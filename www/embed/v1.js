@@ -1,9 +1,11 @@
 // <raft-playground>: a run of Raft as a figure in any page (docs/embed.md). Version 1: pages count on
-// this address, and on what it does, for ever. An attribute that it does not know goes to the figure
-// as it is, so this file stays while the playground learns.
+// this address, and on what it does, for ever. An attribute that it does not know goes to the figure.
 (() => {
   const script = document.currentScript ?? document.querySelector('script[src*="embed/v1.js"]');
   const playground = new URL("..", script.src);
+  if (script.matches('[data-code-blocks],[src$="?code-blocks"]')) {
+    document.head.append(make("script", { src: new URL("code-blocks.js", script.src), nonce: script.nonce }));
+  }
   const inLink = ["at", "event", "seed", "servers", "select", "speed"];
   const what = ["scenario", "src", "link"];
   const notAsked = /^(id|class|style|slot|part|hidden|title|height|picture|role|is|tabindex)$|^on|\W|_/;
@@ -127,6 +129,12 @@
         if (!notAsked.test(name) && !what.includes(name) && !inLink.includes(name)) address.searchParams.set(name, value);
       }
       let hash = get("link")?.replace(/^.*#/, "") ?? `demo=${get("scenario") ?? "first-election"}`;
+      if (!what.some(get)) {
+        if (document.readyState === "loading") await new Promise((done) => addEventListener("DOMContentLoaded", done));
+        // Other text is for browsers without scripts.
+        const text = this.textContent.trim();
+        if (/^\s*(raft|servers|at|after) \d/m.test(text)) hash = `text=${encodeURIComponent(text)}`;
+      }
       const src = get("src");
       if (src) {
         const file = new URL(src, document.baseURI);

@@ -33,9 +33,10 @@ write("README.md", read("publish/npm/README.md").replace("ATTRIBUTES", () => tab
 // The ending `.htm`: the development server of Vite changes each file that ends with `.html`.
 execFileSync("cargo", ["xtask", "one-file", resolve(folder), resolve(target, "playground.htm")], { cwd: root, stdio: "inherit" });
 
-// The component finds the page beside itself, and bundlers find it by the same line. A server that renders pages has no elements.
+// The component finds the page beside itself, and bundlers find it by the same line. A server that renders pages has no
+// elements. There is no script tag that asks for code blocks, so they are an import of their own.
 const component = read("www/embed/v1.js");
-const [address] = found(component, / *const script = .*\n *const playground = .*\n/);
+const [address] = found(component, / *const script = .*\n *const playground = .*\n *if \(script\..*\n.*\n *\}\n/);
 const [begin] = found(component, /^\(\(\) => \{$/m);
 write(
   "index.js",
@@ -43,3 +44,4 @@ write(
     .replace(address, () => `  const playground = new URL("./playground.htm", import.meta.url);\n`)
     .replace(begin, () => `if (globalThis.customElements) ${begin}`),
 );
+write("code-blocks.js", `import "./index.js";\n\n${read("www/embed/code-blocks.js")}`);

@@ -13,7 +13,7 @@ pub fn archive(target: &str, dist: &Path) -> Outcome {
     let dist = root().join(dist);
     let page = dist.join(one_file::NAME);
     if !page.is_file() {
-        return Err(format!("{} is missing: `cargo xtask dist --single` writes it", page.display()));
+        return Err(format!("{} is missing: `cargo xtask dist` writes it", page.display()));
     }
     run(command("rustup").args(["target", "add", target]))?;
     let mut build = cargo();

@@ -23,7 +23,7 @@ const FLAGS: [&str; 3] = [
 ];
 
 /// Builds the page, splits its module, and adds the pages of the scenarios and of the docs, the list of files for use
-/// without a network, and compressed copies.
+/// without a network, compressed copies, and the page as one file.
 pub fn dist() -> Outcome {
     let node = |script: &str| {
         let mut node = node::node()?;
@@ -55,15 +55,9 @@ pub fn dist() -> Outcome {
     run(node("xtask/publish/main.mjs")?.arg(env::var("PLAYGROUND_URL").unwrap_or_default()))?;
     run(&mut node("xtask/offline.mjs")?)?;
     run(&mut node("xtask/compress.mjs")?)?;
+    // The page loads this file only to save a run in it, so the service worker does not keep it.
+    one_file::write(&folder, &folder.join(one_file::NAME))?;
     translations::translations(false)
-}
-
-/// Builds the release folder, and from it the page as one file. Returns the path of this file.
-pub fn single() -> Outcome<PathBuf> {
-    dist()?;
-    let file = root().join("dist").join(one_file::NAME);
-    one_file::write(&root().join("dist"), &file)?;
-    Ok(file)
 }
 
 /// Flags in the form of `CARGO_ENCODED_RUSTFLAGS`, in which a path can have a space.

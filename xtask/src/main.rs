@@ -102,8 +102,8 @@ enum Task {
     },
     /// Build the release folder `dist`
     Dist {
-        /// Also write the page as one file, which opens without a server: `dist/raft-playground.html`
-        #[arg(long)]
+        /// Has no effect: each release has the page as one file, `dist/raft-playground.html`
+        #[arg(long, hide = true)]
         single: bool,
     },
     /// Write a built page as one file
@@ -117,7 +117,7 @@ enum Task {
     Archive {
         /// The target of the program, such as `x86_64-unknown-linux-musl`
         target: String,
-        /// The folder of `cargo xtask dist --single`
+        /// The folder of `cargo xtask dist`
         #[arg(long, value_name = "FOLDER", default_value = "dist")]
         dist: PathBuf,
     },
@@ -197,8 +197,7 @@ fn main() -> ExitCode {
         }
         Task::Format => format::write(),
         Task::E2e { name, title } => browser::feature(&name, title.as_deref()),
-        Task::Dist { single: false } => dist::dist(),
-        Task::Dist { single: true } => dist::single().map(drop),
+        Task::Dist { single: _ } => dist::dist(),
         Task::OneFile { folder, file } => one_file::write(&folder, &file),
         Task::Archive { target, dist } => archive::archive(&target, &dist),
         Task::Packages { built } => packages::packages(built),

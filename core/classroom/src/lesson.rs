@@ -281,5 +281,12 @@ impl LessonRun {
     }
 }
 
+/// Splits the text of a stop into its first sentence, which is its heading, and the rest.
+pub fn heading_and_rest(text: &str) -> (&str, &str) {
+    let ends = [". ", "? ", "。", "？"].into_iter().filter_map(|end| Some(text.find(end)? + end.len()));
+    let (heading, rest) = text.split_at(ends.min().unwrap_or(text.len()));
+    (heading.trim_end(), rest)
+}
+
 #[cfg(test)]
 mod tests;

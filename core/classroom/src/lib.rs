@@ -1,13 +1,13 @@
 //! The material of a class: lessons, levels, exercises, exam questions, and the lists with their solutions.
 //!
-//! - [`lesson`]: a scenario with stops, buttons, and replays with another rule.
+//! - [`lesson`]: a scenario with stops, buttons, and replays with another rule; [`slides`]: a lesson or a run for a lecture.
 //! - [`level`]: a scenario without a clock, for the game; [`game`]: the moves of a player, and their comparison with Raft.
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.
 //! - `class_list`: the solutions of a class, as spreadsheets, forms and mails list them (feature `class-lists`).
 //!
-//! A seed gives the same exam questions in each version, because a student's link has only a seed and the letters of
-//! the answers.
+//! A seed and an edition give the same exam questions in each version, because a student's link has only these and the
+//! answers.
 //!
 //! Programs should depend on `raft-sim`, whose paths stay the same in each version.
 #![no_std]
@@ -18,6 +18,7 @@ extern crate raft_sim_scenario;
 
 pub mod mistake;
 pub mod lesson;
+pub mod slides;
 pub mod level;
 pub mod game;
 pub mod exercise;

@@ -81,17 +81,22 @@ impl Link {
 
 /// Returns the address of the playground, for the value of `--url`.
 pub fn base(given: String) -> Result<String, String> {
+    Ok(known_address(given)?.unwrap_or_else(|| {
+        note(format!("{LOCAL} opens on this machine only: write --url=https://… for your own playground"));
+        LOCAL.to_owned()
+    }))
+}
+
+/// Returns the address of `--url`, of the environment or of the build.
+pub fn known_address(given: String) -> Result<Option<String>, String> {
     // A release has the address of its playground from the build.
     let built = || option_env!("PLAYGROUND_URL").map(String::from);
     let is_set = |address: &String| !address.is_empty();
     let set = || env::var("PLAYGROUND_URL").ok().filter(is_set).or_else(built).filter(is_set);
     let address = if given.is_empty() { set() } else { Some(given) };
-    let Some(address) = address else {
-        note(format!("{LOCAL} opens on this machine only: write --url=https://… for your own playground"));
-        return Ok(LOCAL.to_owned());
-    };
+    let Some(address) = address else { return Ok(None) };
     if ["https://", "http://", "file://"].iter().any(|scheme| address.starts_with(scheme)) {
-        Ok(address.split('#').next().unwrap_or_default().to_owned())
+        Ok(address.split('#').next().map(String::from))
     } else {
         Err(format!("--url {address}: write the whole address, for example https://example.org/raft/"))
     }

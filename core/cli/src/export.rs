@@ -2,12 +2,13 @@
 
 use std::fs;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use clap::{Args, ValueEnum};
+use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
+use raft_sim_engine::share_link::{MAX_LINK, View, encode};
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel};
 use raft_sim_scenario::Scenario;
@@ -15,9 +16,12 @@ use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};
 use crate::check::MOST_EVENTS;
+use crate::convert::{base, known_address};
 use crate::input::Input;
 use crate::outcome::Outcome;
 use crate::output::{Output, note, note_late_start};
+use crate::page::read_page;
+use crate::slides;
 
 /// Print a part of a run in the format of another tool
 #[derive(Args)]
@@ -45,6 +49,13 @@ pub struct Export {
     /// Slow a moving picture down by this factor
     #[arg(long, value_name = "N", value_parser = count, default_value_t = 20)]
     slower: u64,
+    /// The page for --as html, if this program contains none: the file raft-playground.html
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    page: Option<PathBuf>,
+    /// Start the link inside each picture with the address of your playground [default: $PLAYGROUND_URL, else the address of
+    /// the build, if it has one]
+    #[arg(long, value_name = "ADDRESS", default_value = "", hide_default_value = true)]
+    url: String,
 }
 
 /// The formats of other tools.
@@ -66,8 +77,12 @@ pub enum Format {
     Svg,
     /// Web page with pictures at each mark, and the texts between them
     Report,
+    /// The playground with this run in one file, which needs no network
+    Html,
     /// Pictures of a film, in the folder of --out
     Frames,
+    /// A slide for each text and mark, in the folder of --out
+    Slides,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -94,6 +109,9 @@ impl Export {
     /// Prints the part of the run.
     pub fn run(self, out: &mut Output) -> Outcome {
         let format = self.format.unwrap_or(Format::Json);
+        if format == Format::Slides {
+            return self.write_slides(out);
+        }
         let loaded = self.input.load()?;
         let to = loaded.time(self.to);
         let scenario = Arc::new(loaded.parsed.scenario);
@@ -102,11 +120,32 @@ impl Export {
         }
         let text = match format {
             Format::Trace => foreign_traces::write(scenario, to, MOST_EVENTS),
+            Format::Html => self.one_file(&scenario, loaded.view)?,
             Format::Report => export::report(scenario, to, MOST_EVENTS),
+            Format::Svg => {
+                let excerpt = self.excerpt(scenario.clone(), to)?;
+                export::linked(&self.text(format, &excerpt), &format!("{}&at={}", self.link(&scenario)?, excerpt.to))
+            }
             format => self.text(format, &self.excerpt(scenario, to)?),
         };
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// Returns the page in one file. It opens at the time of an option, or else as the link of the run does.
+    fn one_file(&self, scenario: &Scenario, view: View) -> Result<String, String> {
+        let asked = self.to.or(Some(self.from).filter(|from| *from > Time::ZERO));
+        let link = encode(scenario, &asked.map_or(view, |at| View { at: Some(at), event: None, digest: None, ..view }));
+        if link.len() > MAX_LINK {
+            let limit = MAX_LINK / 1024;
+            return Err(format!(
+                "{}: the link of this run is longer than {limit} KiB: shorten its texts",
+                self.input.file
+            ));
+        }
+        let page = read_page(self.page.as_deref())?;
+        export::page_with_run(&String::from_utf8_lossy(&page), &link)
+            .ok_or_else(|| "--page: this file is not the page raft-playground.html of this version".into())
     }
 
     fn excerpt(&self, scenario: Arc<Scenario>, to: Option<Time>) -> Result<Excerpt, String> {
@@ -141,6 +180,20 @@ impl Export {
         self.slower.clamp(1, 10_000)
     }
 
+    /// Returns the link to the start of a run. Without an address, it still opens when its picture is dropped on the page.
+    fn link(&self, scenario: &Scenario) -> Result<String, String> {
+        Ok(known_address(self.url.clone())?.unwrap_or_default() + &encode(scenario, &View::default()))
+    }
+
+    /// Writes slides to the folder of `--out`, and their headings and notes to standard output.
+    fn write_slides(&self, out: &Output) -> Outcome {
+        let folder = out.path().ok_or("--as slides writes files: add --out <FOLDER>")?;
+        let deck = slides::deck(&self.input, self.to, &base(self.url.clone())?)?;
+        let text = slides::write(&deck, folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+        Output::new(None).write_all(text.as_bytes())?;
+        Ok(ExitCode::SUCCESS)
+    }
+
     /// Writes the pictures of a film to the folder of `--out`, and their number to standard output.
     fn write_frames(&self, scenario: Arc<Scenario>, to: Option<Time>, out: &Output) -> Outcome {
         let folder = out.path().ok_or("--as frames writes files: add --out <FOLDER>")?;
@@ -152,18 +205,20 @@ impl Export {
                 self.slower()
             ));
         }
+        let link = self.link(&scenario)?;
         let reel = Reel::new(scenario, self.from, to, self.slower(), MOST_EVENTS);
-        let text = frames(reel, folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+        let text = frames(reel, &link, folder).map_err(|error| format!("{}: {error}", folder.display()))?;
         Output::new(None).write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }
 }
 
 /// Writes each picture of a film to a file. Returns a sentence with the number of pictures.
-fn frames(mut reel: Reel, folder: &Path) -> std::io::Result<String> {
+fn frames(mut reel: Reel, link: &str, folder: &Path) -> std::io::Result<String> {
     fs::create_dir_all(folder)?;
     let mut count = 0;
     while let Some(picture) = reel.next_frame() {
+        let picture = export::linked(&picture, &format!("{link}&at={}", reel.moment(count)));
         fs::write(folder.join(format!("{count:03}.svg")), picture)?;
         count += 1;
     }

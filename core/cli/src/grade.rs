@@ -12,7 +12,7 @@ use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
 use raft_sim_classroom::class_list::{Count, LevelMark, Results, Row, Submission};
 use raft_sim_classroom::exercise::{Exercise, Verdict};
-use raft_sim_classroom::possible_logs::exam::{EXAM_LINK, Exam};
+use raft_sim_classroom::possible_logs::exam::{EXAM_LINK, ExamPlan};
 use serde::Serialize;
 
 use crate::input::load;
@@ -26,7 +26,7 @@ const MOST_SUBMISSIONS: usize = 10_000;
 #[derive(Args)]
 pub struct Grade {
     /// The exercise: a scenario with a line `goal ...`; levels of the game: `levels=1-6`, a level or a folder of levels;
-    /// or the link of an exam: `#exam=mixed.medium.30.7`
+    /// or the link of an exam: `#exam=2.mixed.medium.30.7`
     #[arg(value_hint = ValueHint::FilePath)]
     exercise: String,
     /// The solutions: links, class lists, scenarios, mails, or folders and ZIP files of them; - for standard input
@@ -91,8 +91,8 @@ impl Grade {
     /// Judges every solution and prints a line for each.
     pub fn run(self, out: &mut Output) -> Outcome {
         if self.exercise.contains(EXAM_LINK) {
-            let exam = Exam::read(&self.exercise).map_err(|error| format!("link: {error}"))?;
-            return self.judge(|results, submission| results.add_sheet(&exam, submission), out);
+            let exam = ExamPlan::read(&self.exercise).map_err(|error| format!("link: {error}"))?;
+            return self.judge(|results, submission| results.add_answers(&exam, submission), out);
         }
         if let Some(homework) = homework::read(&self.exercise)? {
             return self.judge(|results, submission| results.add_levels(&homework, submission), out);
@@ -140,7 +140,7 @@ fn graded(results: &Results, row: usize, result: &Row) -> GradedRow {
         same_run_as: results.same_run(row),
         answers: answers(results, result).collect(),
         explanations: result.written.explanations.clone(),
-        marks: result.marks.as_ref().map(|marks| ExamMarks {
+        marks: result.sheet_marks().map(|marks| ExamMarks {
             sheet: marks.sheet.student,
             points: marks.points,
             misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
@@ -170,7 +170,7 @@ fn print(results: &Results, out: &mut Output) -> std::io::Result<()> {
         write!(out, "{:<12}{}:{name} {}", result.word(), row + 1, result.reason())?;
         match &*results.same_run(row) {
             [] => writeln!(out)?,
-            same if result.marks.is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
+            same if result.sheet_marks().is_some() => writeln!(out, "; same sheet as {}", same.join(", "))?,
             same => writeln!(out, "; same run as {}", same.join(", "))?,
         }
         for GradedLevel { level, moves } in levels(results, result).take(result.levels().len()) {

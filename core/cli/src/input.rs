@@ -12,6 +12,7 @@ use raft_sim_classroom::level::is_level;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::{Source, View};
 use raft_sim_engine::timeline::Timeline;
+use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, Parsed, Scenario, parse};
 use raft_sim_traces::decode::decode;
@@ -85,6 +86,13 @@ fn run_to_last_step(timeline: &mut Timeline) {
 pub fn load(file: &str) -> Result<Loaded, String> {
     if is_link(file) {
         return load_link(file);
+    }
+    if Path::new(file).extension().is_some_and(|ending| ["svg", "png"].iter().any(|it| ending.eq_ignore_ascii_case(it)))
+    {
+        let picture = read_bytes(file, MOST_PICTURE_BYTES).map_err(|error| format!("{file}: {error}"))?;
+        let missing =
+            || format!("{file}: the picture contains no link: only a picture that the playground has saved does");
+        return load_link(&link_in(&picture).ok_or_else(missing)?);
     }
     let bytes = read_bytes(file, 2 * MAX_BYTES).map_err(|error| format!("{file}: {error}{}", shipped(file)))?;
     let (text, _) = decode(&bytes);

@@ -24,6 +24,7 @@ mod play;
 mod rule;
 mod run;
 mod setup;
+mod slides;
 mod suite;
 mod trace;
 mod why;

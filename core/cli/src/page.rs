@@ -66,11 +66,7 @@ pub type Answer = Option<(&'static str, Vec<u8>)>;
 impl PageOptions {
     /// Reads the page.
     pub fn read(&self) -> Result<Vec<u8>, String> {
-        match &self.page {
-            Some(path) => fs::read(path).map_err(|error| format!("--page {}: {error}", path.display())),
-            None if PAGE.is_empty() => Err(missing::message()),
-            None => Ok(PAGE.to_vec()),
-        }
+        read_page(self.page.as_deref())
     }
 
     /// Prints the address, opens a browser, and answers requests until the user ends the program.
@@ -93,6 +89,15 @@ impl PageOptions {
             }
         });
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Reads the page from the file of `--page`, or else from this program.
+pub fn read_page(file: Option<&Path>) -> Result<Vec<u8>, String> {
+    match file {
+        Some(path) => fs::read(path).map_err(|error| format!("--page {}: {error}", path.display())),
+        None if PAGE.is_empty() => Err(missing::message()),
+        None => Ok(PAGE.to_vec()),
     }
 }
 

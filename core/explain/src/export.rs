@@ -4,6 +4,8 @@
 mod clocks;
 #[cfg(feature = "serde")]
 mod json;
+mod link;
+mod one_file;
 mod reel;
 mod report;
 mod sequence;
@@ -30,6 +32,9 @@ use crate::intervals::Intervals;
 pub use clocks::{PATTERN, shiviz};
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
+pub use link::{MOST_PICTURE_BYTES, link_in, linked};
+#[doc(hidden)]
+pub use one_file::page_with_run;
 pub use reel::{FRAME, MOST_FRAMES, Reel};
 pub use report::report;
 pub use sequence::{mermaid, plantuml};

@@ -16,7 +16,7 @@
 //! - [`moment`]: what there is to show; [`view`]: the size, the arrangement and the parts.
 //! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
 //! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
-//! - [`mentions`]: the things that a sentence names.
+//! - [`mentions`]: the things that a sentence names; [`description`]: the picture in words.
 //!
 //! # Rules of the picture
 //!
@@ -44,6 +44,7 @@ mod parts;
 pub mod marks;
 pub mod svg;
 pub mod mentions;
+pub mod description;
 pub mod geometry;
 pub mod lettering;
 pub mod text;

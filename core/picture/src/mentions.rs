@@ -87,6 +87,20 @@ pub fn mentions(sentence: &str) -> Vec<(Range<usize>, Mention)> {
     found
 }
 
+/// Returns the things that keep their colour beside a sentence, while the rest turns pale.
+pub fn stressed(sentence: &str) -> Vec<Mention> {
+    let mut named: Vec<_> = mentions(sentence).into_iter().map(|(_, mention)| mention).collect();
+    // "A leader counts copies of an entry" is about entries, too, which would all turn pale.
+    if named.iter().all(|mention| matches!(mention, Mention::Role(_) | Mention::Clients)) {
+        named.clear();
+    }
+    // "S4 restarts as a follower" is not about the other followers.
+    if named.iter().any(|mention| matches!(mention, Mention::Server(_))) {
+        named.retain(|mention| *mention != Mention::Role(RoleName::Follower));
+    }
+    named
+}
+
 fn is_in_word(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || letter == '_'
 }

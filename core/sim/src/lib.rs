@@ -45,7 +45,7 @@ pub mod programs {
 pub mod formats {
     #[cfg(feature = "class-lists")]
     pub use raft_sim_classroom::class_list;
-    pub use raft_sim_classroom::exam_files;
+    pub use raft_sim_classroom::{exam_files, slides};
     pub use raft_sim_engine::share_link;
     pub use raft_sim_explain::{export, state};
     #[doc(inline)]

@@ -5,6 +5,7 @@ use raft_core::Time;
 use raft_sim_scenario::MAX_BYTES;
 
 use super::help::HelpDialog;
+use super::teach::{self, TeachDialog};
 use super::url;
 use crate::compare::view::CompareDialog;
 use crate::dom::flow::Anew;
@@ -20,12 +21,13 @@ use crate::learn::library_view::LibraryDialog;
 use crate::possible_logs::view::PossibleLogsDialog;
 use crate::saved::view::SavedRunsDialog;
 use crate::search::view::RandomRuns;
-use crate::share::view::{ShareDialog, level_embed_code};
+use crate::share::forms_view::level_embed_code;
+use crate::share::view::ShareDialog;
 use crate::state::app_state::{Dialog, Notice, Page, use_page};
 use crate::state::modal::DialogButton;
 use crate::text::language::t;
 use crate::trace::view::TraceDialog;
-use crate::{editor, exam, grade, possible_logs, saved, trace};
+use crate::{editor, exam, possible_logs, saved, trace};
 
 /// The open dialog, if there is one.
 #[component]
@@ -55,9 +57,10 @@ fn OpenDialog(dialog: Dialog) -> impl IntoView {
         Dialog::Share if use_page().has_level() => view! { <ShareLevelDialog embed=level_embed_code /> }.into_any(),
         Dialog::Share => {
             let lacks = editor::view::run_has_comments(use_page()).then_some(editor::text::SHARED_WITHOUT);
-            view! { <ShareDialog lacks /> }.into_any()
+            view! { <ShareDialog lacks slides=teach::slides::of_page /> }.into_any()
         }
         Dialog::Scenarios => view! { <ScenariosDialog /> }.into_any(),
+        Dialog::Teach => view! { <TeachDialog /> }.into_any(),
         Dialog::Help => view! { <HelpDialog /> }.into_any(),
         Dialog::Compare => view! { <CompareDialog /> }.into_any(),
         Dialog::Trace => view! { <TraceDialog /> }.into_any(),
@@ -90,14 +93,8 @@ fn OpenDialog(dialog: Dialog) -> impl IntoView {
 fn ScenariosDialog() -> impl IntoView {
     let page = use_page();
     let log_button = || view! { <DialogButton dialog=Dialog::Trace words=trace::text::OPEN /> };
-    let class_buttons = || {
-        view! {
-            <DialogButton dialog=Dialog::Grade words=grade::text::OPEN />
-            <DialogButton dialog=Dialog::Exam words=exam::text::OPEN />
-        }
-    };
     view! {
-        <LibraryDialog levels=LevelMap log_button class_buttons>
+        <LibraryDialog levels=LevelMap log_button>
             <div class="with">
                 <DialogButton dialog=Dialog::PossibleLogs words=possible_logs::text::TITLE />
                 <button on:click=move |_| {

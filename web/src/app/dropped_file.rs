@@ -1,9 +1,10 @@
-//! Opens a file that is dropped on the page: a scenario, a link, or the recording or log of another Raft.
+//! Opens a file that is dropped on the page: a scenario, a link, a picture of a run, or the recording or log of another Raft.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{DragEvent, Event, File};
+use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
 use raft_sim_scenario::{MAX_BYTES, text};
 
 use super::url;
@@ -37,6 +38,9 @@ fn open(page: Page, mut files: Vec<File>) {
         return trace::view::open(page, files);
     }
     let Some(file) = files.pop() else { return };
+    if has_ending(&file.name(), &[".svg", ".png"]) {
+        return spawn_local(open_picture(page, file));
+    }
     // A character can have two bytes.
     if file.size() > 2.0 * MAX_BYTES as f64 {
         page.tell(
@@ -53,6 +57,19 @@ fn open(page: Page, mut files: Vec<File>) {
     });
 }
 
+/// Opens the link in a picture.
+async fn open_picture(page: Page, file: File) {
+    let bytes = if file.size() > MOST_PICTURE_BYTES as f64 { None } else { browser::read_bytes(&file).await };
+    match bytes.and_then(|bytes| link_in(&bytes)) {
+        Some(link) => page.leave_dialog(move || _ = url::open(page, &link)),
+        None => page.tell(
+            "The file could not be opened.",
+            "The picture contains no link. Only a picture that the playground has saved opens its run.",
+            file.name(),
+        ),
+    }
+}
+
 fn has_files(event: &Event) -> bool {
     let transfer = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
     transfer.is_some_and(|transfer| transfer.types().includes(&"Files".into(), 0))
@@ -65,6 +82,10 @@ fn files_of(event: &Event) -> Vec<File> {
 
 /// Returns true for the name of a log. A scenario ends with `.raft` or `.txt`.
 fn is_log(name: &str) -> bool {
+    has_ending(name, &[".jsonl", ".ndjson", ".json", ".log", ".csv"])
+}
+
+fn has_ending(name: &str, endings: &[&str]) -> bool {
     let name = name.to_lowercase();
-    [".jsonl", ".ndjson", ".json", ".log", ".csv"].iter().any(|ending| name.ends_with(ending))
+    endings.iter().any(|ending| name.ends_with(ending))
 }

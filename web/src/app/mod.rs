@@ -23,6 +23,7 @@ mod start;
 mod talk;
 mod tasks;
 mod tastes;
+mod teach;
 mod text;
 mod url;
 mod window_events;

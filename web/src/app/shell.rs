@@ -10,7 +10,7 @@ use super::header::PageHeader;
 use super::notices::Notices;
 use super::play::{ExerciseParts, LevelParts};
 use super::side_column::{SideColumn, shown_tab};
-use super::stage::Stage;
+use super::stage::{FigureHalt, Stage};
 use super::start::CalmStart;
 use super::talk::Talk;
 use super::window_events::{close_outside, key};
@@ -160,6 +160,7 @@ fn FigureParts() -> impl IntoView {
         // The run's layout is measured on the stage. The stylesheet hides it if it was not requested.
         <Stage />
         {(shows(Part::Logs) || shows(Part::Story)).then(|| view! { <SideColumn /> })}
+        <FigureHalt />
         {shows(Part::Time).then(|| view! { <TimeBar /> })}
         {page.figure.has_bar().then(|| view! { <Controls /> })}
     }

@@ -8,7 +8,9 @@ use raft_sim_scenario::Protocol;
 
 use super::text as says;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::WithSome as _;
+use crate::dom::scheduler;
+use crate::dom::signal::{WithSome as _, react};
+use crate::embed::figure;
 use crate::learn::exercise_view::ExerciseCard;
 use crate::learn::next_step_view::HintLine;
 use crate::learn::own_cluster_view::OwnClusterCard;
@@ -22,10 +24,12 @@ use crate::stage::log_tools::LogTools;
 use crate::stage::tools::PictureTools;
 use crate::stage::view::{ClusterPicture, Poster};
 use crate::state::app_state::use_page;
+use crate::state::embed_options::Part;
 use crate::state::layout::Layout;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::story::live_region::PictureSummary;
+use crate::text::common;
 use crate::text::language::t;
 use crate::why::view::EntryQuestionButton;
 
@@ -105,6 +109,43 @@ fn StageNotes() -> impl IntoView {
             <StallCard />
             <UnstableCard />
             <ImpossibleStartCard />
+        </div>
+    }
+}
+
+/// The strip of a figure that says why its run waits. An exam hides the reason, which can be the answer.
+#[component]
+pub fn FigureHalt() -> impl IntoView {
+    let page = use_page();
+    let is_violated = Memo::new(move |_| page.waits.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
+    let card = move || match is_violated.get()? {
+        _ if page.figure.exam => Some(view! { <ExamHalt /> }.into_any()),
+        false => Some(view! { <QuizCard /> }.into_any()),
+        // The ring has this card under it.
+        true => (!page.figure.shows(Part::Ring)).then(|| view! { <ViolationCard /> }.into_any()),
+    };
+    react(move || {
+        page.waits.track();
+        scheduler::later(0, move || figure::tell_height(page));
+    });
+    view! {
+        // A run can wait from its start, and its reader then needs no poster.
+        <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.poster.set(false)>
+            <Anew view=card />
+        </section>
+    }
+}
+
+/// The card of a figure in an exam whose run waits.
+#[component]
+fn ExamHalt() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <div class="stop-card">
+            <span role="status">{t(says::PAUSES)}</span>
+            <button class="primary" on:click=move |_| page.play()>
+                {t(common::GO_ON)}
+            </button>
         </div>
     }
 }

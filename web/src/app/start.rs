@@ -12,7 +12,7 @@ use crate::learn::library::Door;
 use crate::learn::next_step::Deed;
 use crate::learn::next_step_view::{self, DeedButton, HintSentence};
 use crate::learn::{course_view, library_view};
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::layout::Layout;
 use crate::text::language::t;
 use crate::timeline::scrubber::ScrubBar;
@@ -73,7 +73,7 @@ fn WaysOn() -> impl IntoView {
         <nav class="ways-on" aria-label=t(says::WAYS_ON)>
             <WayOn words=says::LEARN open=course_view::resume />
             <WayOn words=says::PLAY open=|page| library_view::enter(page, Door::Play) />
-            <WayOn words=says::TEACH open=|page| library_view::enter(page, Door::Teach) />
+            <WayOn words=says::TEACH open=|page| page.dialog.set(Some(Dialog::Teach)) />
             <WayOn words=says::PROBLEM open=|page| library_view::enter(page, Door::Problems) />
             <WayOn words=says::TOOLS open=|page| page.choose_layout(Layout::Tools) />
         </nav>

@@ -8,6 +8,8 @@ pub const AGREE: &str = "Five servers agree on the value of x.";
 pub const SURVIVE: &str = "Any two may crash, and x is safe.";
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";
+/// The text of a figure in an exam while its run waits.
+pub const PAUSES: &str = "The run pauses here.";
 /// The name of the list of ways on.
 pub const WAYS_ON: &str = "Ways on";
 /// The way to the course. A way has its name before a colon, and then where it leads.
@@ -15,7 +17,7 @@ pub const LEARN: &str = "Learn: Invent Raft, rule by rule";
 /// The way to the game.
 pub const PLAY: &str = "Play: You are the network";
 /// The way to the tools for a class.
-pub const TEACH: &str = "Teach: Figures and exercises";
+pub const TEACH: &str = "Teach: Slides and exams";
 /// The way to the search for a problem.
 pub const PROBLEM: &str = "My cluster has a problem: Find its cause";
 /// The way to all tools.

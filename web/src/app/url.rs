@@ -24,7 +24,7 @@ use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
 use crate::dom::{browser, events, js, loading};
-use crate::embed::raftscope_view;
+use crate::embed::{figure, raftscope_view};
 use crate::exam;
 use crate::game;
 use crate::learn::lesson_link::LessonLink;
@@ -61,7 +61,8 @@ fn open_address(page: Page, first: bool) {
             page.pause();
         }
         if !waits {
-            open(page, &hash);
+            let is_open = open(page, &hash);
+            figure::set_unread(page, !is_open && hash.starts_with("#text="));
         }
     } else if first && page.figure.raftscope {
         raftscope_view::begin(page);
@@ -122,8 +123,11 @@ pub fn open(page: Page, text: &str) -> bool {
         Err(error) => match share_link::text_of(text) {
             Some(own) if is_level(&own) => open_level(page, own, game::link::moves(text).into()),
             Some(own) if is_lesson(&own) => course_view::open_text(page, &own),
-            _ => {
-                refuse(page, &error);
+            own => {
+                match (own.filter(|_| page.embed), &error) {
+                    (Some(own), LinkError::Scenario(mistake)) => figure::show_mistake(page, &own, mistake),
+                    _ => refuse(page, &error),
+                }
                 false
             }
         },

@@ -86,8 +86,12 @@ pub fn focus_on(element: &Element) {
 
 /// Reads a text file in the encoding in which it was saved. `None` if the browser refuses it.
 pub async fn read_file(file: &File) -> Option<String> {
-    let bytes = JsFuture::from(file.array_buffer()).await.ok()?;
-    Some(decode(&js_sys::Uint8Array::new(&bytes).to_vec()).0.into_owned())
+    Some(decode(&read_bytes(file).await?).0.into_owned())
+}
+
+/// Reads the bytes of a file.
+pub async fn read_bytes(file: &File) -> Option<Vec<u8>> {
+    Some(js_sys::Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec())
 }
 
 /// Loads a text file of the page.

@@ -10,7 +10,12 @@ use crate::text::language::t;
 
 /// Saves a text as a file. A sandboxed frame may refuse this.
 pub fn save_file(name: &str, text: &str) {
-    download(name, &format!("data:text/plain;charset=utf-8,{}", js_sys::encode_uri_component(text)));
+    download(name, &address_of("text/plain", text));
+}
+
+/// Returns an address that contains a text of this media type.
+pub fn address_of(kind: &str, text: &str) -> String {
+    format!("data:{kind};charset=utf-8,{}", js_sys::encode_uri_component(text))
 }
 
 /// Saves the content of an address as a file.
@@ -50,6 +55,18 @@ pub fn copy(id: &'static str, text: String, said: RwSignal<&'static str>) {
             Err(_) => select(),
         }
     });
+}
+
+/// The main button of a task, which copies the text of the field with this id.
+#[component]
+pub fn CopyButton(field: &'static str, words: &'static str) -> impl IntoView {
+    let said = RwSignal::new("");
+    let text = move || browser::by_id(field).and_then(|field| js::get(&field, "value").as_string()).unwrap_or_default();
+    view! {
+        <button class="primary" aria-live="polite" on:click=move |_| copy(field, text(), said)>
+            {move || t(if said.get().is_empty() { words } else { said.get() })}
+        </button>
+    }
 }
 
 /// A field with a text to copy. Its children stand between its name and the text.

@@ -1,14 +1,16 @@
-//! The page as an embedded figure: its parts, its height, and a pause while it is not visible.
+//! The page as an embedded figure: its parts, its height, a mistake in its text, and a pause while it is not visible.
 
 use js_sys::{Array, Function, Reflect};
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
+use raft_sim_scenario::ParseError;
 
 use super::post_message;
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::Page;
 use crate::state::embed_options::STAGED_HEIGHT;
+use crate::text::common;
 
 /// Sends the preferred height to the embedding page, and watches whether the figure is visible.
 pub fn begin(page: Page) {
@@ -27,11 +29,25 @@ pub fn begin(page: Page) {
     let _ = watch_view(page);
 }
 
-fn tell_height(page: Page) {
+/// Shows the mistake in the text of a figure, with the whole line for its author.
+pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
+    let line = text.lines().nth((mistake.line as usize).saturating_sub(1)).unwrap_or_default();
+    page.tell("This scenario cannot be read.", common::mistake_there(mistake), line.trim());
+}
+
+/// Lets the notice stand in place of a figure whose own text did not open.
+pub fn set_unread(page: Page, is_unread: bool) {
+    browser::set_or_remove(&browser::root(), "data-unread", (page.embed && is_unread).then_some(""));
+}
+
+/// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole.
+pub fn tell_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {
         let is_staged = page.has_lesson() || page.has_level();
-        post_message::resize(page, if is_staged { STAGED_HEIGHT as i32 } else { page.figure.height(width as i32) });
+        let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
+        let height = if is_staged { STAGED_HEIGHT as i32 } else { page.figure.height(width as i32) + strip };
+        post_message::resize(page, height);
     }
 }
 

@@ -16,8 +16,8 @@ use raft_sim_explain::narration::line_at;
 use raft_sim_explain::state::State;
 use serde::Serialize;
 
-use super::commands;
 use super::commands::{Field, Request};
+use super::{commands, figure};
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, loading, scheduler};
 use crate::scene::history::told;
@@ -113,6 +113,7 @@ fn obey(page: Page, request: Request, reply: Reply) {
 /// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.
 fn load(page: Page, task: Task, reply: Reply) {
     page.notice.set(None);
+    figure::set_unread(page, false);
     let is_taken = page.dispatch(task);
     // A scenario of the library opens when its file has come. The loader holds later commands back until then.
     loading::after_scenarios(move |is_loaded| {

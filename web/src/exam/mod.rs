@@ -2,9 +2,13 @@
 
 pub mod text;
 #[cfg(target_arch = "wasm32")]
+mod key_view;
+#[cfg(target_arch = "wasm32")]
 mod paper_view;
 #[cfg(target_arch = "wasm32")]
-mod sample_view;
+pub(crate) mod sample_view;
+#[cfg(target_arch = "wasm32")]
+mod settings_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod sheet_view;
 #[cfg(target_arch = "wasm32")]

@@ -2,18 +2,20 @@
 
 use leptos::prelude::*;
 use raft_core::Term;
-use raft_sim_classroom::possible_logs::ServerLog;
-use raft_sim_classroom::possible_logs::exam::{Choice, Question, RULES, letter};
+use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion, ShownLog};
 
 use crate::scene::tint;
 use crate::text::language::verbatim;
 
+/// The words before the field for an index.
+pub const UP_TO: &str = "Up to index ";
+
 /// The element around all questions, with their assumptions.
 #[component]
-pub fn ExamPaper(children: Children) -> impl IntoView {
+pub fn ExamPaper(rules: &'static str, children: Children) -> impl IntoView {
     view! {
         <div class="exam" lang="en" dir="ltr">
-            <small>{verbatim(RULES)}</small>
+            <small>{verbatim(rules)}</small>
             {children()}
         </div>
     }
@@ -23,21 +25,13 @@ pub fn ExamPaper(children: Children) -> impl IntoView {
 #[component]
 pub fn ExamQuestion(
     place: usize,
-    question: Question,
+    question: SheetQuestion,
     choices: AnyView,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let number = format!("{}. ", place + 1);
-    let index = |index: usize| view! { <th scope="col">{index.to_string()}</th> };
-    let cell = |term: &Term| view! { <td class=format!("bg{}", tint(*term))>{term.to_string()}</td> };
-    let row = |row: &ServerLog| {
-        view! {
-            <tr>
-                <th scope="row">{row.server.to_string()}</th>
-                {row.log.iter().map(cell).collect_view()}
-            </tr>
-        }
-    };
+    let class = if matches!(question.field, AnswerField::OneOf(_)) { "exam-choices" } else { "exam-choices short" };
+    let (rows, columns) = (question.rows(), question.columns());
     view! {
         <fieldset>
             <legend>
@@ -45,21 +39,42 @@ pub fn ExamQuestion(
                 {question.text.to_string()}
             </legend>
             <div class="with">
-                <table>
-                    <tr>
-                        <th scope="col">{verbatim("index")}</th>
-                        {(1..=question.columns()).map(index).collect_view()}
-                    </tr>
-                    {question.logs.servers.iter().map(row).collect_view()}
-                </table>
-                <div class="exam-choices">{choices}</div>
+                {(!rows.is_empty()).then(|| view! { <ExamLogs rows columns /> })} <div class=class>{choices}</div>
             </div>
             {children.map(|children| children())}
         </fieldset>
     }
 }
 
-/// Returns an answer with its letter.
-pub fn lettered(place: usize, choice: &Choice) -> String {
-    format!("{}. {}", letter(place), choice.text)
+/// The logs of a question, and what it says about each server.
+#[component]
+fn ExamLogs(rows: Vec<ShownLog>, columns: usize) -> impl IntoView {
+    let index = |index: usize| view! { <th scope="col">{index.to_string()}</th> };
+    let cell = |term: &Term| view! { <td class=format!("bg{}", tint(*term))>{term.to_string()}</td> };
+    let row = |ShownLog { name, terms, facts, .. }: ShownLog| {
+        let rest = (columns + 1 - terms.len()).to_string();
+        view! {
+            <tr>
+                <th scope="row">{name}</th>
+                {terms.iter().map(cell).collect_view()}
+                {(!facts.is_empty())
+                    .then(|| {
+                        view! {
+                            <td class="exam-facts" colspan=rest>
+                                {facts}
+                            </td>
+                        }
+                    })}
+            </tr>
+        }
+    };
+    view! {
+        <table>
+            <tr>
+                <th scope="col">{verbatim("index")}</th>
+                {(1..=columns).map(index).collect_view()}
+            </tr>
+            {rows.into_iter().map(row).collect_view()}
+        </table>
+    }
 }

@@ -3,9 +3,10 @@
 use std::cell::RefCell;
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{Question, Sheet};
+use raft_sim_classroom::possible_logs::exam::{AnswerField, AnswerSheet, SheetQuestion};
+use raft_sim_scenario::text::Text;
 
-use super::paper_view::{ExamPaper, ExamQuestion, lettered};
+use super::paper_view::{ExamPaper, ExamQuestion, UP_TO};
 use super::text as says;
 use crate::dom::browser;
 use crate::dom::flow::When;
@@ -15,14 +16,14 @@ use crate::dom::take_away::CopyField;
 use crate::dom::versions::StorageWarning;
 use crate::state::app_state::{Page, use_page};
 use crate::state::modal::Modal;
-use crate::text::language::t;
+use crate::text::language::{t, verbatim};
 
 /// The sheet of the last link.
 #[derive(Default)]
-struct LinkedSheet(RefCell<Option<Sheet>>);
+struct LinkedSheet(RefCell<Option<AnswerSheet>>);
 
 /// Takes the sheet of a link.
-pub(super) fn take(page: Page, sheet: Sheet) {
+pub(super) fn take(page: Page, sheet: AnswerSheet) {
     page.state::<LinkedSheet>().0.replace(Some(sheet));
 }
 
@@ -35,14 +36,14 @@ pub fn SheetDialog() -> impl IntoView {
 
 /// The questions, the progress, and the link to hand in.
 #[component]
-fn SheetForm(given: Sheet) -> impl IntoView {
+fn SheetForm(given: AnswerSheet) -> impl IntoView {
     let questions = given.questions().into_iter().enumerate();
-    let answers = Answers::of(given);
+    let (rules, answers) = (given.rules(), Answers::of(given));
     let sheet = answers.sheet;
     view! {
         <div class="exam">
             <b>{t(says::TASK)}</b>
-            <ExamPaper>
+            <ExamPaper rules>
                 {questions.map(|(number, question)| view! { <OpenQuestion answers number question /> }).collect_view()}
             </ExamPaper>
             <SheetNotes answers />
@@ -50,30 +51,63 @@ fn SheetForm(given: Sheet) -> impl IntoView {
             <CopyField
                 id="sheet-link"
                 name=says::HAND_IN
-                text=move || browser::published() + &sheet.with(Sheet::link)
+                text=move || browser::published() + &sheet.with(AnswerSheet::link)
             />
         </div>
     }
 }
 
-/// A question whose answers the student can choose.
+/// A question that the student can answer.
 #[component]
-fn OpenQuestion(answers: Answers, number: usize, question: Question) -> impl IntoView {
-    let choices = question.choices.iter().enumerate().map(|(place, choice)| {
+fn OpenQuestion(answers: Answers, number: usize, question: SheetQuestion) -> impl IntoView {
+    let field = StoredValue::new(question.field.clone());
+    let answer = move || answers.sheet.with(|sheet| sheet.answers[number]);
+    let kind = if matches!(question.field, AnswerField::OneOf(_)) { "radio" } else { "checkbox" };
+    let boxes = question.field.boxes().into_iter().enumerate().map(|(place, words)| {
+        let is_ticked = move || answer().is_some_and(|answer| field.with_value(|field| field.is_ticked(answer, place)));
+        let click = move |_| answers.choose(number, field.with_value(|field| field.clicked(untrack(answer), place)));
         view! {
             <label>
-                <input
-                    type="radio"
-                    name=format!("question-{number}")
-                    prop:checked=move || answers.sheet.with(|sheet| sheet.answers[number] == Some(place))
-                    on:change=move |_| answers.choose(number, place)
-                />
-                {lettered(place, choice)}
+                <input type=kind name=format!("question-{number}") prop:checked=is_ticked on:change=click />
+                {words}
             </label>
         }
     });
-    let choices = choices.collect_view().into_any();
+    let choices = match question.field {
+        AnswerField::Index(last) => view! { <IndexField answers number last /> }.into_any(),
+        _ => boxes.collect_view().into_any(),
+    };
     view! { <ExamQuestion place=number question choices /> }
+}
+
+/// The field for an index. Any other text is no answer, and gets an error.
+#[component]
+fn IndexField(answers: Answers, number: usize, last: usize) -> impl IntoView {
+    let (typed, answer) = (RwSignal::new(String::new()), move || answers.sheet.with(|sheet| sheet.answers[number]));
+    let index = move |text: &str| text.trim().parse().ok().filter(|index| *index <= last);
+    // The answer of a link or of another tab replaces the typed text.
+    let shown = Memo::new(move |_| match typed.get() {
+        text if index(&text) == answer() => text,
+        _ => answer().map(|index| index.to_string()).unwrap_or_default(),
+    });
+    let wrong = move || match shown.get() {
+        text if answer().is_none() && !text.trim().is_empty() => says::no_index(&text, last),
+        _ => Text::default(),
+    };
+    let take = move |event| {
+        let text = event_target_value(&event);
+        answers.choose(number, index(&text));
+        typed.set(text);
+    };
+    view! {
+        <label>
+            {verbatim(UP_TO)}
+            <input type="text" inputmode="numeric" size="3" prop:value=move || shown.get() on:input=take />
+        </label>
+        <p class="warm" role="alert">
+            {move || t(wrong())}
+        </p>
+    }
 }
 
 /// The notes about the stored answers.
@@ -104,7 +138,7 @@ fn SheetNotes(answers: Answers) -> impl IntoView {
 /// The answers on the sheet and in the storage. They differ only if the link has brought answers.
 #[derive(Clone, Copy)]
 struct Answers {
-    sheet: RwSignal<Sheet>,
+    sheet: RwSignal<AnswerSheet>,
     stored: RwSignal<Vec<Option<usize>>>,
     /// True if the last change of the sheet came from another tab.
     followed: RwSignal<bool>,
@@ -113,7 +147,7 @@ struct Answers {
 
 impl Answers {
     /// A link without answers gets those that the student chose earlier in this browser.
-    fn of(sheet: Sheet) -> Answers {
+    fn of(sheet: AnswerSheet) -> Answers {
         let (is_blank, stored) = (sheet.answered() == 0, answers_in(&storage::read(&stored_as(&sheet)).text));
         let (sheet, stored) = (RwSignal::new(sheet), RwSignal::new(stored));
         let answers = Answers { sheet, stored, followed: RwSignal::new(false), refusal: RwSignal::new(None) };
@@ -124,14 +158,14 @@ impl Answers {
         answers
     }
 
-    /// Stores one answer. The other answers of the sheet replace no stored ones.
-    fn choose(self, number: usize, place: usize) {
+    /// Stores one answer, or takes it back. The other answers of the sheet replace no stored ones.
+    fn choose(self, number: usize, answer: Option<usize>) {
         self.followed.set_if_new(false);
-        self.sheet.update(|sheet| sheet.answers[number] = Some(place));
+        self.sheet.update(|sheet| sheet.answers[number] = answer);
         let sheet = self.sheet.get_untracked();
         let value = storage::change(&stored_as(&sheet), move |stored| {
             let mut sheet = with_answers(&sheet, answers_in(stored));
-            sheet.answers[number] = Some(place);
+            sheet.answers[number] = answer;
             sheet.link()
         });
         self.follow(&value);
@@ -141,8 +175,12 @@ impl Answers {
     /// Takes the answers that have changed in the storage.
     fn follow(self, value: &Value) {
         let (before, now) = (self.stored.get_untracked(), answers_in(&value.text));
-        let changed = now.iter().enumerate().map(|(n, answer)| answer.filter(|_| before.get(n) != Some(answer)));
-        let sheet = with_answers(&self.sheet.get_untracked(), changed.collect());
+        let mut sheet = self.sheet.get_untracked();
+        for (place, (own, new)) in sheet.answers.iter_mut().zip(&now).enumerate() {
+            if before.get(place).unwrap_or(&None) != new {
+                *own = *new;
+            }
+        }
         if self.sheet.with_untracked(|old| *old != sheet) {
             self.sheet.set(sheet);
             self.followed.set_if_new(true);
@@ -150,7 +188,7 @@ impl Answers {
         self.stored.set_if_new(now);
     }
 
-    fn with_stored(self) -> Sheet {
+    fn with_stored(self) -> AnswerSheet {
         with_answers(&self.sheet.get(), self.stored.get())
     }
 
@@ -159,16 +197,16 @@ impl Answers {
     }
 }
 
-fn stored_as(sheet: &Sheet) -> String {
+fn stored_as(sheet: &AnswerSheet) -> String {
     format!("sheet.{}.{}", sheet.form(), sheet.name())
 }
 
 fn answers_in(link: &str) -> Vec<Option<usize>> {
-    Sheet::read(link).map(|sheet| sheet.answers).unwrap_or_default()
+    AnswerSheet::read(link).map(|sheet| sheet.answers).unwrap_or_default()
 }
 
 /// Returns a sheet with other answers. It keeps its own answer where the list has none.
-fn with_answers(sheet: &Sheet, answers: Vec<Option<usize>>) -> Sheet {
+fn with_answers(sheet: &AnswerSheet, answers: Vec<Option<usize>>) -> AnswerSheet {
     let mut sheet = sheet.clone();
     for (own, other) in sheet.answers.iter_mut().zip(answers) {
         *own = other.or(*own);

@@ -7,29 +7,24 @@ use raft_sim_scenario::text::Text;
 pub const TITLE: &str = "Exam questions with a key";
 /// The button that opens it.
 pub const OPEN: &str = "Make exam questions …";
-/// The kinds of questions, in the order of `Kind::ALL`.
-pub const KINDS: [&str; 5] = [
-    "All four kinds",
-    "Could these logs exist?",
-    "Who can win?",
-    "Which entries are safe?",
-    "What does the reply contain?",
-];
+/// The editions.
+pub const EDITIONS: [&str; 2] = ["1: answers that can be guessed", "2: tick boxes and numbers"];
+/// The button that opens the grid of logs.
+pub const ADD_OWN: &str = "Add your own logs …";
+/// The heading of the questions.
+pub const PREVIEW: &str = "Preview, with the key";
+/// The title of the part with the links for a class.
+pub const AS_HOMEWORK: &str = "Give it as homework";
 /// The buttons that save the sheet, the key and the file for Moodle.
 pub const FILES: [&str; 3] = ["Save the sheet to print", "Save the key", "Save as Moodle XML"];
 /// The button that saves the links of a class.
 pub const LINKS: &str = "Save a link for each student (CSV)";
 /// The way of the links to a class and back.
-pub const HOMEWORK: &str =
-    "As homework: each link opens different questions, and the student hands in a link with the answers.";
+pub const HOMEWORK: &str = "Each link opens different questions, and the student hands in a link with the answers.";
 /// The button that opens the grading.
 pub const GRADE: &str = "Check the solutions of a class …";
 /// The label of the instructor's link.
 pub const LINK: &str = "Your link to this exam and its key: keep it for grading";
-/// The button that shows the proof.
-pub const PLAY: &str = "Play the run";
-/// The same for impossible logs.
-pub const CONTRADICTION: &str = "Show the contradiction";
 /// The title of a student's dialog.
 pub const SHEET: &str = "Questions about Raft";
 /// The task of a student.
@@ -50,7 +45,23 @@ pub fn answered(done: usize, all: usize) -> Text {
     text!("{done} of {all} answered", done, all)
 }
 
+/// Returns the label of a question about the instructor's own logs.
+pub fn own(number: usize) -> Text {
+    text!("Question {number}, with your logs", number)
+}
+
+/// Returns the name of the button that removes it.
+pub fn remove(number: usize) -> Text {
+    text!("Remove question {number}", number)
+}
+
 /// Returns the error for a field with a number.
-pub fn no_number(field: &'static str, given: &str, most: u32) -> Text {
-    text!("{field}: “{given}” is not a whole number from 1 to {most}.", field, given = Text::verbatim(given), most)
+pub fn no_number(field: &'static str, given: &str, least: u32, most: u32) -> Text {
+    let given = Text::verbatim(given);
+    text!("{field}: “{given}” is not a whole number from {least} to {most}.", field, given, least, most)
+}
+
+/// Returns the error for an index that a student has typed.
+pub fn no_index(given: &str, last: usize) -> Text {
+    text!("“{given}” is not an index from 0 to {last}.", given = Text::verbatim(given), last)
 }

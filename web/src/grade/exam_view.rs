@@ -17,14 +17,15 @@ use crate::text::language::t;
 #[component]
 pub fn ExamResults() -> impl IntoView {
     with_class(use_page(), |class| {
-        let Assignment::Exam(exam) = class.assignment else { return None };
+        let Assignment::Exam(exam) = &class.assignment else { return None };
         let results = &class.results;
         let students = results.rows().iter().enumerate().map(|(n, row)| {
             let name = class.name(n);
-            let report = row.marks.as_ref().map(|marks| {
-                let sheet = marks.sheet.clone();
+            let report = row.sheet_marks().map(|marks| {
+                let (exam, sheet) = (exam.clone(), marks.sheet.clone());
                 let save = move |_| {
-                    save_file(&format!("report-{}.html", n + 1), &exam_files::key(&exam, &sheet, &browser::published()))
+                    let report = exam_files::key_page(&exam, &sheet, &browser::published());
+                    save_file(&format!("report-{}.html", n + 1), &report);
                 };
                 view! {
                     <button class="small" aria-label=t(says::report(&name)) on:click=save>
@@ -32,7 +33,7 @@ pub fn ExamResults() -> impl IntoView {
                     </button>
                 }
             });
-            let points = row.marks.as_ref().map_or(says::result(row.word()).into(), |marks| marks.points.to_string());
+            let points = row.sheet_marks().map_or(says::result(row.word()).into(), |marks| marks.points.to_string());
             view! {
                 <tr>
                     <th scope="row">{name}</th>
@@ -52,7 +53,7 @@ pub fn ExamResults() -> impl IntoView {
                 </tr>
             }
         });
-        let is_other = results.rows().iter().all(|row| row.marks.is_none());
+        let is_other = results.rows().iter().all(|row| row.sheet_marks().is_none());
         Some(view! {
             <div class="compare">
                 {is_other.then(|| view! { <p class="warm">{t(says::OTHER_EXAM)}</p> })}

@@ -19,7 +19,8 @@ use raft_sim_classroom::class_list::{
 };
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
-use raft_sim_classroom::possible_logs::exam::{Exam, Sheet};
+use raft_sim_classroom::possible_logs::exam::ExamPlan;
+use raft_sim_engine::share_link::exam::read_sheet;
 use raft_sim_engine::share_link::{Source, decode};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
@@ -30,7 +31,7 @@ pub enum Assignment {
     /// A scenario with a goal.
     Exercise(Box<Exercise>),
     /// Exam questions.
-    Exam(Exam),
+    Exam(ExamPlan),
     /// Levels of the game.
     Levels(Homework),
 }
@@ -56,7 +57,7 @@ impl Class {
         if let Some(next) = self.submissions.get(self.results.rows().len()) {
             match &self.assignment {
                 Assignment::Exercise(exercise) => self.results.add(exercise, next),
-                Assignment::Exam(exam) => self.results.add_sheet(exam, next),
+                Assignment::Exam(exam) => self.results.add_answers(exam, next),
                 Assignment::Levels(homework) => self.results.add_levels(homework, next),
             }
         }
@@ -135,7 +136,7 @@ pub fn submissions(files: &[(String, String)]) -> Vec<Submission> {
 
 /// Returns true if most solutions are sheets of an exam.
 pub fn are_sheets(submissions: &[Submission]) -> bool {
-    are_most(submissions, |link| Sheet::read(link).is_ok())
+    are_most(submissions, |link| read_sheet(link).is_ok())
 }
 
 /// Returns true if most solutions are those of levels.

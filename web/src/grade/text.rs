@@ -30,7 +30,7 @@ pub const MISCONCEPTIONS: &str = "Misconceptions of the class";
 /// Its columns.
 pub const COUNTS: [&str; 5] = ["Name", "Students", "Times chosen", "Times offered", "Wrong belief"];
 /// The message for sheets of which none belongs to the chosen exam.
-pub const OTHER_EXAM: &str = "No link belongs to this exam. Set its kind, level, number and seed under “Exercise and solutions”, and check again.";
+pub const OTHER_EXAM: &str = "No link belongs to this exam. Open your link to the exam, or set its fields under “Exercise and solutions”, and check again.";
 /// The button for files.
 pub const FILES: &str = "Class list, or files";
 /// The button for a folder.

@@ -60,6 +60,11 @@ struct Grading {
     wrong: RwSignal<Text>,
 }
 
+/// Returns the numbers of the levels that the dialog checks.
+pub fn chosen_levels(page: Page) -> RwSignal<String> {
+    page.state::<Grading>().levels
+}
+
 /// Reads the class without subscribing, if there is one.
 pub(super) fn with_class<T>(page: Page, read: impl FnOnce(&Class) -> Option<T>) -> Option<T> {
     page.state::<Grading>().class.with_untracked(|class| read(class.as_ref()?))

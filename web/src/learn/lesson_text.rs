@@ -92,10 +92,3 @@ pub fn so_many_stops(count: usize) -> Text {
 pub fn mistake(mistake: &LineMistake) -> Text {
     text!("Line {line}: {error}", line = mistake.line, error = mistake.text.clone())
 }
-
-/// Splits the text of a stop into its first sentence, which is its heading, and the rest.
-pub fn heading_and_rest(text: &str) -> (&str, &str) {
-    let ends = [". ", "? ", "。", "？"].into_iter().filter_map(|end| Some(text.find(end)? + end.len()));
-    let (heading, rest) = text.split_at(ends.min().unwrap_or(text.len()));
-    (heading.trim_end(), rest)
-}

@@ -1,7 +1,7 @@
 //! The strip of a lesson under the picture: the text of a stop, and the button or the answers that go on.
 
 use leptos::prelude::*;
-use raft_sim_classroom::lesson::{Button, LessonStop};
+use raft_sim_classroom::lesson::{Button, LessonStop, heading_and_rest};
 use raft_sim_scenario::text::Text;
 
 use super::course::Course;
@@ -106,8 +106,8 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
         Memo::new(move |_| if is_summary() { t(words::INVENTED) } else { t(stop.with_some(|it| it.text.clone())) });
     let is_still = Memo::new(move |_| !page.playing.get());
     lead_while(page, is_still, said);
-    let heading = Memo::new(move |_| said.with(|said| words::heading_and_rest(said).0.to_owned()));
-    let rest = Memo::new(move |_| said.with(|said| words::heading_and_rest(said).1.to_owned()));
+    let heading = Memo::new(move |_| said.with(|said| heading_and_rest(said).0.to_owned()));
+    let rest = Memo::new(move |_| said.with(|said| heading_and_rest(said).1.to_owned()));
     let after = move |text: fn(&OpenLesson) -> Option<Text>| {
         move || t(page.lesson.with_some(|it| text(it).filter(|_| is_still.get())).unwrap_or_default())
     };

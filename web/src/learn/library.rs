@@ -15,15 +15,13 @@ pub enum Door {
     Learn,
     /// The levels of the game, the exercises, and the scenarios without one rule of Raft.
     Play,
-    /// The tools for a class.
-    Teach,
     /// Scenarios with problems of real clusters.
     Problems,
 }
 
 impl Door {
     /// All doors, in their order.
-    pub const ALL: [Door; 4] = [Door::Learn, Door::Play, Door::Teach, Door::Problems];
+    pub const ALL: [Door; 3] = [Door::Learn, Door::Play, Door::Problems];
 
     /// Returns the door of a scenario.
     pub fn of(entry: &Entry) -> Door {
@@ -44,7 +42,6 @@ impl Door {
         match self {
             Door::Learn => words::LEARN,
             Door::Play => words::PLAY,
-            Door::Teach => words::FOR_CLASS,
             Door::Problems => words::PROBLEMS,
         }
     }

@@ -10,13 +10,9 @@ pub const LEARN: (&str, &str) = ("Learn Raft", "Courses, questions and answers, 
 /// The door with the game, and what is behind it.
 pub const PLAY: (&str, &str) = ("Play and break", "Sixteen levels, exercises, and bugs to watch");
 /// The door with the tools for a class, and what is behind it.
-pub const FOR_CLASS: (&str, &str) = ("Teach a class", "Homework that is checked automatically, exams, and figures");
+pub const FOR_CLASS: (&str, &str) = ("Teach a class", "Slides, figures, homework and exams");
 /// The heading of the exercises.
 pub const EXERCISES: &str = "Exercises with a clock";
-/// The way of an exercise to a class and back, and figures for a page.
-pub const TEACH: &str = "Give your class some levels of the game, or open an exercise and copy the link for students. Then check all solutions here.";
-/// The heading of the figures for a course.
-pub const FIGURES: &str = "Figures for your own page";
 /// The door with the problems of real clusters, and what is behind it.
 pub const PROBLEMS: (&str, &str) =
     ("Problems of real clusters", "Slow disks, lost servers, bad links, and your own log");

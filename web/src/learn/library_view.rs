@@ -3,7 +3,6 @@
 use std::cell::Cell;
 
 use leptos::prelude::*;
-use raft_core::Time;
 use raft_library::answers::{Answer, answers};
 use raft_library::catalogue::{Entry, Kind};
 use raft_library::search::Library;
@@ -36,18 +35,6 @@ struct LibraryEntrance {
 /// The id of the search field.
 const SEARCH: &str = "library-words";
 
-/// The runs for figures in a course.
-const FIGURES: [&str; 8] = [
-    "first-election",
-    "split-vote",
-    "write-and-commit",
-    "leader-crash",
-    "minority-leader-and-heal",
-    "longer-log",
-    "figure-7",
-    "figure-8",
-];
-
 /// Opens the dialog at a door.
 pub fn enter(page: Page, door: Door) {
     page.state::<LibraryEntrance>().door.set(door);
@@ -63,24 +50,12 @@ pub fn LibraryDialog(
     /// The button that opens the check of a log.
     #[prop(into)]
     log_button: ViewFn,
-    /// The buttons that open the tools for a class.
-    #[prop(into)]
-    class_buttons: ViewFn,
     children: Children,
 ) -> impl IntoView {
     let open = RwSignal::new(use_page().state::<LibraryEntrance>().door.take());
     let behind = move || match open.get() {
         Door::Learn => view! { <LearningShelf /> }.into_any(),
         Door::Play => view! { <PlayShelf levels=levels.clone() /> }.into_any(),
-        Door::Teach => view! {
-            <div class="shelf">
-                <p>{t(words::TEACH)}</p>
-                <div class="with">{class_buttons.run()}</div>
-                <FigureGroup />
-                <TopicGroups door=Door::Play kind=Kind::Exercise />
-            </div>
-        }
-        .into_any(),
         door @ Door::Problems => view! {
             <div class="shelf">
                 // The log of a cluster says more than a symptom.
@@ -99,7 +74,7 @@ pub fn LibraryDialog(
         <Modal title=words::TITLE>
             <SearchField id=SEARCH resting=question_text::FIELD />
             <div class="doors">
-                {Door::ALL.into_iter().map(|door| view! { <DoorButton door open /> }).collect_view()}
+                {Door::ALL.into_iter().map(|door| view! { <DoorButton door open /> }).collect_view()} <TeachDoor />
             </div>
             <div class="shelf" id="library">
                 <Anew view=behind />
@@ -115,6 +90,19 @@ fn DoorButton(door: Door, open: RwSignal<Door>) -> impl IntoView {
     let (name, about) = door.words();
     view! {
         <button aria-pressed=move || (open.get() == door).to_string() on:click=move |_| open.set_if_new(door)>
+            <b>{t(name)}</b>
+            " "
+            <small>{t(about)}</small>
+        </button>
+    }
+}
+
+/// The button that leads to the tasks of an instructor.
+#[component]
+fn TeachDoor() -> impl IntoView {
+    let (page, (name, about)) = (use_page(), words::FOR_CLASS);
+    view! {
+        <button aria-haspopup="dialog" on:click=move |_| scheduler::soon(move || page.dialog.set(Some(Dialog::Teach)))>
             <b>{t(name)}</b>
             " "
             <small>{t(about)}</small>
@@ -175,28 +163,6 @@ fn TopicGroups(door: Door, #[prop(optional)] kind: Option<Kind>) -> impl IntoVie
         (!rows.is_empty()).then(|| view! { <RowGroup name rows /> })
     });
     topics.collect_view()
-}
-
-/// The runs that teachers put into their pages. Each opens with the dialog that has the code for it.
-#[component]
-fn FigureGroup() -> impl IntoView {
-    let page = use_page();
-    let is_figure = |entry: &&Entry| FIGURES.contains(&entry.shipped.name);
-    let row = |entry: &Entry| {
-        let shipped = entry.shipped;
-        let open = move || {
-            page.dispatch(Task::OpenMoment(shipped.name, Time::ZERO));
-            scheduler::soon(move || page.dialog.set(Some(Dialog::Share)));
-        };
-        view! {
-            <button class="row" on:click=move |_| page.leave_dialog(open)>
-                <b>{t(&entry.title)}</b>
-            </button>
-        }
-        .into_any()
-    };
-    let rows = page.state::<Library>().entries.iter().filter(is_figure).map(row).collect();
-    view! { <RowGroup name=words::FIGURES rows /> }
 }
 
 /// The frequent questions behind a door. Each opens the run at the moment that shows its answer.

@@ -2,6 +2,7 @@
 
 pub mod course;
 pub mod lesson_link;
+pub mod lecture;
 pub mod rule_course;
 pub mod exercise;
 pub mod next_step;

@@ -45,7 +45,7 @@ pub enum Opens {
     Given(String),
     /// The check of a log.
     Log(String),
-    /// The exercises in the library.
+    /// The tasks of an instructor, with homework and exercises.
     Exercises,
     /// The answer to "Could these logs exist?".
     PossibleLogs,

@@ -7,9 +7,8 @@ use leptos::web_sys::{DataTransfer, Event, HtmlElement};
 use raft_library::answers::answers;
 use raft_library::search::Library;
 
-use super::library::Door;
 use super::question::{Offer, Opens, offers};
-use super::{answer_view, library_view, own_cluster_view, question_text as words};
+use super::{answer_view, own_cluster_view, question_text as words};
 use crate::dom::flow::{Anew, When};
 use crate::dom::loading::{self, WithTools};
 use crate::dom::signal::react;
@@ -199,7 +198,7 @@ fn open(page: Page, asked: RwSignal<Inquiry>, opens: Opens) {
             page.show_tools();
             page.show_panel(PROGRAM);
         }
-        Opens::Exercises => library_view::enter(page, Door::Teach),
+        Opens::Exercises => page.dialog.set(Some(Dialog::Teach)),
         Opens::Legend => page.dialog.set(Some(Dialog::Help)),
         Opens::PossibleLogs => page.dialog.set(Some(Dialog::PossibleLogs)),
     });

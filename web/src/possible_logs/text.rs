@@ -53,6 +53,13 @@ pub const PLAY: &str = "Play the run to these logs";
 pub const GO_ON: &str = "Go on from here";
 /// The label of the link.
 pub const LINK: &str = "Link to these logs";
+/// The button that makes the logs a question of the exam.
+pub const ON_SHEET: &str = "Put these logs on an exam sheet …";
+
+/// Returns the error for one question too many.
+pub fn sheet_is_full(most: usize) -> Text {
+    text!("The exam already has {most} questions with your logs: remove one of them first.", most)
+}
 
 /// Returns the name of a cell for screen readers.
 pub fn cell(server: Text, index: usize, term: Option<u64>) -> Text {

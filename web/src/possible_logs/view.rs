@@ -1,17 +1,21 @@
 //! The dialog "Could these logs exist?". The logs stay while the reader looks at a run.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::{Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, QUESTION};
+use raft_sim_classroom::possible_logs::exam::{MOST_OWN_QUESTIONS, OwnQuestion, QuestionKind};
+use raft_sim_classroom::possible_logs::{
+    Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, QUESTION, ReadError,
+};
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario::text::Text;
 
 use super::grid_view::{LogGrid, LogGridSettings, NamedCell, ServerFacts};
 use super::{Grid, text as says};
-use crate::dom::browser;
 use crate::dom::fields::PasteField;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
+use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::exam::ChosenExam;
 use crate::state::modal::Modal;
 use crate::state::tasks::Task;
 use crate::text::language::t;
@@ -101,21 +105,8 @@ pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
                     <p>{t(says::ABOUT)}</p>
                     <LogGrid grid clashes />
                     <LogGridSettings grid />
-                    <PrintedLogsField grid />
-                    <ServerFacts grid />
-                    <CopyField id="logs-link" name=says::LINK text=link />
-                    <div class="with">
-                        <label>
-                            <input
-                                type="checkbox"
-                                on:change=move |event| as_question.set(event_target_checked(&event))
-                            />
-                            <span>{t(says::AS_QUESTION)}</span>
-                        </label>
-                        {children()}
-                    </div>
                 </div>
-                <div>
+                <div class="logs-verdict">
                     <div class="logs-answer" id="logs-answer" role="status" tabindex="-1">
                         <b>{move || t(words().0)}</b>
                         " "
@@ -128,10 +119,65 @@ pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
                             </button>
                         </div>
                     </When>
+                </div>
+                <div class="logs-fields">
+                    <PrintedLogsField grid />
+                    <ServerFacts grid />
+                </div>
+                <div class="logs-outlook">
                     <Anew view=future />
+                </div>
+                <div class="logs-sharing">
+                    <CopyField id="logs-link" name=says::LINK text=link />
+                    <div class="with">
+                        <label>
+                            <input
+                                type="checkbox"
+                                on:change=move |event| as_question.set(event_target_checked(&event))
+                            />
+                            <span>{t(says::AS_QUESTION)}</span>
+                        </label>
+                    </div>
+                    <div class="with">
+                        <SheetButton table />
+                        {children()}
+                    </div>
                 </div>
             </div>
         </Modal>
+    }
+}
+
+/// The button that adds the logs to the instructor's exam, and opens it.
+#[component]
+fn SheetButton(table: Memo<Result<LogTable, ReadError>>) -> impl IntoView {
+    let (page, is_full) = (use_page(), RwSignal::new(false));
+    let add = move |_| {
+        let Ok(table) = table.get_untracked() else { return };
+        let (chosen, question) = (page.state::<ChosenExam>(), OwnQuestion::new(QuestionKind::Possible, &table));
+        let mut exam = untrack(|| chosen.get());
+        exam.own.extend(question.ok().filter(|question| !exam.own.contains(question)));
+        if exam.own.len() > MOST_OWN_QUESTIONS {
+            return is_full.set(true);
+        }
+        // Own logs need edition 2, so an exam of edition 1 stays among the stored ones.
+        let fitted = exam.clone().fitted();
+        if fitted.edition == exam.edition {
+            chosen.choose(fitted)
+        } else {
+            chosen.open(fitted)
+        }
+        scheduler::soon(move || page.dialog.set(Some(Dialog::Exam)));
+    };
+    view! {
+        <button aria-haspopup="dialog" disabled=move || table.with(Result::is_err) on:click=add>
+            {t(says::ON_SHEET)}
+        </button>
+        <When holds=move || is_full.get()>
+            <p class="warm" role="alert">
+                {t(says::sheet_is_full(MOST_OWN_QUESTIONS))}
+            </p>
+        </When>
     }
 }
 

@@ -1,4 +1,8 @@
-//! The table of snippets that embed a run in other pages.
+//! The code that puts a run into another page: as a frame, a component, a code block or a picture.
+
+use raft_sim_scenario::{Action, Scenario};
+
+use crate::state::embed_options::Figure;
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -9,156 +13,102 @@ pub struct Run {
     pub fragment: String,
     /// Its title.
     pub title: String,
-    /// The unchanged scenario of the page, and the time in its link. A release has a picture of it.
-    pub shipped: Option<(&'static str, String)>,
-    /// The height of its frame.
-    pub height: u32,
+    /// True if the figure shows the logs.
+    pub has_logs: bool,
 }
 
-/// A kind of page, and its snippet.
-pub struct Snippet {
-    /// The software of the page.
-    pub place: &'static str,
-    /// True if `place` is a product name, which is not translated.
-    pub name: bool,
-    /// The setting that the software needs, if it needs one.
-    pub setting: &'static str,
-    text: fn(&Run) -> String,
-}
+/// The parts of a figure with logs.
+const WITH_LOGS: &str = "rows,legend";
 
-/// The height of a figure with a width of 640 pixels: the ring, its legend, the bar.
-pub const HEIGHT: u32 = 475;
+/// The width for which a frame has its height.
+const WIDTH: i32 = 640;
+
+/// The height that a frame keeps for a question or a text, so that these hide no row of the logs.
+const ROOM_FOR_TEXT: i32 = 100;
 
 /// The permissions of a frame: scripts, and the link to the full page.
 const SANDBOX: &str = "sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"";
 
-const HUGO: &str =
-    "Hugo removes HTML from Markdown until its configuration has the line markup.goldmark.renderer.unsafe = true.";
-
-const MARP: &str = "Marp shows HTML as text until you start it with the option --html.";
-
-const MARKDOWN: &str = "Markdown, with a picture";
-
-/// The name of the picture file of a user's own run.
-const PICTURE: &str = "ring.svg";
-
-/// The kinds of pages.
-pub const SNIPPETS: [Snippet; 17] = [
-    words("Any page", component),
-    words("A page without scripts", frame),
-    words("In place of RaftScope", in_place_of_raftscope),
-    words(MARKDOWN, picture),
-    name("mdBook", component),
-    name("Docusaurus", |run| format!("<iframe {} style={{{{width: \"100%\", border: 0}}}} />", attributes(run))),
-    Snippet { setting: HUGO, ..name("Hugo", frame) },
-    name("MyST", |run| format!("```{{iframe}} {}\n:width: 100%\n\n{}\n```", run.figure(), plain(&run.title))),
-    name("Quarto", |run| format!("```{{=html}}\n{}\n```", component(run))),
-    // A slide loads its content shortly before it appears.
-    name("reveal.js", |run| format!("<section>\n  <iframe {} style=\"width: 100%\"></iframe>\n</section>", lazy(run))),
-    Snippet { setting: MARP, ..name("Marp", frame) },
-    name("Slidev", frame),
-    name("remark", frame),
-    name("Jupyter", |run| {
-        format!(
-            "from IPython.display import IFrame\nIFrame(\"{}\", width=\"100%\", height={})",
-            run.figure(),
-            run.height
+/// Returns true if a scenario starts with entries, or has a step that adds or removes some.
+pub fn is_about_logs(scenario: &Scenario) -> bool {
+    let changes_logs = |action: &Action| {
+        matches!(
+            action,
+            Action::Request { .. } | Action::Reconfigure { .. } | Action::Snapshot(_) | Action::Lose { .. }
         )
-    }),
-    name("Moodle", frame),
-    name("LiaScript", |run| {
-        // LiaScript takes the text of an attribute as it is, and replaces macros such as @author.
-        let title: String = run.title.chars().filter(|c| !"\"<>{}@".contains(*c)).collect();
-        let (src, size) = (run.figure(), format!("width=\"640\" height=\"{}\"", run.height));
-        format!("<iframe src=\"{src}\" title=\"{title}\" {size} {SANDBOX} style=\"width: 100%; border: 0\"></iframe>")
-    }),
-    // Canvas keeps only these attributes. The figure sends its height itself.
-    name("Canvas", |run| {
-        let (src, title) = (escaped(&run.figure()), escaped(&run.title));
-        format!(
-            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{}\" loading=\"lazy\"></iframe>",
-            run.height
-        )
-    }),
-];
-
-const fn words(place: &'static str, text: fn(&Run) -> String) -> Snippet {
-    Snippet { place, name: false, setting: "", text }
-}
-
-const fn name(place: &'static str, text: fn(&Run) -> String) -> Snippet {
-    Snippet { place, name: true, setting: "", text }
-}
-
-impl Snippet {
-    /// Returns the snippet for this run.
-    pub fn of(&self, run: &Run) -> String {
-        (self.text)(run)
-    }
-
-    /// Returns the file that the author must add to the page: the picture of a run that has none online.
-    pub fn lacks(&self, run: &Run) -> Option<&'static str> {
-        (self.place == MARKDOWN && run.shipped.is_none()).then_some(PICTURE)
-    }
+    };
+    scenario.starts.iter().any(|start| !start.log.is_empty())
+        || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
 }
 
 impl Run {
+    /// Returns a scenario of the library at its start, on the page of this address.
+    pub fn of_shipped(page: String, name: &str, scenario: &Scenario) -> Run {
+        Run {
+            page,
+            fragment: ["demo=", name].concat(),
+            title: scenario.title.clone(),
+            has_logs: is_about_logs(scenario),
+        }
+    }
+
     /// Returns the address of the run as a figure.
     pub fn figure(&self) -> String {
-        format!("{}?embed=1#{}", self.page, self.fragment)
+        format!("{}?embed=1{}#{}", self.page, self.view("&view=", ""), self.fragment)
     }
 
-    /// Returns the folder of the page.
-    fn folder(&self) -> &str {
-        self.page.rsplit_once('/').map_or("", |(folder, _)| folder)
+    /// Returns the height that the figure needs.
+    pub fn height(&self) -> i32 {
+        let figure = Figure::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
+        figure.height(WIDTH) + if self.has_logs { ROOM_FOR_TEXT } else { 0 }
+    }
+
+    /// Returns one frame for all tools. MDX refuses a `style` that is a text, and LiaScript does not read `&amp;`.
+    pub fn frame(&self, height: i32) -> String {
+        let (src, title) = (escaped(&self.figure()).replace("&amp;", "&"), escaped(&self.title));
+        format!(
+            "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" frameborder=\"0\" loading=\"lazy\" {SANDBOX}></iframe>"
+        )
+    }
+
+    /// Returns the script and the element `<raft-playground>`.
+    pub fn component(&self) -> String {
+        let (link, title, view) = (escaped(&self.fragment), escaped(&self.title), self.view(" view=\"", "\""));
+        format!("{}\n<raft-playground title=\"{title}\"{view} link=\"#{link}\"></raft-playground>", self.script(""))
+    }
+
+    /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the figure.
+    pub fn code_block(&self, text: &str, at: Option<String>) -> String {
+        let options = self.view(" view=", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
+        let comment = if options.is_empty() { options } else { format!("# figure:{options}\n") };
+        format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks"))
+    }
+
+    /// Returns the Markdown of a picture in this file, which links to the run.
+    pub fn picture(&self, file: &str) -> String {
+        format!("[![{}]({file})]({}#{})", plain(&self.title), self.page, self.fragment)
+    }
+
+    /// Returns true if only this computer can open the address of the page.
+    pub fn is_local(&self) -> bool {
+        ["file:", "http://127.0.0.1:", "http://localhost:"].iter().any(|start| self.page.starts_with(start))
+    }
+
+    /// Returns the option `view` between two texts, or nothing for the usual parts.
+    fn view(&self, before: &str, after: &str) -> String {
+        if self.has_logs { [before, WITH_LOGS, after].concat() } else { String::new() }
+    }
+
+    fn script(&self, attributes: &str) -> String {
+        let folder = escaped(self.page.rsplit_once('/').map_or("", |(folder, _)| folder));
+        format!("<script src=\"{folder}/embed/v1.js\"{attributes} async></script>")
     }
 }
 
-fn component(run: &Run) -> String {
-    format!(
-        "<script src=\"{}/embed/v1.js\" async></script>\n<raft-playground link=\"#{}\" title=\"{}\"></raft-playground>",
-        escaped(run.folder()),
-        escaped(&run.fragment),
-        escaped(&run.title),
-    )
-}
-
-fn frame(run: &Run) -> String {
-    format!("<iframe {} style=\"width: 100%; border: 0\"></iframe>", attributes(run))
-}
-
-/// Returns a frame of the size that courses use for RaftScope, with the menus and keys of RaftScope.
-fn in_place_of_raftscope(run: &Run) -> String {
-    let src = escaped(&run.figure().replace("?embed=1", "?embed=1&like=raftscope"));
-    let title = escaped(&run.title);
-    format!(
-        "<iframe src=\"{src}\" title=\"{title}\" width=\"800\" height=\"580\" {SANDBOX} style=\"border: 0\"></iframe>"
-    )
-}
-
-fn picture(run: &Run) -> String {
-    let title = plain(&run.title);
-    match &run.shipped {
-        Some((name, at)) => format!("[![{title}]({}/s/{name}.png)]({}#demo={name}{at})", run.folder(), run.page),
-        None => format!("[![{title}]({PICTURE})]({}#{})", run.page, run.fragment),
-    }
-}
-
-fn attributes(run: &Run) -> String {
-    format!("src=\"{}\" loading=\"lazy\" {}", escaped(&run.figure()), rest(run))
-}
-
-fn lazy(run: &Run) -> String {
-    format!("data-src=\"{}\" {}", escaped(&run.figure()), rest(run))
-}
-
-fn rest(run: &Run) -> String {
-    format!("title=\"{}\" width=\"640\" height=\"{}\" {SANDBOX}", escaped(&run.title), run.height)
-}
-
-/// Returns a text that is escaped for an attribute. Braces are escaped, too, because they start an expression in MDX.
+/// Returns a text that is escaped for an attribute. A brace starts an expression in MDX, and `@` a macro in LiaScript.
 fn escaped(text: &str) -> String {
-    html_escape::encode_double_quoted_attribute(text).replace('{', "&#123;").replace('}', "&#125;")
+    let text = html_escape::encode_double_quoted_attribute(text);
+    text.replace('{', "&#123;").replace('}', "&#125;").replace('@', "&#64;")
 }
 
 /// Returns a text in which Markdown has no special characters.

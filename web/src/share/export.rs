@@ -14,12 +14,15 @@ use super::raster_export::{GifMaker, PngMaker};
 use super::text as says;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
-use crate::dom::take_away::CopyField;
-use crate::state::app_state::use_page;
+use crate::dom::take_away::{CopyField, address_of};
+use crate::state::app_state::{Page, link_to, use_page};
 use crate::text::language::t;
 
 /// The maximum number of events for an export on the page. `raftlab` has no such limit.
 pub const MOST_EVENTS: usize = 300_000;
+
+/// The maximum number of events for a look at the end of a run, which nobody has asked for.
+const EVENTS_AHEAD: usize = 20_000;
 
 /// The factor by which an animation is slower than the run.
 pub const SLOWER: u64 = 20;
@@ -62,8 +65,8 @@ const FORMATS: [Format; 16] = [
 #[component]
 pub fn ExportForm() -> impl IntoView {
     let made: RwSignal<Option<usize>> = RwSignal::new(None);
-    let now = use_page().now();
-    let (from, to) = (RwSignal::new(Some(Time::ZERO)), RwSignal::new(Some(now)));
+    let last = last_time(use_page());
+    let (from, to) = (RwSignal::new(Some(Time::ZERO)), RwSignal::new(Some(last)));
     let pick = move |event| made.set(event_target_value(&event).parse().ok());
     let formats = FORMATS
         .iter()
@@ -90,11 +93,24 @@ pub fn ExportForm() -> impl IntoView {
                     {formats.collect_view()}
                 </select>
                 <TimeField name=says::FROM time=from first=Time::ZERO />
-                <TimeField name=says::TO time=to first=now />
+                <TimeField name=says::TO time=to first=last />
             </div>
             <Anew view=shown />
         </div>
     }
+}
+
+/// Returns the run up to its last step, unless it is long.
+pub fn whole_run(page: Page) -> Option<Excerpt> {
+    Excerpt::of(page.scenario(), Time::ZERO, None, EVENTS_AHEAD)
+}
+
+/// Returns the time at which an export ends at first: the present moment. At the start of a run, it is the last step,
+/// or else one second.
+fn last_time(page: Page) -> Time {
+    let is_later = |time: &Time| *time > Time::ZERO;
+    let end = || whole_run(page).map(|whole| whole.to).filter(is_later);
+    Some(page.now()).filter(is_later).or_else(end).unwrap_or(Time::seconds(1))
 }
 
 /// A field for a time in milliseconds. An empty field has the initial value.
@@ -135,9 +151,10 @@ fn ExportResult(format: &'static Format, from: Time, to: Time) -> impl IntoView 
         Make::Text(make) => excerpt(scenario, from, to).map(|excerpt| (make(&excerpt), false)),
     };
     let Some((text, picture)) = made else { return view! { <p role="status">{t(says::TOO_LONG)}</p> }.into_any() };
-    let kind = if picture { "image/svg+xml" } else { "text/plain" };
-    let address = format!("data:{kind};charset=utf-8,{}", js_sys::encode_uri_component(&text));
-    let png = picture.then(|| view! { <PngMaker svg=text.clone() file /> });
+    if picture {
+        return view! { <SavedPicture svg=text at=to file /> }.into_any();
+    }
+    let address = address_of("text/plain", &text);
     view! {
         <div class="field">
             <CopyField id="share-export" name=words rows=5 text=move || text.clone() />
@@ -145,13 +162,31 @@ fn ExportResult(format: &'static Format, from: Time, to: Time) -> impl IntoView 
                 <a class="button" href=address download=file>
                     {t(says::SAVE)}
                 </a>
-                {png}
             </div>
         </div>
     }
     .into_any()
 }
 
-fn excerpt(scenario: Arc<Scenario>, from: Time, to: Time) -> Option<Excerpt> {
+/// A picture, with the buttons that save it as SVG and as PNG. Both contain the link to the run at this time.
+#[component]
+pub fn SavedPicture(svg: String, at: Time, file: &'static str) -> impl IntoView {
+    let svg = export::linked(&svg, &link_to(&use_page().scenario(), at, None));
+    let address = address_of("image/svg+xml", &svg);
+    view! {
+        <div class="form-preview">
+            <img src=address.clone() alt=t(says::PREVIEW) />
+        </div>
+        <div class="with">
+            <a class="button" href=address download=file>
+                {t(says::SAVE_SVG)}
+            </a>
+            <PngMaker svg file />
+        </div>
+    }
+}
+
+/// Returns the part of a run between two times, unless the run is too long for the page.
+pub fn excerpt(scenario: Arc<Scenario>, from: Time, to: Time) -> Option<Excerpt> {
     Excerpt::of(scenario, from, Some(to), MOST_EVENTS)
 }

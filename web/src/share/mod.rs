@@ -1,9 +1,13 @@
-//! Links, embed snippets, QR codes, pictures and diagrams of a run.
+//! Links, embed snippets, QR codes, pictures and diagrams of a run, and the run as one HTML file.
 
 pub mod qr_code;
 pub mod embed_snippets;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod export;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod forms_view;
+#[cfg(target_arch = "wasm32")]
+mod one_file_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod raster_export;
 #[cfg(target_arch = "wasm32")]

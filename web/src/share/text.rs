@@ -1,4 +1,4 @@
-//! The texts of exports.
+//! The texts of the share dialog.
 
 use raft_core::Time;
 use raft_sim_scenario::text;
@@ -16,8 +16,59 @@ pub const SOLUTION: &str = "Your solution: send this link to your teacher";
 pub const STARTS: &str = "Starts at";
 /// The first moment of the run.
 pub const START: &str = "the start of the run";
+/// The last moment of the run.
+pub const END: &str = "the end of the run";
+/// The label of the moment of a picture.
+pub const SHOWS: &str = "Shows";
+/// The heading of the forms.
+pub const FORMS: &str = "For your page or lecture";
+/// The figure as an `iframe`.
+pub const FRAME: &str = "Frame";
+/// Its use.
+pub const FRAME_USE: &str = "A figure for any page";
+/// The figure as an element.
+pub const COMPONENT: &str = "Component";
+/// Its use.
+pub const COMPONENT_USE: &str = "A figure for HTML or Markdown";
+/// The picture of one moment.
+pub const PICTURE: &str = "Picture";
+/// Its use.
+pub const PICTURE_USE: &str = "One moment, as SVG or PNG";
+/// The slides of the run.
+pub const SLIDES: &str = "Slides";
+/// Their use.
+pub const SLIDES_USE: &str = "One slide for each stop";
+/// The tick box for the logs.
+pub const WITH_LOGS: &str = "With the logs";
+/// The tick box for a code block in place of the element.
+pub const AS_BLOCK: &str = "As a Markdown code block";
+/// The code of a figure.
+pub const CODE: &str = "Embed code";
+/// The code of a picture.
+pub const MARKDOWN: &str = "Markdown for the saved picture";
+/// The name of a picture that shows the result.
+pub const PREVIEW: &str = "Preview";
+/// The link to the figure itself.
+pub const TRY: &str = "Try the figure in a new tab";
+/// The note under a code with a local address.
+pub const LOCAL: &str = "This address works only on your computer. One HTML file works everywhere.";
+/// The button that saves the page with the run.
+pub const ONE_FILE: &str = "Save as one HTML file";
+/// Its use.
+pub const ONE_FILE_USE: &str = "For Canvas or Moodle: the file opens at this run, and needs no network.";
+/// The message while the file loads.
+pub const LOADS: &str = "Loading …";
+/// The message after the download has begun.
+pub const SAVED: &str = "Your browser saves raft-run.html.";
+/// The error of a release that cannot load the page in one file.
+pub const NO_ONE_FILE: &str = "The file raft-playground.html did not load. Check the connection and try again.";
+/// The error of a build without the page in one file.
+pub const DRAFT: &str =
+    "This development build cannot save the file. Use the page of cargo xtask dist, or raftlab open.";
+/// The button that saves a picture.
+pub const SAVE_SVG: &str = "Save the SVG";
 /// The heading of the exports.
-pub const HEAD: &str = "For slides and other tools";
+pub const HEAD: &str = "Other formats";
 /// The choice before a format is selected.
 pub const CHOOSE: &str = "choose a format";
 /// The label of the start time.
@@ -98,14 +149,6 @@ pub fn ended_early(frames: u64, kilobytes: u64) -> Text {
 /// Returns the error of a failed export.
 pub fn failed(why: &str) -> Text {
     text!("The browser cannot create this file: {why}", why = why.to_owned())
-}
-
-/// Returns the note about the picture file that a page needs next to it.
-pub fn lay_beside(name: &str) -> Text {
-    text!(
-        "This embed needs a picture: export “servers at the end, as SVG”, and save it as {name} next to your page.",
-        name = Text::verbatim(name)
-    )
 }
 
 /// Returns the present moment, at which a figure can start.

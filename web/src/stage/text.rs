@@ -6,6 +6,7 @@ use raft_sim_engine::world::kv_store::caption;
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::narration::{members, vote_content};
+use raft_sim_picture::description::listed;
 use raft_sim_picture::marks::Columns;
 use raft_sim_picture::moment::{ClientState, ServerState, ShownParts};
 use raft_sim_picture::{Moment, text as drawn};
@@ -13,7 +14,7 @@ use raft_sim_scenario::programs::contract::kind;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::text::common::{self, listed};
+use crate::text::common;
 
 /// The name of the picture with only the logs.
 pub const LOGS: &str = "Logs";

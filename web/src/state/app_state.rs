@@ -85,6 +85,8 @@ pub enum Dialog {
     Share,
     /// The course and the scenarios.
     Scenarios,
+    /// The tasks of an instructor.
+    Teach,
     /// The legend and the keys.
     Help,
     /// The comparison of two runs.

@@ -1,27 +1,28 @@
 //! The exam that an instructor has chosen. Its dialog and the check of a class share it, and the browser stores it.
 
 use leptos::prelude::*;
-use raft_sim_classroom::possible_logs::exam::{Exam, Kind, Level};
+use raft_sim_classroom::possible_logs::exam::{Edition, ExamPlan, Level, QuestionKind};
 
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::versions::Versions;
 
 /// The chosen exam: `page.state::<ChosenExam>()`.
 pub struct ChosenExam {
-    exam: RwSignal<Exam>,
+    exam: RwSignal<ExamPlan>,
     /// The links of the stored exams. Each tab keeps its exam, because the check of a class needs its seed.
     pub stored: Versions,
 }
 
-/// The exam of the last visit, or one with a random seed: with a fixed one, each student would see its key.
+/// The exam of the last visit, or one with a random seed: with a fixed one, each student would see its key. An
+/// exam of an earlier edition stays among the stored ones.
 impl Default for ChosenExam {
     fn default() -> Self {
         let stored = Versions::new("exam");
         let link = stored.latest().unwrap_or_default();
-        stored.edit(&link);
-        let exam = Exam::read(&link).unwrap_or_else(|_| {
+        let latest = ExamPlan::read(&link).ok().filter(|exam| exam.edition != Edition::First);
+        let exam = latest.inspect(|_| stored.edit(&link)).unwrap_or_else(|| {
             let seed = 1 + getrandom::u32().unwrap_or_default() % 999_999;
-            Exam { kind: Kind::Mixed, level: Level::Medium, count: 30, seed }
+            ExamPlan::new(QuestionKind::Mixed, Level::Medium, 10, seed)
         });
         ChosenExam { exam: RwSignal::new(exam), stored }
     }
@@ -29,19 +30,26 @@ impl Default for ChosenExam {
 
 impl ChosenExam {
     /// Returns the exam, and subscribes to it.
-    pub fn get(&self) -> Exam {
+    pub fn get(&self) -> ExamPlan {
         self.exam.get()
     }
 
     /// Takes the exam of a link. The exam before it stays stored.
-    pub fn open(&self, new: Exam) {
-        self.exam.set_if_new(new);
+    pub fn open(&self, new: ExamPlan) {
         self.stored.add(&new.link());
+        self.exam.set_if_new(new);
     }
 
-    /// Changes the exam.
-    pub fn choose(&self, new: Exam) {
-        self.exam.set_if_new(new);
+    /// Replaces the exam.
+    pub fn choose(&self, new: ExamPlan) {
         self.stored.write(&new.link());
+        self.exam.set_if_new(new);
+    }
+
+    /// Changes a part of the exam. The other parts follow, if they no longer fit.
+    pub fn change(&self, change: impl FnOnce(&mut ExamPlan)) {
+        let mut exam = self.exam.get_untracked();
+        change(&mut exam);
+        self.choose(exam.fitted());
     }
 }

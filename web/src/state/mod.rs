@@ -41,6 +41,8 @@ pub(crate) mod sentence;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod settings;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod share_form;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod tasks;

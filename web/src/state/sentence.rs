@@ -3,9 +3,9 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use leptos::prelude::*;
-use raft_core::{RoleName, Term};
+use raft_core::Term;
 use raft_sim_picture::marks::hue;
-use raft_sim_picture::mentions::{Look, Mention, mentions};
+use raft_sim_picture::mentions::{Look, mentions, stressed};
 use raft_sim_picture::moment::ShownParts;
 
 use crate::dom::signal::react;
@@ -65,15 +65,7 @@ fn lead(page: Page, said: Memo<String>, rank: Rank) {
     static NUMBER: AtomicU32 = AtomicU32::new(0);
     let number = NUMBER.fetch_add(1, Ordering::Relaxed);
     react(move || {
-        let mut named: Vec<_> = said.with(|said| mentions(said).into_iter().map(|(_, mention)| mention).collect());
-        // "A leader counts copies of an entry" is about entries, too, which would all turn pale.
-        if named.iter().all(|mention| matches!(mention, Mention::Role(_) | Mention::Clients)) {
-            named.clear();
-        }
-        // "S4 restarts as a follower" is not about the other followers.
-        if named.iter().any(|mention| matches!(mention, Mention::Server(_))) {
-            named.retain(|mention| *mention != Mention::Role(RoleName::Follower));
-        }
+        let named = said.with(|said| stressed(said));
         page.sentences.update(|all| match all.iter_mut().find(|(other, _)| *other == number) {
             Some((_, known)) => *known = named,
             None => all.insert(if rank == Rank::First { all.len() } else { 0 }, (number, named)),

@@ -1,39 +1,13 @@
 //! The description of a moment in a few sentences, for readers who do not see the picture.
 
-use raft_core::{Entry, Index, RoleName, ServerId, compact};
+use raft_core::{Index, RoleName, ServerId, compact};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
-use raft_sim_picture::moment::{RaftPart, ServerState};
-use raft_sim_picture::{Moment, text as drawn};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
 use crate::scene::{ClusterState, ServerScene, partition};
-use crate::text::common::{self, listed};
-
-/// Returns the picture of a lesson in words, with only the parts that it shows.
-pub fn lesson_picture(moment: &Moment<'_>) -> Vec<Text> {
-    let part = |part, words: Text| if moment.parts.has(part) { words } else { Text::default() };
-    let entry = |entry: &Entry| match moment.parts.has(RaftPart::EntryTerms) {
-        true => text!("{entry} of term {term}", entry = drawn::caption(entry), term = entry.term),
-        false => drawn::caption(entry),
-    };
-    let server = |server: &ServerState<'_>| {
-        let role = Text::from(drawn::role(server.role, server.condition));
-        let entries = listed(server.log.into_iter().flat_map(|log| log.iter()).map(entry).collect());
-        listed(vec![
-            server.id.into(),
-            if server.condition == Condition::Up { part(RaftPart::Roles, role) } else { role },
-            part(RaftPart::Terms, text!("term {term}", term = server.term)),
-            server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
-            if entries.is_empty() { entries } else { part(RaftPart::Logs, text!("log: {entries}", entries)) },
-        ])
-    };
-    let asking = moment.clients.iter().filter_map(|it| Some((it, it.operation?)));
-    let clients = asking
-        .map(|(it, operation)| listed(vec![it.id.into(), drawn::operation(operation), drawn::heard(it, moment.parts)]));
-    moment.servers.iter().map(server).chain(clients).map(|fact| text!("{fact}.", fact)).collect()
-}
+use crate::text::common;
 
 /// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
 /// separate, because each is translated separately.

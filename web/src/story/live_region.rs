@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 use raft_sim_explain::narration::line_at;
+use raft_sim_picture::description::in_words;
 use raft_sim_scenario::text::Text;
 
-use super::description::{lesson_picture, summary};
+use super::description::summary;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::scene::history::told;
@@ -20,7 +21,7 @@ pub fn PictureSummary() -> impl IntoView {
     let says = move || {
         let sentences = page.cluster.with(|cluster| {
             page.watch(|playback| match playback.is_staged() {
-                true => lesson_picture(&playback.moment()),
+                true => in_words(&playback.moment()),
                 false => summary(cluster, playback.world()),
             })
         });

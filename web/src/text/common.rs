@@ -303,12 +303,6 @@ pub fn clients_left_out(n: usize) -> Text {
     text!("{n} more clients: press 0 to choose the next client and show its line", n)
 }
 
-/// Joins texts with commas, and leaves empty ones out.
-pub fn listed(parts: Vec<Text>) -> Text {
-    let parts = parts.into_iter().filter(|part| !part.is_empty());
-    parts.reduce(|seen, more| text!("{seen}, {more}", seen, more)).unwrap_or_default()
-}
-
 /// Returns the name of a link.
 pub fn link(a: ServerId, b: ServerId) -> Text {
     text!("Link {a} – {b}", a, b)

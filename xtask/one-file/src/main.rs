@@ -16,6 +16,9 @@ use sha2::{Digest, Sha256};
 /// The script that unpacks the files and starts the page.
 const STARTER: &str = include_str!("starter.js");
 
+/// The place for the link to a run, which the file then opens: see `page_with_run` of `raft-sim-explain`.
+const RUN: &str = "<meta name=\"raft-run\" content=\"\">";
+
 const SCRIPT: &str = "text/javascript";
 const MODULE: &str = "application/wasm";
 const TEXT: &str = "text/plain;charset=utf-8";
@@ -58,7 +61,7 @@ fn one_file(folder: &Path, address: &str) -> Result<String, String> {
         styles.join("</style><style>")
     );
     let policy = format!(
-        "<meta charset=\"utf-8\"><meta http-equiv=\"Content-Security-Policy\" content=\"{}\">",
+        "<meta charset=\"utf-8\"><meta http-equiv=\"Content-Security-Policy\" content=\"{}\">{RUN}",
         policy(&styles)
     );
     // The starter comes last: the files before it are complete when it runs.

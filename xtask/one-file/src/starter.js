@@ -35,6 +35,20 @@ async function unpack(element) {
   element.remove();
 }
 
+/** Keeps this file as it is before the page starts, so that the page can save it with another run. */
+function keepSource() {
+  const copy = document.documentElement.cloneNode(true);
+  // `raftlab` adds scripts to the head, which have a recording or the key to a program.
+  for (const script of copy.querySelectorAll("head > script")) script.remove();
+  unpacked.set("raft-playground.html", URL.createObjectURL(new Blob(["<!doctype html>", copy.outerHTML])));
+}
+
+/** Opens the run of this file, unless the address has another one. */
+function openRun() {
+  const { content } = document.querySelector("meta[name=raft-run]");
+  if (content.startsWith("#") && !location.hash) location.replace(location.href.split("#")[0] + content);
+}
+
 const at = (name) => {
   const address = unpacked.get(name);
   if (!address) throw new Error(`this file is incomplete: ${name} is missing`);
@@ -53,6 +67,8 @@ const run = (address, dataset = {}) =>
   });
 
 try {
+  keepSource();
+  openRun();
   await Promise.all([...document.querySelectorAll("script[data-file]")].map(unpack));
   globalThis.raftSearchParts = { glue: at("simulator/simulator.js"), module: at("simulator/simulator_bg.wasm") };
   await Promise.all([run(at("film.js")), run(at("search/search.js"))]);

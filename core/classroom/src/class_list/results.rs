@@ -9,7 +9,7 @@ use raft_sim_engine::share_link::LinkError;
 
 use super::{Homework, LevelMark, Solution, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
-use crate::possible_logs::exam::{Exam, Marks, Misconception};
+use crate::possible_logs::exam::{Exam, ExamPlan, Marks, Misconception, SheetMarks};
 
 /// The start of a solution that stands for a file without a text.
 const UNREAD: &str = "cannot read ";
@@ -54,8 +54,9 @@ pub struct Row {
     pub best: usize,
     /// The student's answers and explanations.
     pub written: Written,
-    /// The graded sheet of an exam.
+    /// The graded sheet of an exam of edition 1. [`Row::sheet_marks`] has that of any edition.
     pub marks: Option<Marks>,
+    sheet_marks: Option<SheetMarks>,
     run: Option<String>,
     /// The number of solutions that the student submitted.
     tries: usize,
@@ -88,17 +89,23 @@ impl Results {
         self.push(submission, author, Row { verdict, best, written, run, ..Row::default() });
     }
 
+    /// Does the same as [`Results::add_answers`] for an exam of edition 1.
+    pub fn add_sheet(&mut self, exam: &Exam, submission: &Submission) {
+        self.add_answers(&exam.into(), submission);
+    }
+
     /// Grades the sheet of a student and adds its row. Of several sheets, the last one with the most answers counts: if
     /// the best one did, a student could hand in every answer.
-    pub fn add_sheet(&mut self, exam: &Exam, submission: &Submission) {
+    pub fn add_answers(&mut self, exam: &ExamPlan, submission: &Submission) {
         self.is_exam = true;
         let mut row = Row::default();
         for (best, Solution::Link(link) | Solution::Text(link)) in submission.solutions.iter().enumerate() {
             match exam.grade(link) {
-                Ok(new) if row.marks.as_ref().is_none_or(|old| old.sheet.answered() <= new.sheet.answered()) => {
-                    row = Row { best, run: Some(new.sheet.name()), marks: Some(new), ..Row::default() };
+                Ok(new) if row.sheet_marks().is_none_or(|old| old.sheet.answered() <= new.sheet.answered()) => {
+                    let (run, marks) = (Some(new.sheet.name()), new.of_edition_1());
+                    row = Row { best, run, marks, sheet_marks: Some(new), ..Row::default() };
                 }
-                Err(why) if row.marks.is_none() => (row.best, row.unread) = (best, Some(why)),
+                Err(why) if row.sheet_marks.is_none() => (row.best, row.unread) = (best, Some(why)),
                 _ => {}
             }
         }
@@ -140,7 +147,7 @@ impl Results {
         let mut counts: Vec<Count> = Vec::new();
         for (place, misconception) in Misconception::ALL.into_iter().enumerate() {
             let mut count = Count { misconception, students: 0, chosen: 0, offered: 0 };
-            for marks in self.rows.iter().filter_map(|row| row.marks.as_ref()) {
+            for marks in self.rows.iter().filter_map(Row::sheet_marks) {
                 count.students += usize::from(marks.chosen[place] > 0);
                 count.chosen += marks.chosen[place];
                 count.offered += marks.offered[place];
@@ -247,7 +254,7 @@ impl Results {
         for (place, row) in self.rows.iter().enumerate() {
             let same = cell(&self.same_run(place).join("; "));
             out += &format!("\n{},{},{},{},{same}", place + 1, cell(&row.name), row.word(), cell(&row.reason()));
-            let Some(marks) = &row.marks else {
+            let Some(marks) = &row.sheet_marks else {
                 out += &",".repeat(2 + counts.len());
                 continue;
             };
@@ -259,6 +266,11 @@ impl Results {
 }
 
 impl Row {
+    /// Returns the graded sheet of an exam.
+    pub fn sheet_marks(&self) -> Option<&SheetMarks> {
+        self.sheet_marks.as_ref()
+    }
+
     /// Returns the mark for each level of a homework; none if the student has no link that can be read.
     pub fn levels(&self) -> &[LevelMark] {
         self.levels.as_ref().map_or(&[], |(marks, _)| marks)
@@ -266,7 +278,7 @@ impl Row {
 
     /// Returns one word for the result.
     pub fn word(&self) -> &'static str {
-        match (&self.verdict, &self.marks) {
+        match (&self.verdict, &self.sheet_marks) {
             (Some(verdict), _) => verdict.word(),
             (_, Some(marks)) if marks.points == marks.sheet.answers.len() => "solved",
             (_, Some(_)) => "graded",
@@ -282,7 +294,7 @@ impl Row {
         if let Some((_, reason)) = &self.levels {
             return reason.clone();
         }
-        if let Some(marks) = &self.marks {
+        if let Some(marks) = &self.sheet_marks {
             return if self.tries > 1 {
                 format!("{marks}; link {} of {}", self.best + 1, self.tries)
             } else {

@@ -43,7 +43,8 @@ impl LogTable {
     pub fn answer(&self) -> Result<LogAnswer, Contradiction> {
         let (view, facts, elections) = self.search().map_err(|reason| self.explained(reason))?;
         let logs = &self.logs;
-        let outlook = logs.outlook_of(&view, &self.down);
+        let winners = logs.winners(&self.down);
+        let outlook = logs.outlook_of(&view, &self.down, &winners);
         let certain = outlook.entries.iter().rfind(|fate| fate.committed == Committed::Yes);
         let commits = certain.map(|fate| view.commits_of(fate.at)).unwrap_or_default();
         let committing = commits.into_iter().filter_map(|entry| logs.find(&view, Some(entry), None));
@@ -56,12 +57,12 @@ impl LogTable {
             last_steps += &format!("expect {server} is leader\n");
         }
         last_steps += &self.crashes();
-        let winners = logs.winners(&self.down);
+        let after_restarts = if self.down.is_empty() { winners.clone() } else { logs.winners(&[]) };
         Ok(LogAnswer {
             origin: logs.origin(&facts, &elections, &last_steps),
             history: elections.iter().map(|election| logs.victory(election)).collect(),
             candidates: outlook.candidates.iter().map(|candidate| self.chance(candidate)).collect(),
-            risks: outlook.entries.iter().map(|fate| self.risk(fate, &outlook, &winners)).collect(),
+            risks: outlook.entries.iter().map(|fate| self.risk(fate, &outlook, &winners, &after_restarts)).collect(),
             outlook,
         })
     }
@@ -75,8 +76,11 @@ impl LogTable {
         self.down.iter().map(|server| format!("crash {server}\n")).collect()
     }
 
-    fn search(&self) -> Result<(SearchInput, Commitments, Vec<Election>), Contradiction> {
-        let (facts, elections) = self.logs.elections()?;
+    pub(super) fn search(&self) -> Result<(SearchInput, Commitments, Vec<Election>), Contradiction> {
+        let (facts, elections) = self.logs.elections_or_unelected().map_err(|(reason, unelected)| {
+            let refusals = unelected.and_then(|chain| self.logs.refusals(chain, 2));
+            Contradiction { text: Text::sentences([reason.text].into_iter().chain(refusals)), ..reason }
+        })?;
         let Some((server, term)) = self.leader() else { return Ok((SearchInput::new(&self.logs), facts, elections)) };
         let place = self.logs.servers.iter().position(|row| row.server == server).expect("the leader has a log");
         self.check_leader(&self.logs.servers[place], term)?;
@@ -125,13 +129,12 @@ impl LogTable {
         Ok(())
     }
 
-    /// Adds the servers that could not vote, and the larger cluster that an exam can mean.
+    /// Adds the larger cluster that an exam can mean.
     fn explained(&self, reason: Contradiction) -> Contradiction {
-        let refusals = self.logs.unelected().and_then(|chain| self.logs.refusals(chain, 2));
         let larger = self.larger_cluster().map(|count| {
             text!("A cluster of {count} servers can have these logs, if its other servers have empty logs.", count)
         });
-        Contradiction { text: Text::sentences([reason.text].into_iter().chain(refusals).chain(larger)), ..reason }
+        Contradiction { text: Text::sentences([reason.text].into_iter().chain(larger)), ..reason }
     }
 
     /// Returns the smallest odd number of servers with which the logs are possible, if the new servers have no entries.
@@ -155,16 +158,21 @@ impl LogTable {
         }
     }
 
-    fn risk(&self, fate: &Fate, outlook: &Outlook, winners: &[ServerId]) -> EntryRisk {
+    /// `after_restarts` are the winners if the servers that are down return.
+    fn risk(&self, fate: &Fate, outlook: &Outlook, winners: &[ServerId], after_restarts: &[ServerId]) -> EntryRisk {
         let has_it = |server: &ServerId| fate.servers.contains(server);
         // A leader whose voters are down wins no election, but it still copies its log. The outlook leaves this out.
         let stranded = self.leader.filter(|leader| !self.is_down(*leader) && !winners.contains(leader));
         let is_doomed = fate.lost_if_wins.is_some() && stranded.is_none() && !winners.iter().any(has_it);
         let is_open = fate.lost_if_wins.is_none() && fate.committed != Committed::Yes;
         let text = match stranded.filter(|_| is_open) {
+            _ if is_doomed && after_restarts.iter().any(has_it) => {
+                "yes, no future leader has it, unless a server returns".into()
+            }
             _ if is_doomed => "yes, no future leader has it".into(),
             Some(server) if !has_it(&server) => text!("yes, the leader {server} lacks it", server),
             Some(_) if !winners.is_empty() => "unknown".into(),
+            _ if is_open && !after_restarts.iter().all(has_it) => "no, unless a server returns".into(),
             _ => outlook.loss(fate),
         };
         EntryRisk { text, is_doomed }

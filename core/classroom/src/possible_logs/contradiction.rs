@@ -33,7 +33,7 @@ impl Contradiction {
 }
 
 /// Returns the last entry of a log before those of a term.
-fn end_before(log: &[Term], term: Term) -> Position {
+pub(super) fn end_before(log: &[Term], term: Term) -> Position {
     end(&log[..log.iter().take_while(|other| **other < term).count()])
 }
 
@@ -111,18 +111,17 @@ impl Logs {
         None
     }
 
-    /// Returns the reason why the search finds no run.
-    pub(super) fn contradiction(&self) -> Contradiction {
+    /// Returns the reason why the search finds no run, and the first term whose leader could get no majority, whatever
+    /// happened in the other terms.
+    pub(super) fn contradiction(&self) -> (Contradiction, Option<Chain>) {
         let view = SearchInput::new(self);
         let fails = |terms: &[Term]| view.search(&super::Commitments::default(), None, terms).run().is_none();
         if !fails(&[]) {
-            return self.lost_commit(&view);
+            return (self.lost_commit(&view), None);
         }
-        if let Some(reason) = self.wrong_vote() {
-            return reason;
-        }
-        if let Some(chain) = self.unelected() {
-            return self.no_majority(chain);
+        let unelected = view.chains.iter().copied().find(|chain| fails(&[chain.term]));
+        if let Some(reason) = self.wrong_vote().or_else(|| Some(self.no_majority(unelected?))) {
+            return (reason, unelected);
         }
         let pairs = view.chains.iter().flat_map(|one| view.chains.iter().map(move |other| (one, other)));
         let pair =
@@ -133,14 +132,7 @@ impl Logs {
             one = one.term,
             other = other.term
         );
-        Contradiction { text, cells: [self.first_cell(*one), self.first_cell(*other)] }
-    }
-
-    /// Returns the first term whose leader could get no majority, whatever happened in the other terms.
-    pub(super) fn unelected(&self) -> Option<Chain> {
-        let view = SearchInput::new(self);
-        let fails = |chain: &Chain| view.search(&super::Commitments::default(), None, &[chain.term]).run().is_none();
-        self.static_contradiction().map_or_else(|| view.chains.iter().copied().find(fails), |_| None)
+        (Contradiction { text, cells: [self.first_cell(*one), self.first_cell(*other)] }, None)
     }
 
     /// Names the servers whose logs stand against the election of a term, if they are at least so many.

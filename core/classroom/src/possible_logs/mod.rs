@@ -146,8 +146,13 @@ impl Logs {
     }
 
     fn elections(&self) -> Result<(Commitments, Vec<Election>), Contradiction> {
+        self.elections_or_unelected().map_err(|(reason, _)| reason)
+    }
+
+    /// Its error also has the first term whose leader could get no majority.
+    fn elections_or_unelected(&self) -> Result<(Commitments, Vec<Election>), (Contradiction, Option<Chain>)> {
         match self.static_contradiction() {
-            Some(reason) => Err(reason),
+            Some(reason) => Err((reason, None)),
             None => self.find(&SearchInput::new(self), None, None).ok_or_else(|| self.contradiction()),
         }
     }

@@ -68,17 +68,16 @@ impl Committed {
 impl Logs {
     /// Returns what can happen next. The logs must be possible.
     pub fn outlook(&self) -> Outlook {
-        self.outlook_of(&SearchInput::new(self), &[])
+        self.outlook_of(&SearchInput::new(self), &[], &self.winners(&[]))
     }
 
     /// Returns what can happen next while some servers stay down.
-    pub(super) fn outlook_of(&self, view: &SearchInput, down: &[ServerId]) -> Outlook {
+    pub(super) fn outlook_of(&self, view: &SearchInput, down: &[ServerId], winners: &[ServerId]) -> Outlook {
         let candidates = self.servers.iter().map(|row| self.candidate(row, down)).collect();
         let logs = self.servers.iter().flat_map(|row| (1..=row.log.len()).map(|length| end(&row.log[..length])));
         let mut entries: Vec<Position> = logs.collect();
         compact::sort_by_key(&mut entries, |entry| (entry.index, entry.term));
         entries.dedup();
-        let winners = self.winners(down);
         let fate = |at: Position| {
             let holders = self.servers.iter().filter(|row| has(&row.log, at));
             let lacks = |winner: &ServerId| self.servers.iter().any(|row| row.server == *winner && !has(&row.log, at));

@@ -91,16 +91,27 @@ impl LogTable {
 
 /// Returns the lines with content. In a single line, `|` stands between two logs.
 fn lines<'a>(texts: &[&'a str]) -> Vec<&'a str> {
-    let is_rule = |line: &str| line.chars().all(|c| "-=+|: \t".contains(c)) && line.matches(['-', '=']).count() > 2;
     let of_text = |text: &&'a str| match text.trim() {
         "" => vec![""],
-        _ => text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty() && !is_rule(line)).collect(),
+        _ => {
+            let filled = text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty());
+            filled.enumerate().filter(|(place, line)| !is_rule(line, *place)).map(|(_, line)| line).collect()
+        }
     };
     let texts: Vec<&str> = texts.iter().map(|text| text.trim_start_matches('\u{feff}')).collect();
     match texts.iter().flat_map(of_text).collect::<Vec<_>>()[..] {
         [line] if !line.trim().starts_with('|') => line.split('|').collect(),
         ref lines => lines.to_vec(),
     }
+}
+
+/// Returns true for a line that only draws the table. Single dashes are an empty log, except in the second line of a
+/// Markdown table.
+fn is_rule(line: &str, place: usize) -> bool {
+    let is_empty_log = line.split(['|', ' ', '\t']).all(|cell| matches!(cell, "" | "-"));
+    line.chars().all(|c| "-=+|: \t".contains(c))
+        && line.matches(['-', '=']).count() > 2
+        && (!is_empty_log || place == 1 && line.contains('|'))
 }
 
 /// Removes the line with the indexes, if there is one, and returns the first index. In a table whose logs have names,

@@ -96,7 +96,7 @@ impl Logs {
     }
 
     /// Returns the other servers that vote for a leader: those with a known vote, and as many more as it needs.
-    fn voters(&self, election: &Election) -> Vec<usize> {
+    pub(super) fn voters(&self, election: &Election) -> Vec<usize> {
         let Election { term, leader, voters, .. } = *election;
         let others = (0..self.servers.len()).filter(|server| *server != leader && voters & 1 << server != 0);
         let (mut voters, others): (Vec<usize>, Vec<usize>) =

@@ -8,6 +8,7 @@ mod json;
 mod kv_store;
 mod logs;
 mod seeds;
+mod slides;
 mod own_raft;
 mod page;
 #[cfg(unix)]

@@ -86,6 +86,28 @@ fn open_serves_the_page_with_a_recording() {
     assert!(refused.code == 2 && refused.err.contains(".jsonl: nothing was checked"), "{}", refused.err);
 }
 
+/// A browser test opens such a file: tests/e2e/share-one-file.test.mjs.
+#[test]
+fn export_writes_the_page_with_a_run() {
+    let page = std::env::temp_dir().join(format!("raftlab export {}.html", std::process::id()));
+    let (start, end) = ("<head><meta name=\"raft-run\" content=\"", "\"></head>");
+    let text = "raft 1\ntitle \"></script><b>\nservers 3\n";
+    let export = |more: &[&str]| {
+        raftlab(&[&["export", "-", "--as", "html", "--page", page.to_str().expect("UTF-8")], more].concat(), text)
+    };
+    std::fs::write(&page, [start, end].concat()).expect("a temporary file");
+    for (options, view) in [(&[][..], ""), (&["--at", "1s"], "&amp;at=1s"), (&["--from", "20ms"], "&amp;at=20ms")] {
+        let file = export(options).out;
+        let link =
+            file.strip_prefix(start).and_then(|rest| rest.strip_suffix(&[view, end].concat())).expect("the page");
+        assert!(!link.contains(['<', '"', '&']), "{link}");
+        assert_eq!(raftlab(&["text", link], "").out, raftlab(&["format", "-"], text).out);
+    }
+    std::fs::write(&page, PAGE).expect("a temporary file");
+    let refused = export(&[]);
+    assert!(refused.code == 2 && refused.out.is_empty() && refused.err.starts_with("--page: "), "{}", refused.err);
+}
+
 #[test]
 fn open_names_its_mistakes() {
     let missing = raftlab(&["open", "--no-browser", "--page", "no-page.html"], "");

@@ -39,7 +39,7 @@ impl Reel {
     }
 
     /// Returns the time of picture `n`.
-    fn moment(&self, n: u64) -> Time {
+    pub fn moment(&self, n: u64) -> Time {
         let span = u128::from(self.excerpt.to.since(self.excerpt.from).0);
         let passed = span * u128::from(n) / u128::from(self.frames - 1);
         Time(self.excerpt.from.0 + u64::try_from(passed).expect("a part of a time"))

@@ -1,71 +1,56 @@
 //! Tests that a snippet is valid in its page, whatever the title of the run.
 
+use raft_library::scenarios;
+use raft_sim_scenario::parse;
+
 use super::*;
 
-fn run(title: &str) -> Run {
-    Run {
-        page: "https://host/raft/".into(),
-        fragment: "s1.Kys&at=1.2s".into(),
-        title: title.into(),
-        shipped: None,
-        height: HEIGHT,
-    }
-}
-
-fn of(place: &str, title: &str) -> String {
-    SNIPPETS.iter().find(|snippet| snippet.place == place).expect("a place").of(&run(title))
+fn run(title: &str, has_logs: bool) -> Run {
+    Run { page: "https://host/raft/".into(), fragment: "s1.Kys&at=1.2s".into(), title: title.into(), has_logs }
 }
 
 #[test]
-fn every_snippet_carries_the_run_and_its_name() {
-    for snippet in &SNIPPETS {
-        let text = snippet.of(&run("A leader crashes"));
-        assert!(text.contains("s1.Kys"), "{}: {text}", snippet.place);
-        assert!(text.contains("https://host/raft/"), "{}: {text}", snippet.place);
-        assert!(text.contains("A leader crashes") || snippet.place == "Jupyter", "{}: {text}", snippet.place);
-    }
-}
-
-#[test]
-fn snippets_are_valid_on_their_pages() {
+fn each_snippet_has_the_run_and_its_parts() {
+    let (ring, logs) = (run("An election", false), run("Figure 8 [why]", true));
     assert_eq!(
-        of("Any page", "A leader crashes"),
+        ring.component(),
         "<script src=\"https://host/raft/embed/v1.js\" async></script>\n\
-         <raft-playground link=\"#s1.Kys&amp;at=1.2s\" title=\"A leader crashes\"></raft-playground>",
+         <raft-playground title=\"An election\" link=\"#s1.Kys&amp;at=1.2s\"></raft-playground>",
     );
+    assert!(logs.component().contains(" view=\"rows,legend\" "));
+    assert_eq!((ring.figure(), ring.height()), ("https://host/raft/?embed=1#s1.Kys&at=1.2s".into(), 474));
+    assert!(logs.frame(logs.height()).starts_with(
+        "<iframe src=\"https://host/raft/?embed=1&view=rows,legend#s1.Kys&at=1.2s\" title=\"Figure 8 [why]\" \
+         width=\"100%\" height=\"588\""
+    ));
+    assert_eq!(logs.picture("rows.svg"), "[![Figure 8 \\[why\\]](rows.svg)](https://host/raft/#s1.Kys&at=1.2s)");
+    let script = "<script src=\"https://host/raft/embed/v1.js\" data-code-blocks async></script>";
+    assert_eq!(ring.code_block("raft 1\n", None), format!("{script}\n\n```raft\nraft 1\n```"));
     assert_eq!(
-        of("Markdown, with a picture", "Figure 8 [why]"),
-        "[![Figure 8 \\[why\\]](ring.svg)](https://host/raft/#s1.Kys&at=1.2s)",
-    );
-    let markdown = SNIPPETS.iter().find(|snippet| snippet.lacks(&run("x")).is_some()).expect("it lacks a picture");
-    let shipped = Run { shipped: Some(("figure-8", "&at=1.2s".into())), ..run("Figure 8") };
-    assert_eq!(markdown.lacks(&shipped), None);
-    assert_eq!(
-        markdown.of(&shipped),
-        "[![Figure 8](https://host/raft/s/figure-8.png)](https://host/raft/#demo=figure-8&at=1.2s)",
-    );
-    assert_eq!(
-        of("MyST", "Figure 8"),
-        "```{iframe} https://host/raft/?embed=1#s1.Kys&at=1.2s\n:width: 100%\n\nFigure 8\n```",
-    );
-    assert!(of("reveal.js", "x").contains("data-src=\"https://host/raft/?embed=1#s1.Kys&amp;at=1.2s\""));
-    assert!(of("Jupyter", "x").ends_with("height=475)"));
-    assert!(
-        of("LiaScript", "S1 & \"S2\"")
-            .starts_with("<iframe src=\"https://host/raft/?embed=1#s1.Kys&at=1.2s\" title=\"S1 & S2\" width=\"640\"")
-    );
-    assert!(
-        of("In place of RaftScope", "x")
-            .contains("\"https://host/raft/?embed=1&amp;like=raftscope#s1.Kys&amp;at=1.2s\"")
+        logs.code_block("raft 1\n", Some("1.2s".into())),
+        format!("{script}\n\n```raft\n# figure: view=rows,legend at=1.2s\nraft 1\n```"),
     );
 }
 
 #[test]
 fn a_title_cannot_add_markup() {
-    let hostile = "\"><script>alert(1)</script>{process.exit()}";
-    for snippet in &SNIPPETS {
-        let text = snippet.of(&run(hostile));
-        assert!(!text.contains("<script>alert") && !text.contains("\"{process"), "{}: {text}", snippet.place);
-        assert!(!text.contains("{process") || snippet.place == "MyST" || text.starts_with("[!["), "{text}");
+    let run = run("\"><script>alert(1)</script>{process.exit()}@author", true);
+    for text in [run.frame(475), run.component()] {
+        assert!(["<script>alert", "\"><script", "{", "@"].iter().all(|part| !text.contains(part)), "{text}");
+    }
+    assert!(run.picture("ring.svg").contains("\\<script\\>"));
+}
+
+#[test]
+fn a_run_is_about_logs_if_it_has_entries_to_show() {
+    for (name, is_about) in [
+        ("figure-8", true),
+        ("figure-7", true),
+        ("write-and-commit", true),
+        ("first-election", false),
+        ("split-vote", false),
+    ] {
+        let scenario = parse(scenarios::find(name).expect("a shipped scenario").text).expect("a scenario").scenario;
+        assert_eq!(is_about_logs(&scenario), is_about, "{name}");
     }
 }

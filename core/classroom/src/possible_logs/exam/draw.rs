@@ -1,5 +1,6 @@
 //! Random logs: those of a random run, in which each leader appends entries and copies a part of its log.
 
+use alloc::vec;
 use alloc::vec::Vec;
 
 use raft_core::{Index, ServerId, Term};
@@ -13,11 +14,24 @@ pub fn below(chance: &mut Chance, n: usize) -> usize {
     chance.below(n as u64) as usize
 }
 
-/// Returns logs of which none is empty. They are possible if leaders need votes.
+/// Puts items into a random order.
+pub fn shuffle<T>(chance: &mut Chance, items: &mut [T]) {
+    for place in 1..items.len() {
+        items.swap(place, below(chance, place + 1));
+    }
+}
+
+/// Returns logs that start with the same entry. They are possible if leaders need votes.
 pub fn logs(chance: &mut Chance, level: Level, count: usize, needs_votes: bool) -> Logs {
-    let row = |n| ServerLog { server: ServerId(n), log: [Term(1)].into(), term: None, vote: None, commit: Index(0) };
+    logs_after(chance, level, count, needs_votes, 1)
+}
+
+/// Returns logs that start with so many entries of term 1. They are possible if leaders need votes.
+pub fn logs_after(chance: &mut Chance, level: Level, count: usize, needs_votes: bool, shared: usize) -> Logs {
+    let log = vec![Term(1); shared];
+    let row = |n| ServerLog { server: ServerId(n), log: log.clone(), term: None, vote: None, commit: Index(0) };
     let mut servers: Vec<ServerLog> = (1..=count as u32).map(row).collect();
-    let longest = 5 + level as usize;
+    let longest = 4 + level as usize + shared.max(1);
     for term in (1..=3 + level as u64 + chance.below(2)).map(Term) {
         let leader = loop {
             let place = below(chance, count);
@@ -38,6 +52,11 @@ pub fn logs(chance: &mut Chance, level: Level, count: usize, needs_votes: bool) 
         servers[leader].log = own;
     }
     Logs { servers, ..Logs::default() }
+}
+
+/// Returns the logs, unless one is empty.
+pub fn without_empty(logs: Logs) -> Option<Logs> {
+    logs.servers.iter().all(|row| !row.log.is_empty()).then_some(logs)
 }
 
 /// Returns true if two clusters have the same logs in any order.

@@ -20,6 +20,10 @@ pub const TESTED_BY_WINNER: AimsByLevel = [
 pub const TESTED_BY_SAFE: AimsByLevel =
     [&[SafeOnAll, NewestLogWins], &[SafeOnAll, LongerLogWins], &[MajorityIsSafe, MajorityIsSafe, LongerLogWins]];
 
+/// The meaning of "safe" in a question.
+pub const SAFE: &str =
+    "An entry is safe if every future leader will have it, whatever happens, even if it is not committed yet.";
+
 /// Returns true if a log is good enough for a vote, in Raft or by a misconception.
 pub fn is_up_to_date(candidate: Position, voter: Position, belief: Option<Misconception>) -> bool {
     match belief {
@@ -32,9 +36,9 @@ pub fn is_up_to_date(candidate: Position, voter: Position, belief: Option<Miscon
 }
 
 /// A cluster before an election.
-struct Electorate {
-    logs: Logs,
-    down: ServerSet,
+pub struct Electorate {
+    pub logs: Logs,
+    pub down: ServerSet,
 }
 
 /// Draws a question about the possible winners.
@@ -57,7 +61,7 @@ pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Q
     };
     let text = format!("{state}, and no message is in flight. Exactly which servers can become the next leader?");
     let reason = cluster.tally();
-    let proof = cluster.elections("Who can win?", count - 1) + &format!("stop {} can win.\n", choices[0].text);
+    let proof = cluster.proof_of_winners();
     Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
 }
 
@@ -65,41 +69,16 @@ pub fn winner(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Q
 pub fn safe(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
     let count = if level == Level::Easy { 3 } else { 5 };
     let cluster = Electorate { logs: draw::logs(chance, level, count, true), down: 0 };
-    let (logs, safe, on_majority) = (&cluster.logs, cluster.safe(None), cluster.safe(Some(MajorityIsSafe)));
-    // The next election alone decides, and only hard questions have the case of Figure 8.
-    if (safe != on_majority) != (aim == MajorityIsSafe) || !logs.later_winners(&[]).is_empty() {
+    if !cluster.suits(aim) {
         return None;
     }
     let answer = |belief| format!("Up to index {}: {}", cluster.safe(belief).len(), boxes(cluster.safe(belief)));
     let beliefs = [MajorityIsSafe, SafeOnAll, NewestLogWins, LongerLogWins];
     let choices = choices(aim, &beliefs, &answer).filter(|all| are_enough(all, chance))?;
-    let mut reason = format!(
-        "{} can win, and their logs are equal up to index {}. They are a majority, and refuse each candidate \
-         without this part, so no leader can remove it.",
-        cluster.winners(None),
-        safe.len()
-    );
-    // The run shows the loss of the entry that looks safest.
-    let tempting = if safe == on_majority { cluster.safe(Some(NewestLogWins)) } else { on_majority };
-    let lost = tempting.get(..=safe.len());
-    let has_lost = |place| lost.is_some_and(|lost| cluster.log(place).starts_with(lost));
-    let place = (0..count).find(|place| cluster.wins(*place, None) && !has_lost(*place))?;
-    let leader = logs.servers[place].server;
-    if let Some(lost) = lost.map(end).map(entry) {
-        let holders = logs.names(&has_lost);
-        reason += &format!(" {leader} can win without the entry at {lost}, and overwrite it on {holders}.");
-    }
-    let mut proof = cluster.elections("Which entries are safe?", place);
-    proof += &format!("heartbeat {leader}\nwrite x=1 to {leader}\nwhen quiet\n");
-    for row in &logs.servers {
-        let term = logs.newest_term().0 + count as u64;
-        proof += &format!("expect {} log = {} {term}\n", row.server, shown(cluster.log(place)));
-    }
-    proof += &format!("stop {reason}\n");
-    let text = "All servers are followers, and no message is in flight. An entry is safe if every future leader will \
-                have it, whatever happens, even if it is not committed yet. Exactly which entries are safe?";
-    let reason = format!("{} So {reason}", cluster.tally());
-    Some(Question { logs: cluster.logs, text: text.into(), choices, reason, proof: Some(proof) })
+    let (reason, proof) = cluster.proof_of_safe_entries()?;
+    let text =
+        format!("All servers are followers, and no message is in flight. {SAFE} Exactly which entries are safe?");
+    Some(Question { logs: cluster.logs, text, choices, reason, proof: Some(proof) })
 }
 
 /// Most questions have three or four answers. Some have two, or the right one would always be that of middle size.
@@ -121,7 +100,8 @@ impl Electorate {
         (0..self.logs.servers.len()).filter(|voter| self.is_up(*voter) && grants(*voter)).count()
     }
 
-    fn wins(&self, place: usize, belief: Option<Misconception>) -> bool {
+    /// Returns true if a server can win, in Raft or by a misconception.
+    pub fn wins(&self, place: usize, belief: Option<Misconception>) -> bool {
         let all = self.logs.servers.len();
         let running = all - self.down.count_ones() as usize;
         let needed = match belief {
@@ -138,7 +118,7 @@ impl Electorate {
     }
 
     /// Explains the votes of each candidate.
-    fn tally(&self) -> String {
+    pub fn tally(&self) -> String {
         let count = self.logs.servers.len();
         let mut text = format!(
             "A winner needs {} of {count} votes. A server refuses a candidate whose log is less up to date than its own: the \
@@ -154,7 +134,7 @@ impl Electorate {
     }
 
     /// Returns the terms of the safe entries, in Raft or by a misconception.
-    fn safe(&self, belief: Option<Misconception>) -> &[Term] {
+    pub fn safe(&self, belief: Option<Misconception>) -> &[Term] {
         let places = || 0..self.logs.servers.len();
         if belief == Some(MajorityIsSafe) {
             let copies = |part: &[Term]| places().filter(|place| self.log(*place).starts_with(part)).count();
@@ -168,6 +148,47 @@ impl Electorate {
         }
         let counted = places().filter(|place| belief == Some(SafeOnAll) || self.wins(*place, belief));
         counted.map(|place| self.log(place)).reduce(|one, other| &one[..common(one, other)]).unwrap_or_default()
+    }
+
+    /// Returns true if the next election alone decides which entries are safe, and if the logs have the case of Figure 8
+    /// only for this aim.
+    pub fn suits(&self, aim: Misconception) -> bool {
+        (self.safe(None) != self.safe(Some(MajorityIsSafe))) == (aim == MajorityIsSafe)
+            && self.logs.later_winners(&[]).is_empty()
+    }
+
+    /// Returns the run that shows who can win.
+    pub fn proof_of_winners(&self) -> String {
+        self.elections("Who can win?", self.logs.servers.len() - 1) + &format!("stop {} can win.\n", self.winners(None))
+    }
+
+    /// Returns the reason for the safe entries, and a run that shows the loss of the entry that looks safest.
+    pub fn proof_of_safe_entries(&self) -> Option<(String, String)> {
+        let (logs, safe, on_majority) = (&self.logs, self.safe(None), self.safe(Some(MajorityIsSafe)));
+        let (count, winners) = (logs.servers.len(), self.winners(None));
+        let mut reason = match safe.len() {
+            0 => format!("{winners} can win, and no entry is in all of their logs."),
+            index => format!(
+                "{winners} can win, and their logs are equal up to index {index}. They are a majority, and refuse each \
+                 candidate without this part, so no leader can remove it."
+            ),
+        };
+        let tempting = if safe == on_majority { self.safe(Some(NewestLogWins)) } else { on_majority };
+        let lost = tempting.get(..=safe.len());
+        let has_lost = |place| lost.is_some_and(|lost| self.log(place).starts_with(lost));
+        let place = (0..count).find(|place| self.wins(*place, None) && !has_lost(*place))?;
+        let leader = logs.servers[place].server;
+        if let Some(lost) = lost.map(end).map(entry) {
+            let holders = logs.names(&has_lost);
+            reason += &format!(" {leader} can win without the entry at {lost}, and overwrite it on {holders}.");
+        }
+        let mut proof = self.elections("Which entries are safe?", place);
+        proof += &format!("heartbeat {leader}\nwrite x=1 to {leader}\nwhen quiet\n");
+        for row in &logs.servers {
+            let term = logs.newest_term().0 + count as u64;
+            proof += &format!("expect {} log = {} {term}\n", row.server, shown(self.log(place)));
+        }
+        Some((format!("{} So {reason}", self.tally()), proof + &format!("stop {reason}\n")))
     }
 
     /// Returns a run in which each running server starts an election, with `last` at the end. No winner changes a log.

@@ -1,43 +1,96 @@
 //! Exams and sheets as links. `share_link::exam` has their syntax.
 
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 
-use raft_sim_engine::share_link::exam::{EXAM_LINK, Form, SHEET_LINK, SheetLink, read_exam, read_sheet};
+use raft_sim_engine::share_link::exam::{EXAM_LINK, Form, SheetLink, from_hex, read_exam, read_sheet, to_hex};
 
-use super::{Exam, Kind, Level, Sheet, letter};
+use super::{AnswerSheet, Edition, Exam, ExamPlan, Level, OwnQuestion, QuestionKind, Sheet};
+
+impl ExamPlan {
+    /// Returns the link that opens the exam with its key.
+    pub fn link(&self) -> String {
+        format!("{EXAM_LINK}{}.{}", self.clone().fitted().link_form(), self.seed)
+    }
+
+    /// Reads a link, or its part after the `=`.
+    pub fn read(link: &str) -> Result<ExamPlan, String> {
+        read_exam(link).and_then(|(form, seed)| ExamPlan::of(form, seed))
+    }
+
+    fn of(Form { edition, kind, level, count, own }: Form, seed: u32) -> Result<ExamPlan, String> {
+        let (kind, level) = (QuestionKind::ALL[kind], Level::ALL[level]);
+        if count > kind.most() {
+            let (kind, most) = (kind.name(), kind.most());
+            return Err(format!("the kind {kind} has only {most} questions, and not {count}: write at most {most}"));
+        }
+        let own = own.iter().map(|hex| OwnQuestion::read(&from_hex(hex)?)).collect::<Result<_, _>>()?;
+        let edition = if edition == 1 { Edition::First } else { Edition::Second };
+        Ok(ExamPlan { edition, kind, level, count, seed, own })
+    }
+
+    pub(super) fn link_form(&self) -> Form {
+        let own = self.own.iter().map(|own| to_hex(&own.text())).collect();
+        Form {
+            edition: self.edition as u8,
+            kind: self.kind as usize,
+            level: self.level as usize,
+            count: self.count,
+            own,
+        }
+    }
+}
+
+impl AnswerSheet {
+    /// Returns the link that opens the questions with the chosen answers, and without the key.
+    pub fn link(&self) -> String {
+        let (form, answers) = (self.plan.link_form(), self.answers.clone());
+        SheetLink { form, student: self.student, answers, code: self.code }.to_string()
+    }
+
+    /// Reads a link, also one that a mail filter has percent-encoded.
+    pub fn read(link: &str) -> Result<AnswerSheet, String> {
+        let SheetLink { form, student, answers, code } = read_sheet(link)?;
+        Ok(AnswerSheet { plan: ExamPlan::of(form, 0)?, student, code, answers })
+    }
+
+    /// Returns the part of its link that names the questions: `2.mixed.easy.30`.
+    pub fn form(&self) -> String {
+        self.plan.link_form().to_string()
+    }
+
+    /// Returns the same without the instructor's own logs.
+    pub(crate) fn short_form(&self) -> String {
+        self.plan.link_form().without_own()
+    }
+}
 
 impl Exam {
     /// Returns the link that opens the exam with its key.
     pub fn link(&self) -> String {
-        format!("{EXAM_LINK}{}.{}", self.sheet(0).form(), self.seed)
+        ExamPlan::from(self).link()
     }
 
-    /// Reads a link, or its part after the `=`.
+    /// Reads a link of edition 1, or its part after the `=`.
     pub fn read(link: &str) -> Result<Exam, String> {
-        read_exam(link).map(|(form, seed)| Exam::of(form, seed))
-    }
-
-    fn of(Form { kind, level, count }: Form, seed: u32) -> Exam {
-        Exam { kind: Kind::ALL[kind], level: Level::ALL[level], count, seed }
+        ExamPlan::read(link)?.of_edition_1().ok_or_else(|| "the link is of edition 2: read it as an ExamPlan".into())
     }
 }
 
 impl Sheet {
     /// Returns the link that opens the questions with the chosen answers, and without the key.
     pub fn link(&self) -> String {
-        let answers: String = self.answers.iter().map(|answer| answer.map_or('0', letter)).collect();
-        format!("{SHEET_LINK}{}.{}.{answers}.{:08x}", self.form(), self.student, self.code)
+        AnswerSheet::from(self).link()
     }
 
-    /// Reads a link, also one that a mail filter has percent-encoded.
+    /// Reads a link of edition 1, also one that a mail filter has percent-encoded.
     pub fn read(link: &str) -> Result<Sheet, String> {
-        let SheetLink { form, student, answers, code } = read_sheet(link)?;
-        Ok(Sheet { answers, code, ..Exam::of(form, 0).sheet(student) })
+        let sheet = AnswerSheet::read(link)?.of_edition_1();
+        sheet.ok_or_else(|| "the link is of edition 2: read it as an AnswerSheet".into())
     }
 
     /// Returns the kind, the level and the number of the questions: `mixed.easy.30`.
     pub fn form(&self) -> String {
-        format!("{}.{}.{}", Kind::NAMES[self.kind as usize], Level::NAMES[self.level as usize], self.answers.len())
+        AnswerSheet::from(self).form()
     }
 }

@@ -1,24 +1,42 @@
-//! Exam questions about logs, with a key.
+//! Exam questions with a key.
 //!
-//! A question starts with a misconception. Random logs are drawn until a student with this misconception gives a wrong
-//! answer that no other misconception gives, so the chosen answer names the mistake.
+//! A question about logs starts with a misconception. Random logs are drawn until a student with this misconception
+//! gives a wrong answer that no other misconception gives, so the answer names the mistake.
+//!
+//! [`ExamPlan`] is an exam of any [`Edition`]. [`Exam`], [`Sheet`], [`Question`] and [`Marks`] are those of edition 1.
 //!
 //! ```
-//! use raft_sim_classroom::possible_logs::exam::Exam;
+//! use raft_sim_classroom::possible_logs::exam::ExamPlan;
 //!
-//! let exam = Exam::read("winner.easy.5.42").expect("kind, level, number and seed");
+//! let exam = ExamPlan::read("2.winner.easy.5.42").expect("edition, kind, level, number and seed");
 //! let mut sheet = exam.sheet(1);
-//! let questions = sheet.questions();
-//! sheet.answers[0] = Some(questions[0].right());
+//! sheet.answers[0] = Some(sheet.questions()[0].right);
 //! assert_eq!(exam.grade(&sheet.link()).expect("a sheet of this exam").points, 1);
 //! ```
 
+/// The assumptions that all editions share, after the words "each row".
+macro_rules! assumptions {
+    () => {
+        " is the log of a server, and each box is an entry with its term. The rows show all servers of the cluster. They \
+         started in term 0 with empty logs, and follow Figure 2 of the Raft paper: a new leader appends no no-op entry. A \
+         leader can send its entries one by one. Servers can crash and restart, and messages can be late or lost. No disk \
+         loses data, and there are no snapshots and no membership changes."
+    };
+}
+
+mod plan;
+mod question;
+mod marks;
+mod link;
 mod misconception;
 mod draw;
 mod possible;
 mod election;
 mod reply;
-mod link;
+mod edition_2;
+mod broadcast;
+mod changed_rule;
+mod own;
 #[cfg(test)]
 mod tests;
 
@@ -32,20 +50,21 @@ use raft_sim_engine::share_link::exam::{KINDS, LEVELS};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_scenario::text::Text;
 
+pub use self::marks::SheetMarks;
 pub use self::misconception::Misconception;
+pub use self::own::OwnQuestion;
+pub use self::plan::{AnswerSheet, Edition, ExamPlan, QuestionKind};
+pub use self::question::{AnswerField, Proof, SheetQuestion, ShownLog};
 use super::Logs;
-pub use raft_sim_engine::share_link::exam::{EXAM_LINK, MOST_QUESTIONS, MOST_STUDENTS, SHEET_LINK};
+pub use raft_sim_engine::share_link::exam::{EXAM_LINK, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS, SHEET_LINK};
 
-/// The assumptions of all questions.
-pub const RULES: &str = "Each question has one right answer. Each row is the log of a server, and each box is an entry with \
-    its term. The rows show all servers of the cluster. They started in term 0 with empty logs, and follow Figure 2 of the \
-    Raft paper: a new leader appends no no-op entry. A leader can send its entries one by one. Servers can crash and \
-    restart, and messages can be late or lost. No disk loses data, and there are no snapshots and no membership changes.";
+/// The assumptions of all questions of edition 1.
+pub const RULES: &str = concat!("Each question has one right answer. Each row", assumptions!());
 
 /// The number of logs that are drawn for a misconception. Then another one gets its turn.
 const TRIES: usize = 3_000;
 
-/// The choices of an instructor. They determine all sheets.
+/// The choices of an instructor in edition 1. They determine all sheets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Exam {
     /// The kind of the questions.
@@ -151,53 +170,27 @@ pub struct Marks {
 impl Exam {
     /// Returns the sheet of a student, without answers.
     pub fn sheet(&self, student: u32) -> Sheet {
-        let seed = u64::from(self.seed) << 32 | (self.kind as u64) << 28 | (self.level as u64) << 24;
-        let code = Chance::new(seed ^ u64::from(student)).below(1 << 32) as u32;
+        let code = ExamPlan::from(self).sheet(student).code;
         let answers = vec![None; self.count.min(MOST_QUESTIONS) as usize];
         Sheet { kind: self.kind, level: self.level, student, code, answers }
     }
 
     /// Grades the link that a student hands in. The error says why it is no sheet of this exam.
     pub fn grade(&self, link: &str) -> Result<Marks, String> {
-        let sheet = Sheet::read(link)?;
-        let own = self.sheet(sheet.student);
-        if sheet.form() != own.form() {
-            return Err(format!("the sheet has the questions {}, and the exam has {}", sheet.form(), own.form()));
-        }
-        if sheet.code != own.code {
-            return Err(format!("the sheet is not from the exam with seed {}", self.seed));
-        }
-        let mut marks = Marks { sheet, points: 0, chosen: Default::default(), offered: Default::default() };
-        for (question, answer) in own.questions().iter().zip(&marks.sheet.answers) {
-            let Some(choice) = answer.and_then(|place| question.choices.get(place)) else { continue };
-            marks.points += usize::from(choice.mistakes.is_empty());
-            for (place, mistake) in Misconception::ALL.into_iter().enumerate() {
-                marks.chosen[place] += usize::from(choice.mistakes.contains(&mistake));
-                marks.offered[place] += usize::from(offers(&question.choices, mistake));
-            }
-        }
-        Ok(marks)
+        Ok(ExamPlan::from(self).grade(link)?.of_edition_1().expect("an exam grades only sheets of its edition"))
     }
 }
 
 impl Marks {
     /// Returns the student's misconceptions, each with the number of its answers.
     pub fn misconceptions(&self) -> impl Iterator<Item = (Misconception, usize)> {
-        Misconception::ALL.into_iter().zip(self.chosen).filter(|(_, count)| *count > 0)
+        SheetMarks::from(self).misconceptions()
     }
 }
 
 impl fmt::Display for Marks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let all = self.sheet.answers.len();
-        write!(f, "{} of {all} right on sheet {}", self.points, self.sheet.student)?;
-        if self.sheet.answered() < all {
-            write!(f, ", {} without an answer", all - self.sheet.answered())?;
-        }
-        for (place, (mistake, count)) in self.misconceptions().enumerate() {
-            write!(f, "{} {} ({count})", if place == 0 { ':' } else { ',' }, mistake.name())?;
-        }
-        Ok(())
+        SheetMarks::from(self).fmt(f)
     }
 }
 
@@ -207,7 +200,7 @@ impl Sheet {
         let chance = &mut Chance::new(u64::from(self.code));
         let mut questions: Vec<Question> = Vec::new();
         while questions.len() < self.answers.len() {
-            let kind = if self.kind == Kind::Mixed { Kind::ALL[1 + questions.len() % 4] } else { self.kind };
+            let kind = self.kind_at(questions.len());
             let (tested, ask): (_, DrawQuestion) = match kind {
                 Kind::Mixed | Kind::Possible => (possible::TESTED, possible::question),
                 Kind::Winner => (election::TESTED_BY_WINNER, election::winner),
@@ -220,18 +213,20 @@ impl Sheet {
                 continue;
             };
             if kind != Kind::Possible {
-                for place in 1..question.choices.len() {
-                    question.choices.swap(place, draw::below(chance, place + 1));
-                }
+                draw::shuffle(chance, &mut question.choices);
             }
             questions.push(question);
         }
         questions
     }
 
+    fn kind_at(&self, place: usize) -> Kind {
+        if self.kind == Kind::Mixed { Kind::ALL[1 + place % 4] } else { self.kind }
+    }
+
     /// Returns the name that a sheet shares with its key.
     pub fn name(&self) -> String {
-        format!("{}-{:08x}", self.student, self.code)
+        AnswerSheet::from(self).name()
     }
 
     /// Returns the number of questions with an answer.
@@ -254,7 +249,7 @@ impl Question {
 
     /// Returns the length of the longest log.
     pub fn columns(&self) -> usize {
-        self.logs.servers.iter().map(|row| row.log.len()).max().unwrap_or_default()
+        self.logs.longest()
     }
 }
 
@@ -273,12 +268,18 @@ fn entry(at: Position) -> String {
     format!("index {} (term {})", at.index, at.term)
 }
 
-fn offers(choices: &[Choice], mistake: Misconception) -> bool {
-    choices.iter().any(|choice| choice.mistakes.contains(&mistake))
+/// Returns the wrong answer of each misconception. `answer` returns what a student with a misconception says. An answer
+/// that two of them share is left out, because it would name neither.
+fn wrong_answers<T: PartialEq + Clone>(
+    all: &[Misconception],
+    answer: &dyn Fn(Option<Misconception>) -> T,
+) -> Vec<(Misconception, T)> {
+    let (right, given) = (answer(None), all.iter().map(|mistake| answer(Some(*mistake))).collect::<Vec<T>>());
+    let is_telling = |one: &T| *one != right && given.iter().filter(|other| *other == one).count() == 1;
+    all.iter().copied().zip(given.iter().cloned()).filter(|(_, one)| is_telling(one)).collect()
 }
 
-/// Returns the right answer, the answer of `aim`, and up to two more. `answer` returns what a student with a misconception
-/// says. An answer that two of them share is left out, because it would name neither.
+/// Returns the right answer, the answer of `aim`, and up to two more.
 fn choices(
     aim: Misconception,
     all: &[Misconception],
@@ -288,19 +289,20 @@ fn choices(
     if answer(Some(aim)) == right {
         return None;
     }
-    let wrong: Vec<String> = all.iter().map(|mistake| answer(Some(*mistake))).collect();
     let mut choices = vec![Choice { text: right, mistakes: Vec::new() }];
-    for (mistake, text) in all.iter().zip(&wrong) {
-        if *text != choices[0].text && wrong.iter().filter(|other| *other == text).count() == 1 {
-            let place = if *mistake == aim { 1 } else { choices.len() };
-            choices.insert(place, Choice { text: text.clone(), mistakes: vec![*mistake] });
-        }
+    for (mistake, text) in wrong_answers(all, answer) {
+        choices.insert(if mistake == aim { 1 } else { choices.len() }, Choice { text, mistakes: vec![mistake] });
     }
     choices.truncate(4);
-    offers(&choices, aim).then_some(choices)
+    (choices.get(1)?.mistakes == [aim]).then_some(choices)
 }
 
 impl Logs {
+    /// Returns the length of the longest log.
+    fn longest(&self) -> usize {
+        self.servers.iter().map(|row| row.log.len()).max().unwrap_or_default()
+    }
+
     /// Returns the servers at some places as a list: `S1, S2 and S4`.
     fn names(&self, fits: &dyn Fn(usize) -> bool) -> String {
         let places = (0..self.servers.len()).filter(|place| fits(*place));

@@ -7,6 +7,7 @@ use alloc::{format, vec};
 use raft_core::Term;
 use raft_sim_engine::world::rng::Chance;
 
+use super::super::contradiction::end_before;
 use super::super::{Commitments, Contradiction, Election, Logs, SearchInput, common, end, has};
 use super::Misconception::{self, *};
 use super::{AimsByLevel, Choice, Level, Question, draw, entry};
@@ -18,16 +19,33 @@ pub const TESTED: AimsByLevel = [
     &[AnyLogWins, AnyLogWins, TwoLeaders, MajorityIsSafe, MajorityIsSafe, LogsNeverConflict],
 ];
 
-/// Draws a question.
+/// The question.
+pub const ASKED: &str = "Can the servers have these logs at the same moment?";
+
+/// Draws a question of edition 1.
 pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option<Question> {
-    // A hard question needs the history of the elections, which a student can find for three servers.
-    let mut logs = draw::logs(chance, level, if level == Level::Medium { 5 } else { 3 }, aim != AnyLogWins);
+    let logs = draw::logs(chance, level, servers(level), aim != AnyLogWins);
+    about(spoiled(chance, logs, aim), level, aim)
+}
+
+/// Returns the number of logs. A hard question needs the history of the elections, which a student can find for three.
+pub fn servers(level: Level) -> usize {
+    if level == Level::Medium { 5 } else { 3 }
+}
+
+/// Changes the term of one entry, if the aim needs logs that contradict each other.
+pub fn spoiled(chance: &mut Chance, mut logs: Logs, aim: Misconception) -> Logs {
     if matches!(aim, TermsDecrease | IndexOnly | TwoLeaders) {
         let server = draw::below(chance, logs.servers.len());
         let log = &mut logs.servers[server].log;
         let place = draw::below(chance, log.len());
         log[place] = Term(1 + chance.below(4));
     }
+    logs
+}
+
+/// Returns the question about some logs, if they show the misconception.
+pub fn about(logs: Logs, level: Level, aim: Misconception) -> Option<Question> {
     let contradiction = logs.static_contradiction().map(|reason| reason.cells);
     let shown = match contradiction {
         Some([one, other]) if one.server == other.server => TermsDecrease,
@@ -54,26 +72,30 @@ pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option
     let choice =
         |text: &str, is_right| Choice { text: text.into(), mistakes: if is_right { vec![] } else { vec![aim] } };
     let choices = vec![choice("Yes", is_possible), choice("No", !is_possible)];
-    Some(Question { logs, text: "Can the servers have these logs at the same moment?".into(), choices, reason, proof })
+    Some(Question { logs, text: ASKED.into(), choices, reason, proof })
 }
 
 /// Returns the number of pairs of logs with different entries at some index.
-fn conflicts(logs: &Logs) -> usize {
+pub fn conflicts(logs: &Logs) -> usize {
     let differ = |one: &[Term], other: &[Term]| common(one, other) < one.len().min(other.len());
     let of = |log: &[Term]| logs.servers.iter().filter(|row| differ(&row.log, log)).count();
     logs.servers.iter().map(|row| of(&row.log)).sum::<usize>() / 2
 }
 
+/// Returns true if a term before the newest one has no entry.
+pub fn skips(logs: &Logs) -> bool {
+    (1..logs.newest_term().0).any(|term| logs.servers.iter().all(|row| !row.log.contains(&Term(term))))
+}
+
 /// Returns the misconception by which possible logs look impossible.
 fn surprise(logs: &Logs) -> Option<Misconception> {
     let rows = || logs.servers.iter().map(|row| &row.log);
-    let skips = (1..logs.newest_term().0).any(|term| rows().all(|log| !log.contains(&Term(term))));
     // An entry is on a majority, and the leader of a later term did not have it (Figure 8).
     let is_passed_over = |entry| {
         rows().filter(|log| has(log, entry)).count() > logs.servers.len() / 2
             && rows().any(|log| end(log) > entry && !has(log, entry))
     };
-    match (skips, conflicts(logs) > 0) {
+    match (skips(logs), conflicts(logs) > 0) {
         (true, false) => Some(NoTermSkipped),
         (false, true) if rows().any(|log| (1..=log.len()).any(|n| is_passed_over(end(&log[..n])))) => {
             Some(MajorityIsSafe)
@@ -103,17 +125,20 @@ fn refutation(logs: &Logs, aim: Misconception, reason: Contradiction) -> Option<
         )),
         AnyLogWins if SearchInput::new(logs).search(&Commitments::default(), None, &[*term]).run().is_some() => None,
         AnyLogWins => {
-            let earlier =
-                logs.servers.iter().map(|row| (row.server, end(&row.log[..row.log.partition_point(|own| own < term)])));
+            let earlier = logs.servers.iter().map(|row| (row.server, end_before(&row.log, *term)));
             let mut newer = earlier
                 .filter(|(_, last)| *last > end(before))
                 .map(|(server, last)| format!("{server} has {}", entry(last)));
             Some(format!(
-                "{} shows that the leader of term {term} won with a log that ended at {}. Of the earlier terms, {} and {}, \
+                "{} shows that the leader of term {term} won with {}. Of the earlier terms, {} and {}, \
                  which are more up to date. At least one of these two servers gave a vote in this election, so it lacked its entry \
                  then. But it cannot have got the entry later: it rejects earlier leaders, and no later leader can have sent it.",
                 one.server,
-                entry(end(before)),
+                if before.is_empty() {
+                    "an empty log".into()
+                } else {
+                    format!("a log that ended at {}", entry(end(before)))
+                },
                 newer.next()?,
                 newer.next()?
             ))
@@ -126,12 +151,12 @@ fn refutation(logs: &Logs, aim: Misconception, reason: Contradiction) -> Option<
 fn history(logs: &Logs, elections: &[Election]) -> String {
     let mut sentences: Vec<String> = vec!["For example, if each leader restarts after its term:".into()];
     let mut next = 1;
-    for Election { term, leader, start, end, voters, copies } in elections {
+    for election in elections {
+        let Election { term, leader, start, end, copies, .. } = election;
         sentences.extend((next..term.0).map(|term| format!("Nobody wins term {term}.")));
         next = term.0 + 1;
-        let others = voters & !(1 << leader);
-        let is_needed = |place: usize| ((others % (1 << place)).count_ones() as usize) < logs.servers.len() / 2;
-        let voters = logs.names(&|place| others & 1 << place != 0 && is_needed(place));
+        let voters = logs.voters(election);
+        let voters = logs.names(&|place| voters.contains(&place));
         let mut text =
             format!("{} wins term {term} (votes: itself, {voters}) and appends ", logs.servers[*leader].server);
         text += &match end.index.0 - start.index.0 {

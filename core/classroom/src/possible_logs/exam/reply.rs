@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{ServerId, Term};
+use raft_core::{Position, ServerId, Term};
 use raft_sim_engine::world::rng::Chance;
 
 use super::super::run::shown;
@@ -19,8 +19,11 @@ pub const TESTED: AimsByLevel = [
     &[IndexOnly, HeartbeatUnchecked, AlwaysTruncates, KeepsTail],
 ];
 
-const OF_VOTES: &[Misconception] = &[VotesTwice, VoteStays, OldTermCounts, LongerLogWins, LastTermOnly, EqualLogLoses];
-const OF_ENTRIES: &[Misconception] =
+/// The misconceptions about RequestVote.
+pub const OF_VOTES: &[Misconception] =
+    &[VotesTwice, VoteStays, OldTermCounts, LongerLogWins, LastTermOnly, EqualLogLoses];
+/// The misconceptions about AppendEntries.
+pub const OF_ENTRIES: &[Misconception] =
     &[OldTermCounts, IndexOnly, HeartbeatUnchecked, AlwaysTruncates, KeepsTail, NeverDeletes];
 
 /// A request in a cluster of three servers.
@@ -49,6 +52,43 @@ pub fn question(chance: &mut Chance, level: Level, aim: Misconception) -> Option
     }
 }
 
+/// Returns true if a server grants its vote, in Raft or by a misconception. Each pair has the candidate's value first.
+pub fn grants([term, own]: [Term; 2], has_voted: bool, ends: [Position; 2], belief: Option<Misconception>) -> bool {
+    let is_free = !has_voted || belief == Some(VotesTwice) || term > own && belief != Some(VoteStays);
+    (term >= own || belief == Some(OldTermCounts)) && is_free && is_up_to_date(ends[0], ends[1], belief)
+}
+
+/// Returns the log of a follower that accepts the leader's entries after an index, in Raft or by a misconception.
+pub fn log_after(
+    log: &[Term],
+    leader: &[Term],
+    index: usize,
+    has_newer_term: bool,
+    belief: Option<Misconception>,
+) -> Option<Vec<Term>> {
+    let (entries, conflicts) = (&leader[index..], conflicts(log, leader, index));
+    let matches = match belief {
+        Some(IndexOnly) => index <= log.len(),
+        Some(HeartbeatUnchecked) if entries.is_empty() => true,
+        Some(NeverDeletes) if conflicts => false,
+        _ => has(log, end(&leader[..index])),
+    };
+    let deletes = belief == Some(AlwaysTruncates) || conflicts && belief != Some(KeepsTail);
+    let tail = log.get(leader.len()..).filter(|_| !deletes).unwrap_or_default();
+    let counts = !has_newer_term || belief == Some(OldTermCounts);
+    (counts && matches).then(|| [&log[..index.min(log.len())], entries, tail].concat())
+}
+
+/// Returns true if the leader has entries after an index, and a log differs from its log.
+fn conflicts(log: &[Term], leader: &[Term], index: usize) -> bool {
+    index < leader.len() && common(leader, log) < leader.len().min(log.len())
+}
+
+/// Returns the words for the entries of a request.
+pub fn sent(entries: &[Term]) -> String {
+    if entries.is_empty() { "no entries".into() } else { format!("entries = {}", boxes(entries)) }
+}
+
 fn place(server: ServerId) -> usize {
     server.0 as usize - 1
 }
@@ -64,10 +104,7 @@ impl ExamRequest {
         if vote.is_some() && end(self.log(third)) < own_last {
             return None;
         }
-        let grants = |belief| {
-            let is_free = vote.is_none() || belief == Some(VotesTwice) || term > own && belief != Some(VoteStays);
-            (term >= own || belief == Some(OldTermCounts)) && is_free && is_up_to_date(last, own_last, belief)
-        };
+        let grants = |belief| grants([term, own], vote.is_some(), [last, own_last], belief);
         let choices = self.with_terms(choices(aim, OF_VOTES, &|belief| format!("voteGranted = {}", grants(belief)))?);
         let text = format!(
             "{to} is a follower with currentTerm = {own} and votedFor = {}. Next, it receives RequestVote \
@@ -109,25 +146,12 @@ impl ExamRequest {
             index = (index - 1).min(log.len());
         }
         leader.resize(leader.len() + new, term);
-        let (previous, entries, same) = (end(&leader[..index]), &leader[index..], common(&leader, log));
-        let conflicts = !entries.is_empty() && same < leader.len().min(log.len());
-        // The log of the receiver, if it accepts the request.
-        let accepted = |belief| {
-            let matches = match belief {
-                Some(IndexOnly) => index <= log.len(),
-                Some(HeartbeatUnchecked) if entries.is_empty() => true,
-                Some(NeverDeletes) if conflicts => false,
-                _ => has(log, previous),
-            };
-            let deletes = belief == Some(AlwaysTruncates) || conflicts && belief != Some(KeepsTail);
-            let tail = log.get(leader.len()..).filter(|_| !deletes).unwrap_or_default();
-            let counts = term >= own || belief == Some(OldTermCounts);
-            (counts && matches).then(|| [&log[..index.min(log.len())], entries, tail].concat())
-        };
+        let (previous, same) = (end(&leader[..index]), common(&leader, log));
+        let accepted = |belief| log_after(log, &leader, index, own > term, belief);
         let after = |belief| accepted(belief).unwrap_or_else(|| log.to_vec());
         let answer = |belief| format!("success = {}; log: {}", accepted(belief).is_some(), boxes(&after(belief)));
         let choices = self.with_terms(choices(aim, OF_ENTRIES, &answer)?);
-        let sent = if entries.is_empty() { "no entries".into() } else { format!("entries = {}", boxes(entries)) };
+        let sent = sent(&leader[index..]);
         let text = format!(
             "{to} is a follower with currentTerm = {own}. Next, it receives AppendEntries from {from} with term = {term}, \
              prevLogIndex = {index}, prevLogTerm = {}, leaderCommit = 0 and {sent}. What does the reply contain, and what is the log of {to} \
@@ -136,7 +160,7 @@ impl ExamRequest {
         );
         let then = match has(log, previous) {
             false => "rejects the request, and its log stays the same".into(),
-            true if conflicts => format!(
+            true if conflicts(log, &leader, index) => format!(
                 "accepts the request. The terms conflict at index {}: {to} deletes its log from there, and appends what the \
                  leader sent",
                 same + 1

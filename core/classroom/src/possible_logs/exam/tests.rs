@@ -1,15 +1,20 @@
 //! The keys against the real core and the judge of logs, and the links of an exam.
 
+mod edition_2;
+mod guessing;
+mod model;
+
 use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 
-use raft_core::{Envelope, Message};
+use raft_core::{Envelope, Message, ServerId};
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::network::Parcel;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::parse;
 
+use super::super::ServerLog;
 use super::*;
 
 fn questions(kind: Kind) -> impl Iterator<Item = Question> {
@@ -24,7 +29,12 @@ fn answer(question: &Question) -> &str {
 #[track_caller]
 fn play(question: &Question) -> Vec<Envelope> {
     assert!(question.logs.run().is_ok(), "{question:?}");
-    let text = question.proof.clone().expect("possible logs") + "expect safe\n";
+    play_text(question.proof.as_ref().expect("possible logs"))
+}
+
+#[track_caller]
+fn play_text(proof: &str) -> Vec<Envelope> {
+    let text = format!("{proof}expect safe\n");
     let parsed = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let mut run = Run::new(Arc::new(parsed.scenario), &mut Trace::silent());
     let (mut seen, mut messages) = (BTreeSet::new(), Vec::new());
@@ -37,6 +47,19 @@ fn play(question: &Question) -> Vec<Envelope> {
     }
     assert!(run.is_over() && run.failures().is_empty(), "{:?}\n{text}", run.failures());
     messages
+}
+
+/// Returns the words of a question for the fields of a request.
+fn fields(request: &Message) -> String {
+    match request {
+        Message::RequestVote { last, .. } => format!("lastLogIndex = {} and lastLogTerm = {}.", last.index, last.term),
+        Message::AppendEntries { previous: Position { index, term }, entries, commit, .. } => {
+            let terms = boxes(&entries.iter().map(|entry| entry.term).collect::<Vec<_>>());
+            let sent = if terms.is_empty() { "no entries".into() } else { format!("entries = {terms}") };
+            format!("prevLogIndex = {index}, prevLogTerm = {term}, leaderCommit = {commit} and {sent}.")
+        }
+        other => panic!("{other:?}"),
+    }
 }
 
 #[test]
@@ -81,20 +104,12 @@ fn the_core_sends_the_request_of_the_question_and_the_reply_of_the_key() {
         let reply = &messages[place];
         let Envelope { from, term, message, .. } =
             messages[..place].iter().rfind(|sent| sent.to == reply.from).expect("a request");
-        let asked = match message {
-            Message::RequestVote { last, .. } => {
-                format!("candidateId = {from}, lastLogIndex = {} and lastLogTerm = {}.", last.index, last.term)
-            }
-            Message::AppendEntries { previous, entries, commit, .. } => {
-                let terms = boxes(&entries.iter().map(|entry| entry.term).collect::<Vec<_>>());
-                let sent = if terms.is_empty() { "no entries".into() } else { format!("entries = {terms}") };
-                format!(
-                    "prevLogIndex = {}, prevLogTerm = {}, leaderCommit = {commit} and {sent}.",
-                    previous.index, previous.term
-                )
-            }
-            other => panic!("{other:?}"),
+        let candidate = if matches!(message, Message::RequestVote { .. }) {
+            format!("candidateId = {from}, ")
+        } else {
+            String::new()
         };
+        let asked = candidate + &fields(message);
         assert!(question.text.contains(&format!("term = {term}, {asked}")), "{asked}: {question:?}");
         let result = match reply.message {
             Message::RequestVoteReply { refused } => format!("voteGranted = {}", refused.is_none()),

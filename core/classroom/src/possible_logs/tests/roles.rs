@@ -100,6 +100,14 @@ fn a_leader_without_its_voters_can_still_replace_an_entry() {
 }
 
 #[test]
+fn a_risk_says_so_if_it_holds_only_while_a_server_stays_down() {
+    let table = LogTable::read(["1 2", "1 2", "1 3 down"]).expect("logs");
+    let risks: Vec<String> =
+        table.answer().expect("possible logs").risks.iter().map(|risk| risk.text.to_string()).collect();
+    assert_eq!(risks, ["no", "no, unless a server returns", "yes, no future leader has it, unless a server returns"]);
+}
+
+#[test]
 fn the_run_commits_each_entry_that_is_certainly_committed() {
     let mut count = 0;
     for logs in (Model { length: 3, no_op: false }).combinations(3, 3).into_keys() {

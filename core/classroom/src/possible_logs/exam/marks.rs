@@ -1,0 +1,89 @@
+//! The points of a sheet, and the misconceptions that its answers show.
+
+use alloc::format;
+use alloc::string::String;
+use core::fmt;
+
+use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
+
+use super::{AnswerSheet, Edition, ExamPlan, Marks, Misconception};
+
+/// A graded sheet of any edition.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct SheetMarks {
+    /// The sheet with its answers.
+    pub sheet: AnswerSheet,
+    /// The number of right answers.
+    pub points: usize,
+    /// For each of [`Misconception::ALL`], the number of answers that show it.
+    pub(crate) chosen: [usize; Misconception::ALL.len()],
+    /// For each of them, the number of answered questions that can show it.
+    pub(crate) offered: [usize; Misconception::ALL.len()],
+}
+
+impl ExamPlan {
+    /// Grades the link that a student hands in. The error says why it is no sheet of this exam.
+    pub fn grade(&self, link: &str) -> Result<SheetMarks, String> {
+        let given = read_sheet(link)?;
+        let mut sheet = self.sheet(given.student);
+        let (theirs, ours) = (given.form.without_own(), sheet.plan.link_form().without_own());
+        if theirs != ours {
+            return Err(format!("the sheet has the questions {theirs}, and the exam has {ours}"));
+        }
+        if given.form != sheet.plan.link_form() {
+            return Err("the sheet and the exam differ in the instructor's own logs: use the link of its exam".into());
+        }
+        if given.code != sheet.code {
+            return Err(format!("the sheet is not from the exam with seed {}", self.seed));
+        }
+        sheet.answers = given.answers;
+        let mut marks = SheetMarks { sheet, points: 0, chosen: Default::default(), offered: Default::default() };
+        for (question, answer) in marks.sheet.questions().iter().zip(&marks.sheet.answers) {
+            let answer = match *answer {
+                Some(answer) if question.field.accepts(answer) => answer,
+                Some(_) if marks.sheet.edition() != Edition::First => return Err(DAMAGED.into()),
+                _ => continue,
+            };
+            marks.points += usize::from(answer == question.right);
+            for (place, mistake) in Misconception::ALL.iter().enumerate() {
+                marks.chosen[place] += usize::from(question.mistakes(answer).contains(mistake));
+                marks.offered[place] += usize::from(question.wrong.iter().any(|(_, all)| all.contains(mistake)));
+            }
+        }
+        Ok(marks)
+    }
+}
+
+impl SheetMarks {
+    /// Returns the student's misconceptions, each with the number of its answers.
+    pub fn misconceptions(&self) -> impl Iterator<Item = (Misconception, usize)> + use<> {
+        Misconception::ALL.into_iter().zip(self.chosen).filter(|(_, count)| *count > 0)
+    }
+
+    /// Returns the same marks as the type of edition 1, if the sheet is of this edition.
+    pub(crate) fn of_edition_1(&self) -> Option<Marks> {
+        let SheetMarks { points, chosen, offered, .. } = *self;
+        Some(Marks { sheet: self.sheet.of_edition_1()?, points, chosen, offered })
+    }
+}
+
+impl From<&Marks> for SheetMarks {
+    fn from(marks: &Marks) -> SheetMarks {
+        SheetMarks { sheet: (&marks.sheet).into(), points: marks.points, chosen: marks.chosen, offered: marks.offered }
+    }
+}
+
+impl fmt::Display for SheetMarks {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let all = self.sheet.answers.len();
+        write!(f, "{} of {all} right on sheet {}", self.points, self.sheet.student)?;
+        if self.sheet.answered() < all {
+            write!(f, ", {} without an answer", all - self.sheet.answered())?;
+        }
+        for (place, (mistake, count)) in self.misconceptions().enumerate() {
+            write!(f, "{} {} ({count})", if place == 0 { ':' } else { ',' }, mistake.name())?;
+        }
+        Ok(())
+    }
+}

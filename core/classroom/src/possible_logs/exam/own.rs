@@ -1,0 +1,119 @@
+//! Questions about an instructor's own logs. Their keys are the answers of "Could these logs exist?".
+
+use alloc::string::String;
+use alloc::vec::Vec;
+use alloc::{format, vec};
+
+use raft_sim_scenario::characters::shown;
+use raft_sim_scenario::text::Text;
+
+use super::super::{LogAnswer, LogTable};
+use super::edition_2::{OF_WINNERS, all_servers, key, safe_up_to, winners};
+use super::election::Electorate;
+use super::{AnswerField, Proof, QuestionKind, SheetQuestion, possible};
+
+/// A question about given logs, with its key.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OwnQuestion(SheetQuestion);
+
+impl OwnQuestion {
+    /// The kinds that ask about logs alone.
+    pub const KINDS: &[QuestionKind] = &[QuestionKind::Possible, QuestionKind::Winner, QuestionKind::Safe];
+
+    /// Creates a question, or says why it has no single right answer.
+    pub fn new(kind: QuestionKind, table: &LogTable) -> Result<OwnQuestion, String> {
+        // A sheet has the logs as its link has them.
+        let table = LogTable::from_link(&table.link()).ok_or("the question has no log: write \"S1: 1 1 2\"")?;
+        let (answer, is_down) = (table.answer(), !table.down.is_empty());
+        let mut question = SheetQuestion {
+            kind,
+            text: possible::ASKED.into(),
+            field: AnswerField::OneOf(vec!["Yes".into(), "No".into()]),
+            right: answer.is_err().into(),
+            wrong: Vec::new(),
+            reason: String::new(),
+            proof: if answer.is_ok() { Proof::Answer } else { Proof::Contradiction },
+            table,
+        };
+        let reason = match (kind, answer) {
+            (QuestionKind::Possible, Ok(answer)) => {
+                Text::sentences([Text::verbatim("A run leads to these logs.")].into_iter().chain(answer.history))
+            }
+            (QuestionKind::Possible, Err(reason)) => reason.text,
+            (QuestionKind::Winner, Ok(answer)) => ask_for_winners(&mut question, answer),
+            (QuestionKind::Safe, Ok(answer)) => ask_for_safe_entries(&mut question, &answer)?,
+            (QuestionKind::Winner | QuestionKind::Safe, Err(_)) => {
+                return Err("these logs are impossible: ask whether they can exist".into());
+            }
+            _ => return Err(no_kind(kind.name())),
+        };
+        let SheetQuestion { table, text, .. } = &mut question;
+        let notes = [
+            table.logs.no_op.then(|| Text::verbatim("In this question, each new leader appends a no-op entry.")),
+            table.leader.map(|server| Text::verbatim(format!("{server} is the leader."))),
+            (is_down && kind != QuestionKind::Possible).then(|| Text::verbatim("A server that is down stays down.")),
+        ];
+        let sentences = notes.into_iter().flatten().chain(table.assumptions()).chain([Text::verbatim(&*text)]);
+        *text = table.with_names(&Text::sentences(sentences));
+        question.reason = question.table.with_names(&reason);
+        Ok(OwnQuestion(question))
+    }
+
+    /// Reads `KIND=LOGS`, where the logs are a table or its link.
+    pub fn read(text: &str) -> Result<OwnQuestion, String> {
+        let (kind, logs) = text.split_once('=').unwrap_or((text, ""));
+        let kind = Self::KINDS.iter().find(|known| known.name() == kind).ok_or_else(|| no_kind(kind))?;
+        let table = match LogTable::from_link(logs) {
+            Some(table) => table,
+            None if logs.trim().is_empty() => LogTable::default(),
+            None => LogTable::read([logs]).map_err(|error| format!("{error}"))?,
+        };
+        match table.logs.servers.is_empty() {
+            true => Err(format!("the question has no logs: write \"{}=1 1 2; 1 1; 1\"", kind.name())),
+            false => OwnQuestion::new(*kind, &table),
+        }
+    }
+
+    /// Returns the text that [`OwnQuestion::read`] reads.
+    pub(super) fn text(&self) -> String {
+        format!("{}={}", self.0.kind.name(), self.0.table.link())
+    }
+
+    /// Returns the question with its key.
+    pub fn question(&self) -> &SheetQuestion {
+        &self.0
+    }
+}
+
+fn no_kind(given: &str) -> String {
+    format!("\"{}\" is no question about logs: write possible=LOGS, winner=LOGS or safe=LOGS", shown(given))
+}
+
+/// Makes it a question about the next election, and returns the reason.
+fn ask_for_winners(question: &mut SheetQuestion, answer: LogAnswer) -> Text {
+    let table = &question.table;
+    let down = table.logs.servers.iter().rfold(0, |down: u8, row| down << 1 | u8::from(table.is_down(row.server)));
+    let cluster = Electorate { logs: table.logs.clone(), down };
+    (question.right, question.wrong) = key(OF_WINNERS, &|belief| winners(&cluster, belief));
+    question.field = all_servers(table);
+    question.text = "No log changes before a new election starts. Which servers can win it?".into();
+    Text::sentences(answer.candidates)
+}
+
+/// Makes it a question about the safe entries, and returns the reason.
+fn ask_for_safe_entries(question: &mut SheetQuestion, answer: &LogAnswer) -> Result<Text, String> {
+    let table = &question.table;
+    let winners = table.logs.winners(&table.down);
+    if winners.is_empty() || table.leader.is_some_and(|leader| !table.is_down(leader) && !winners.contains(&leader)) {
+        return Err("too many servers are down to say which entries are safe: leave out \"down\"".into());
+    }
+    question.right = answer.outlook.entries.iter().filter(|fate| fate.lost_if_wins.is_none()).count();
+    question.field = AnswerField::Index(table.logs.longest());
+    question.text = safe_up_to();
+    Ok(Text::verbatim(format!(
+        "With their present logs, {} can win the next election or a later one. The entries that all of them have end at \
+         index {}.",
+        Text::list(winners),
+        question.right
+    )))
+}

@@ -1,0 +1,193 @@
+//! A question of any edition, as sheets, keys and the grading need it.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use alloc::{format, vec};
+
+use raft_core::Term;
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario::parse;
+use raft_sim_scenario::text::Text;
+
+use super::super::{LogTable, ServerLog};
+use super::{Misconception, Question, QuestionKind, letter};
+
+/// The answer for an empty set of servers.
+pub(super) const NO_SERVER: &str = "No server";
+
+/// A question with its key.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct SheetQuestion {
+    /// Its kind.
+    pub kind: QuestionKind,
+    /// The logs in its picture. A question about a rule has none.
+    pub table: LogTable,
+    /// The question.
+    pub text: String,
+    /// The place for the answer.
+    pub field: AnswerField,
+    /// The right answer.
+    pub right: usize,
+    /// The typical wrong answers, each with the misconceptions that together lead to it.
+    pub wrong: Vec<(usize, Vec<Misconception>)>,
+    /// The reason for the right answer.
+    pub reason: String,
+    /// The thing that shows the right answer.
+    pub proof: Proof,
+}
+
+/// The place for an answer. Each answer is one number.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum AnswerField {
+    /// Answers with letters. The number is the place of the chosen one.
+    OneOf(Vec<String>),
+    /// A tick box for each of these servers, and one for none. The number has a bit for each server.
+    Servers(Vec<String>),
+    /// An index from 0 to this one.
+    Index(usize),
+}
+
+/// The thing that a key links to.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Proof {
+    /// The scenario of a run.
+    Run(String),
+    /// The run of a bug, by its name.
+    Bug(&'static str),
+    /// The contradiction in the logs.
+    Contradiction,
+    /// The whole answer of "Could these logs exist?".
+    Answer,
+}
+
+/// A row in the picture of a question.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ShownLog {
+    /// The name of the server.
+    pub name: String,
+    /// The terms of its entries.
+    pub terms: Vec<Term>,
+    /// The things that the question says about the server, in the words of Figure 2.
+    pub facts: String,
+}
+
+impl SheetQuestion {
+    /// Takes a question of edition 1.
+    pub(crate) fn of(kind: QuestionKind, question: Question) -> SheetQuestion {
+        let wrong = question.choices.iter().map(|choice| choice.mistakes.clone()).enumerate();
+        SheetQuestion {
+            kind,
+            right: question.right(),
+            wrong: wrong.filter(|(_, mistakes)| !mistakes.is_empty()).collect(),
+            field: AnswerField::OneOf(question.choices.into_iter().map(|choice| choice.text).collect()),
+            table: LogTable { logs: question.logs, ..LogTable::default() },
+            text: question.text,
+            reason: question.reason,
+            proof: question.proof.map_or(Proof::Contradiction, Proof::Run),
+        }
+    }
+
+    /// Returns the misconceptions that an answer shows.
+    pub fn mistakes(&self, answer: usize) -> &[Misconception] {
+        self.wrong.iter().find(|(wrong, _)| *wrong == answer).map_or(&[], |(_, mistakes)| mistakes)
+    }
+
+    /// Returns the rows of its picture.
+    pub fn rows(&self) -> Vec<ShownLog> {
+        let table = &self.table;
+        let row = |ServerLog { server, log, term, vote, commit }: &ServerLog| {
+            let facts = [
+                (table.leader == Some(*server)).then(|| "leader".into()),
+                table.is_down(*server).then(|| "down".into()),
+                term.map(|term| format!("currentTerm {term}")),
+                vote.map(|vote| format!("votedFor {}", table.name(vote))),
+                (commit.0 > 0).then(|| format!("commitIndex {commit}")),
+            ];
+            let facts = facts.into_iter().flatten().collect::<Vec<String>>().join(", ");
+            ShownLog { name: table.name(*server), terms: log.clone(), facts }
+        };
+        table.logs.servers.iter().map(row).collect()
+    }
+
+    /// Returns the length of the longest log.
+    pub fn columns(&self) -> usize {
+        self.table.logs.longest()
+    }
+
+    /// Returns the link to its proof.
+    pub fn link(&self) -> String {
+        match &self.proof {
+            Proof::Run(text) => encode(&parse(text).expect("a proof is a scenario").scenario, &View::default()),
+            Proof::Bug(name) => format!("#demo={name}"),
+            Proof::Contradiction | Proof::Answer => self.table.link(),
+        }
+    }
+}
+
+impl Proof {
+    /// Returns the words of the link to it.
+    pub fn words(&self) -> &'static str {
+        match self {
+            Proof::Run(_) | Proof::Bug(_) => "Play the run",
+            Proof::Contradiction => "Show the contradiction",
+            Proof::Answer => "Open these logs",
+        }
+    }
+}
+
+impl AnswerField {
+    /// Returns the words beside each box. An index has no boxes.
+    pub fn boxes(&self) -> Vec<String> {
+        match self {
+            AnswerField::OneOf(texts) => {
+                texts.iter().enumerate().map(|(place, text)| format!("{}. {text}", letter(place))).collect()
+            }
+            AnswerField::Servers(names) => [&names[..], &[NO_SERVER.into()]].concat(),
+            AnswerField::Index(_) => vec![],
+        }
+    }
+
+    /// Returns true if an answer has a tick in the box at this place.
+    pub fn is_ticked(&self, answer: usize, place: usize) -> bool {
+        match self {
+            AnswerField::Servers(names) if place == names.len() => answer == 0,
+            AnswerField::Servers(_) => answer & 1 << place != 0,
+            _ => answer == place,
+        }
+    }
+
+    /// Returns the answer after a click on a box. Without any tick, the question has no answer.
+    pub fn clicked(&self, answer: Option<usize>, place: usize) -> Option<usize> {
+        match self {
+            AnswerField::Servers(names) if place == names.len() => (answer != Some(0)).then_some(0),
+            AnswerField::Servers(_) => Some(answer.unwrap_or(0) ^ 1 << place).filter(|ticks| *ticks != 0),
+            _ => Some(place),
+        }
+    }
+
+    /// Returns true if a student can give this answer.
+    pub fn accepts(&self, answer: usize) -> bool {
+        match self {
+            AnswerField::OneOf(texts) => answer < texts.len(),
+            AnswerField::Servers(names) => answer < 1 << names.len(),
+            AnswerField::Index(last) => answer <= *last,
+        }
+    }
+
+    /// Returns an answer in short: `B`, `S1 and S3`, or `index 4`.
+    pub fn words(&self, answer: usize) -> String {
+        match self {
+            AnswerField::OneOf(_) => letter(answer).into(),
+            AnswerField::Servers(_) if answer == 0 => NO_SERVER.into(),
+            AnswerField::Servers(names) => {
+                let ticked = names.iter().enumerate().filter(|(place, _)| self.is_ticked(answer, *place));
+                Text::list(ticked.map(|(_, name)| Text::verbatim(name))).to_string()
+            }
+            AnswerField::Index(_) => format!("index {answer}"),
+        }
+    }
+}

@@ -1,0 +1,198 @@
+//! A run or a lesson as slides: for each of its texts and marks, the picture, the sentence, and a link to this moment.
+//!
+//! ```
+//! use raft_sim_classroom::slides::Deck;
+//!
+//! let text = "raft 1\nservers 3\nat 0ms timeout S1\nwhen leader\nstop S1 leads. It has two votes.\n";
+//! let scenario = raft_sim_scenario::parse(text).expect("a scenario").scenario;
+//! let mut deck = Deck::new(String::from);
+//! deck.add_run(scenario.into(), Default::default(), "#demo=mine");
+//! assert_eq!(deck.slides()[0].heading(), "S1 leads.");
+//! assert!(deck.slides()[0].svg().contains("It has two votes."));
+//! ```
+//!
+//! `of_run.rs` and `of_lesson.rs` choose the moments and their words, and `layout.rs` places them. An SVG and a file for
+//! PowerPoint have the same places.
+
+mod layout;
+mod of_lesson;
+mod of_run;
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::narration::{Weight, line_at};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Answers, Quiz};
+
+use crate::lesson::heading_and_rest;
+use layout::SlidePicture;
+pub use layout::{HEIGHT, SlideText, TextRole, WIDTH};
+pub use of_run::MOST_SLIDES;
+
+/// The most lines of the story in the notes of a slide.
+const MOST_NOTES: usize = 12;
+
+/// Slides in their order.
+#[derive(Clone, Debug)]
+pub struct Deck {
+    slides: Vec<Slide>,
+    is_cut: bool,
+    translate: fn(Text) -> String,
+}
+
+/// One slide, in the reader's language.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Slide {
+    /// The name of its run or chapter.
+    label: String,
+    heading: String,
+    picture: Option<SlidePicture>,
+    paragraphs: Vec<Paragraph>,
+    /// The deed between this slide and the next one.
+    next: String,
+    notes: Vec<String>,
+    /// The words of its link, and the address.
+    link: (String, String),
+}
+
+/// A paragraph below the picture.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Paragraph {
+    /// Its words.
+    pub words: String,
+    /// True for a question or a rule, which is bold.
+    pub is_strong: bool,
+}
+
+impl Deck {
+    /// Creates a deck without slides. `translate` returns a text in the reader's language.
+    pub fn new(translate: fn(Text) -> String) -> Deck {
+        Deck { slides: Vec::new(), is_cut: false, translate }
+    }
+
+    /// Returns the slides.
+    pub fn slides(&self) -> &[Slide] {
+        &self.slides
+    }
+
+    /// Returns true if a run is too long, so that its end has no slides.
+    pub fn is_cut(&self) -> bool {
+        self.is_cut
+    }
+
+    /// Adds a slide without a picture, such as a cover.
+    pub fn add_text(&mut self, heading: Text, paragraphs: Vec<Text>, notes: Vec<Text>, link: String) {
+        let mut slide = Slide { heading: self.say(heading), link: self.link(link), ..Slide::default() };
+        paragraphs.into_iter().for_each(|words| slide.add(self.say(words), false));
+        slide.notes = notes.into_iter().map(self.translate).collect();
+        self.slides.push(slide);
+    }
+
+    fn say(&self, text: impl Into<Text>) -> String {
+        (self.translate)(text.into())
+    }
+
+    fn link(&self, address: String) -> (String, String) {
+        (self.say(text!("Play from here")), address)
+    }
+
+    /// Returns a slide with the first sentence of a text as its heading. Without a text, the question is the heading.
+    fn slide(&self, label: String, said: &str, question: Option<&Quiz>, link: String) -> Slide {
+        let (heading, rest) = heading_and_rest(said);
+        let mut slide = Slide { label, heading: heading.into(), link: self.link(link), ..Slide::default() };
+        slide.add(rest.into(), false);
+        if let Some(quiz) = question {
+            let (question, choices) = (self.say(quiz.question.clone()), self.choices(quiz));
+            if said.is_empty() {
+                slide.heading = question;
+                slide.add(choices, true);
+            } else {
+                slide.add([question, choices].join("  ").trim_end().into(), true);
+            }
+        }
+        slide
+    }
+
+    /// Returns the answers that a question offers. Their order does not show the right one.
+    fn choices(&self, quiz: &Quiz) -> String {
+        let mut choices: Vec<String> = match &quiz.answers {
+            Answers::Run(_) => [true, false].map(|is_yes| self.say(yes_or_no(is_yes))).into(),
+            answers => answers.listed().iter().map(|answer| self.say(answer.text.clone())).collect(),
+        };
+        if matches!(quiz.answers, Answers::Order(_)) {
+            raft_core::compact::sort(&mut choices);
+        }
+        choices.join(" · ")
+    }
+
+    /// Returns the right answer with its reason. `outcome` is the answer of the run, if the run decides.
+    fn answer(&self, quiz: &Quiz, outcome: Option<bool>, reason: &str) -> String {
+        let listed = quiz.answers.listed().iter().filter(|answer| answer.right);
+        let right = listed.map(|answer| Text::from(answer.text.clone())).chain(outcome.map(yes_or_no));
+        let right = right.reduce(|list, s| text!("{list}, {s}", list, s));
+        let right = right.map(|answer| text!("The answer is: {answer}.", answer)).unwrap_or_default();
+        self.say(Text::sentences([right, String::from(reason).into()]))
+    }
+
+    /// Returns the last lines of the story of some records, each with its reason and its section of the paper.
+    fn reasons(&self, records: &[Record]) -> Vec<String> {
+        let lines: Vec<_> = story(records).collect();
+        let with_reason = |(_, line): &(usize, raft_sim_explain::narration::Line)| {
+            let said = self.say(Text::sentences([line.text.clone(), line.why.clone().unwrap_or_default()]));
+            line.section.map_or(said.clone(), |section| [&said, " (", section, ")"].concat())
+        };
+        let left_out = lines.len().saturating_sub(MOST_NOTES);
+        let more = (left_out > 0).then(|| self.say(text!("Earlier lines of the story: {n}.", n = left_out)));
+        more.into_iter().chain(lines[left_out..].iter().map(with_reason)).collect()
+    }
+}
+
+/// Returns the lines of the story that the scenario's author did not write, each with the place of its record.
+fn story(records: &[Record]) -> impl Iterator<Item = (usize, raft_sim_explain::narration::Line)> {
+    let is_told = |place: &usize| !is_authors(&records[*place].what) && !matches!(records[*place].what, What::Holds(_));
+    let lines = (0..records.len()).filter(is_told).filter_map(|place| Some((place, line_at(records, place)?)));
+    lines.filter(|(_, line)| line.weight == Weight::Story)
+}
+
+/// Returns true for a text, a question or a mark of the scenario.
+fn is_authors(what: &What) -> bool {
+    matches!(what, What::Says(_) | What::Stops(_) | What::Poses(_) | What::Marks(_))
+}
+
+fn yes_or_no(is_yes: bool) -> Text {
+    if is_yes { text!("Yes") } else { text!("No") }
+}
+
+impl Slide {
+    /// Returns its first sentence.
+    pub fn heading(&self) -> &str {
+        &self.heading
+    }
+
+    /// Returns the notes for the speaker: the answer to its question, and the reasons for what has happened.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
+    /// Returns the address of its moment.
+    pub fn link(&self) -> &str {
+        &self.link.1
+    }
+
+    fn add(&mut self, words: String, is_strong: bool) {
+        self.paragraphs.extend((!words.is_empty()).then_some(Paragraph { words, is_strong }));
+    }
+
+    /// Shows the answer to the question of the slide before, as its first paragraph.
+    fn add_answer(&mut self, answer: String) {
+        if !answer.is_empty() {
+            self.paragraphs.insert(0, Paragraph { words: answer, is_strong: false });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

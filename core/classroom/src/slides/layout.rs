@@ -1,0 +1,259 @@
+//! The places of a slide's picture and texts, and the slide as SVG.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+use alloc::{format, vec};
+
+use raft_sim_explain::export::linked;
+use raft_sim_picture::description::in_words;
+use raft_sim_picture::geometry::{Rect, tenths};
+use raft_sim_picture::lettering::Font;
+use raft_sim_picture::marks::Colour;
+use raft_sim_picture::mentions::{Mention, stressed};
+use raft_sim_picture::moment::ClientState;
+use raft_sim_picture::svg::{self, escaped, light};
+use raft_sim_picture::{Arrangement, Moment, View, picture};
+use raft_sim_scenario::text::Text;
+
+use super::{Paragraph, Slide};
+
+/// The width of a slide, in pixels.
+pub const WIDTH: f64 = 1_280.0;
+/// Its height.
+pub const HEIGHT: f64 = 720.0;
+
+const LEFT: f64 = 48.0;
+const RIGHT: f64 = WIDTH - LEFT;
+const PICTURE: Rect = Rect::new(32.0, 112.0, WIDTH - 32.0, 560.0);
+
+/// The distance between two lines, and between two paragraphs, in sizes of their type.
+const LINE: f64 = 1.2;
+const GAP: f64 = 0.3;
+
+/// The size below which a text does not shrink. A longer text is cut.
+const SMALLEST: f64 = 15.0;
+
+/// The widths of `Font` are those of a wide font, and a slide names Arial, which needs at most this share of them.
+const NARROWER: f64 = 0.94;
+
+const FONTS: &str = "Arial, Helvetica, 'Liberation Sans', sans-serif";
+
+/// The picture of a slide.
+#[derive(Clone, PartialEq, Debug)]
+pub(super) struct SlidePicture {
+    elements: String,
+    /// Its own width and height, whose ratio is that of its place.
+    size: (f64, f64),
+    description: String,
+}
+
+impl SlidePicture {
+    /// Draws a moment with the things that a sentence names. A question hides the facts of the cluster.
+    pub(super) fn of(
+        mut moment: Moment<'_>,
+        said: &str,
+        is_asked: bool,
+        translate: fn(Text) -> String,
+    ) -> SlidePicture {
+        let mentions = stressed(said);
+        // That a write is lost would answer the question.
+        moment.clients.iter_mut().for_each(|client| client.is_wronged &= !is_asked);
+        // Between walls, the cards of idle clients have no room.
+        let is_needed = |it: &ClientState<'_>| it.operation.is_some() || mentions.contains(&Mention::Client(it.id));
+        if !moment.cuts.is_empty() {
+            match moment.clients.iter().any(is_needed) {
+                true => moment.clients.retain(is_needed),
+                false => moment.clients.truncate(1),
+            }
+        }
+        let draw = |scale: f64| {
+            let mut view = View::new(PICTURE.width() / scale, PICTURE.height() / scale, Arrangement::Rows);
+            // Without idle clients, the servers would jump at the first request.
+            (view.has_facts, view.has_idle_clients) = (!is_asked, true);
+            (view.mentions, view.translate) = (&mentions, translate);
+            picture(&moment, &view)
+        };
+        // The last row of a hall reads the slide, so few servers are larger than on the page.
+        let scale = match moment.servers.len() {
+            ..=3 => 1.34,
+            4 | 5 => 1.25,
+            _ => 1.1,
+        };
+        let mut drawn = draw(scale);
+        if drawn.seating.height > PICTURE.height() / scale + 1.0 {
+            drawn = draw(PICTURE.height() / drawn.seating.height);
+        }
+        let description = translate(Text::sentences(in_words(&moment)));
+        SlidePicture { elements: svg::elements(&drawn), size: (drawn.seating.width, drawn.seating.height), description }
+    }
+}
+
+/// The job of a text on a slide.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum TextRole {
+    /// The first sentence.
+    Heading,
+    /// The other sentences.
+    Body,
+    /// The name of the run, or the next deed.
+    Aside,
+    /// The words of the link, at the right edge of their area.
+    Link,
+}
+
+/// A text of a slide in its place.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct SlideText {
+    /// Its job.
+    pub role: TextRole,
+    /// Its area. A heading stands in the middle of its height, and other texts start at its top.
+    pub area: Rect,
+    /// The size of its type, in pixels.
+    pub size: f64,
+    /// Its colour, such as `#1a1c21`.
+    pub colour: &'static str,
+    /// Its words.
+    pub paragraphs: Vec<Paragraph>,
+}
+
+impl SlideText {
+    /// Returns a text in the largest type up to a size with which it fits.
+    fn fitted(role: TextRole, area: Rect, size: f64, paragraphs: Vec<Paragraph>) -> SlideText {
+        let colour = light(match role {
+            TextRole::Heading | TextRole::Body => Colour::Ink,
+            TextRole::Aside => Colour::Soft,
+            TextRole::Link => Colour::Term(1),
+        });
+        let mut text = SlideText { role, area, size, colour, paragraphs };
+        while text.size > SMALLEST && text.height() > area.height() {
+            text.size -= 1.0;
+        }
+        text
+    }
+
+    /// Returns its lines, each with the distance of its lower edge from the top, and true if it is bold.
+    fn lines(&self) -> Vec<(f64, &str, bool)> {
+        let (mut lines, mut bottom) = (Vec::new(), 0.0);
+        for Paragraph { words, is_strong } in &self.paragraphs {
+            let font = if *is_strong { Font::bold(self.size) } else { Font::regular(self.size) };
+            for line in wrapped(words, font, self.area.width()) {
+                bottom += LINE * self.size;
+                lines.push((bottom, line, *is_strong));
+            }
+            bottom += GAP * self.size;
+        }
+        lines
+    }
+
+    fn height(&self) -> f64 {
+        self.lines().last().map_or(0.0, |line| line.0)
+    }
+
+    fn elements(&self) -> String {
+        let (x, anchor) =
+            if self.role == TextRole::Link { (self.area.right, "end") } else { (self.area.left, "start") };
+        let spare = if self.role == TextRole::Heading { (self.area.height() - self.height()).max(0.0) } else { 0.0 };
+        let lines = self.lines();
+        let fitting = lines.iter().filter(|line| line.0 <= self.area.height()).count();
+        let element = |(place, (bottom, words, is_bold)): (usize, &(f64, &str, bool))| {
+            let y = self.area.top + spare / 2.0 + bottom - 0.27 * self.size;
+            let weight = if *is_bold { " font-weight=\"bold\"" } else { "" };
+            let more = if place + 1 == fitting && fitting < lines.len() { " …" } else { "" };
+            format!("<text x=\"{}\" y=\"{}\"{weight}>{}{more}</text>\n", tenths(x), tenths(y), escaped(words))
+        };
+        let lines: String = lines[..fitting].iter().enumerate().map(element).collect();
+        format!(
+            "<g font-size=\"{}\" fill=\"{}\" text-anchor=\"{anchor}\">\n{lines}</g>\n",
+            tenths(self.size),
+            self.colour
+        )
+    }
+}
+
+/// Breaks a text into lines: at spaces, and between Chinese characters.
+fn wrapped(mut text: &str, font: Font, width: f64) -> Vec<&str> {
+    let mut lines = Vec::new();
+    while !text.is_empty() {
+        let (mut used, mut end, mut last_break) = (0.0, text.len(), None);
+        for (at, letter) in text.char_indices() {
+            if at > 0 && (letter == ' ' || ('\u{4e00}'..='\u{9fff}').contains(&letter)) {
+                last_break = Some(at);
+            }
+            used += font.width(letter.encode_utf8(&mut [0; 4])) * if letter.is_ascii() { NARROWER } else { 1.0 };
+            if used > width && at > 0 {
+                end = last_break.unwrap_or(at);
+                break;
+            }
+        }
+        lines.push(&text[..end]);
+        text = text[end..].trim_start();
+    }
+    lines
+}
+
+impl Slide {
+    /// Returns its texts in their places.
+    pub fn texts(&self) -> Vec<SlideText> {
+        let line = |words: &String, is_strong| vec![Paragraph { words: words.clone(), is_strong }];
+        let across = |top, bottom| Rect::new(LEFT, top, RIGHT, bottom);
+        let (heading, body) = match (&self.picture, self.paragraphs.len()) {
+            (Some(_), _) => ((across(44.0, 108.0), 34.0), (across(572.0, 684.0), 24.0)),
+            // A cover.
+            (None, 0..=2) => ((across(220.0, 320.0), 64.0), (across(336.0, 600.0), 30.0)),
+            (None, _) => ((across(44.0, 108.0), 34.0), (across(128.0, 672.0), 28.0)),
+        };
+        let texts = [
+            (TextRole::Aside, (across(22.0, 44.0), 17.0), line(&self.label, false)),
+            (TextRole::Heading, heading, line(&self.heading, true)),
+            (TextRole::Body, body, self.paragraphs.clone()),
+            (TextRole::Aside, (Rect::new(LEFT, 684.0, 1_000.0, 706.0), 17.0), line(&self.next, false)),
+            (TextRole::Link, (Rect::new(1_000.0, 684.0, RIGHT, 706.0), 17.0), line(&self.link.0, false)),
+        ];
+        let written = texts.into_iter().filter(|(.., paragraphs)| paragraphs.iter().any(|it| !it.words.is_empty()));
+        written.map(|(role, (area, size), paragraphs)| SlideText::fitted(role, area, size, paragraphs)).collect()
+    }
+
+    /// Returns its picture alone: the area, the SVG, and the picture in words.
+    pub fn picture(&self) -> Option<(Rect, String, &str)> {
+        let picture = self.picture.as_ref()?;
+        let area = Rect::new(0.0, 0.0, PICTURE.width(), PICTURE.height());
+        Some((PICTURE, self.file(area, &picture.placed(area)), &picture.description))
+    }
+
+    /// Returns the whole slide as SVG.
+    pub fn svg(&self) -> String {
+        let mut elements = self.picture.as_ref().map(|picture| picture.placed(PICTURE)).unwrap_or_default();
+        for text in self.texts() {
+            elements += &match text.role {
+                TextRole::Link => format!("<a href=\"{}\">{}</a>\n", escaped(self.link()), text.elements()),
+                _ => text.elements(),
+            };
+        }
+        self.file(Rect::new(0.0, 0.0, WIDTH, HEIGHT), &elements)
+    }
+
+    fn file(&self, area: Rect, elements: &str) -> String {
+        let (width, height, title) = (area.width() as u32, area.height() as u32, escaped(&self.heading));
+        let description = escaped(self.picture.as_ref().map_or("", |picture| &picture.description));
+        let svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
+             height=\"{height}\" role=\"img\" font-family=\"{FONTS}\">\n<title>{title}</title>\n<desc>{description}</desc>\n\
+             <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{elements}</svg>\n",
+            light(Colour::Card)
+        );
+        linked(&svg, self.link())
+    }
+}
+
+impl SlidePicture {
+    fn placed(&self, area: Rect) -> String {
+        let [x, y, width, height, own_width, own_height] =
+            [area.left, area.top, area.width(), area.height(), self.size.0, self.size.1].map(tenths);
+        format!(
+            "<svg x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {own_width} {own_height}\">\n{}</svg>\n",
+            self.elements
+        )
+    }
+}

@@ -1,0 +1,65 @@
+//! The slides of a lesson: one for each stop, with only the parts of Raft that the lesson shows.
+
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_sim_engine::world::event_log::{Record, Trace};
+use raft_sim_engine::world::run::Run;
+use raft_sim_picture::moment::RaftPart;
+use raft_sim_scenario::text::Text;
+
+use super::layout::SlidePicture;
+use super::{Deck, Slide};
+use crate::lesson::{Button, LessonScript, LessonStop};
+
+impl Deck {
+    /// Adds the slides of a lesson. `link` returns the address of a stop, which is counted from 0.
+    pub fn add_lesson(&mut self, label: Text, script: &LessonScript, link: &dyn Fn(usize, &LessonStop) -> String) {
+        let (label, mut place, mut answer) = (self.say(label), 0, (String::new(), false));
+        for stops in script.stops().chunk_by(|one, next| Arc::ptr_eq(&one.run, &next.run)) {
+            let (mut trace, mut records) = (Trace::new(), Vec::<Record>::new());
+            let mut run = Run::new(Arc::new(stops[0].run.scenario().clone()), &mut trace);
+            for stop in stops {
+                while run.world().events() < stop.event && run.step(&mut trace) {}
+                let shown = records.len();
+                records.extend(trace.drain());
+                let (said, question) = (self.say(stop.text.clone()), stop.question.as_ref());
+                let mut slide = self.slide(label.clone(), &said, question, link(place, stop));
+                let moment = stop.run.moment(run.world(), &records);
+                slide.picture = Some(SlidePicture::of(moment, &said, question.is_some(), self.translate));
+                let own = question.map(|quiz| self.answer(quiz, None, &stop.reason)).unwrap_or_default();
+                slide.notes.extend((!own.is_empty()).then(|| own.clone()));
+                match core::mem::replace(&mut answer, (own, question.is_some() && stop.reason.is_empty())) {
+                    // The stop's own text gives the reason, and continues its heading.
+                    (answer, true) => slide.label = [&label, " · ", &answer].concat(),
+                    (answer, false) => slide.add_answer(answer),
+                }
+                // The story speaks of terms and votes, which the first chapters do not have.
+                if stop.run.parts().has(RaftPart::Terms) {
+                    slide.notes.extend(self.reasons(&records[shown..]));
+                }
+                self.add_button(&mut slide, stop);
+                self.slides.push(slide);
+                place += 1;
+            }
+        }
+    }
+
+    fn add_button(&self, slide: &mut Slide, stop: &LessonStop) {
+        match &stop.button {
+            Some(Button::Deed(deed)) => slide.next = self.say(text!("Next: {deed}", deed = deed.clone())),
+            Some(Button::Switch(rule)) => slide.add(self.say(text!("New rule: {rule}", rule = rule.clone())), true),
+            None => {}
+        }
+    }
+
+    /// Ends the last so many slides with a rule: it stands on the last one, and its source is in the notes of each.
+    pub fn conclude(&mut self, slides: usize, rule: Text, source: Text) {
+        let (rule, source) = (self.say(rule), self.say(source));
+        for slide in self.slides.iter_mut().rev().take(slides) {
+            slide.notes.push(source.clone());
+        }
+        self.slides.last_mut().into_iter().for_each(|slide| slide.add(rule.clone(), true));
+    }
+}

@@ -1,0 +1,101 @@
+use alloc::format;
+use alloc::string::ToString;
+
+use raft_core::Time;
+
+use super::*;
+use crate::lesson::LessonScript;
+
+fn slides(text: &str) -> Deck {
+    let mut deck = Deck::new(String::from);
+    let scenario = raft_sim_scenario::parse(&["raft 1\nservers 3\n", text].concat()).expect("a scenario").scenario;
+    deck.add_run(scenario.into(), Time::ZERO, "#run");
+    deck
+}
+
+fn headings(deck: &Deck) -> Vec<&str> {
+    deck.slides().iter().map(Slide::heading).collect()
+}
+
+fn body(slide: &Slide) -> Vec<&str> {
+    slide.paragraphs.iter().map(|paragraph| &*paragraph.words).collect()
+}
+
+#[test]
+fn each_text_and_mark_has_a_slide_whose_notes_give_the_reasons() {
+    let deck = slides(
+        "title Mine\nat 0ms timeout S1\nwhen leader\nnote S1 leads. It has a majority.\nat 100ms crash S1\nmark a\n\
+         at 110ms mark b\n",
+    );
+    assert_eq!(headings(&deck), ["S1 leads.", "S1 crashes.", "The cluster at 110ms."]);
+    let [first, second, _] = deck.slides() else { panic!("three slides") };
+    assert_eq!((body(first), &*first.label, &*second.label), (["It has a majority."].into(), "Mine", "Mine · a"));
+    assert!(first.notes().iter().any(|note| note.contains("leader of term 1") && note.ends_with("(§5.2)")));
+    assert!(second.notes().iter().all(|note| !first.notes().contains(note)));
+    assert!(first.link().starts_with("#run&event=") && first.link() != second.link());
+}
+
+#[test]
+fn the_answer_is_in_the_notes_of_its_question_and_on_the_next_slide() {
+    for (question, choices, answer) in [
+        ("ask \"Who wins?\" (S1) S2\nbecause It is first.", "S1 · S2", "The answer is: S1. It is first."),
+        ("ask order \"Who wins?\" S2 S1", "S1 · S2", "The answer is: S2, S1."),
+        ("ask \"Who wins?\" = S2 is leader", "Yes · No", "The answer is: No."),
+    ] {
+        let deck = slides(&format!("at 0ms timeout S1\n{question}\nat 100ms expect leader\n"));
+        let [asking, next] = deck.slides() else { panic!("two slides: {:?}", headings(&deck)) };
+        assert_eq!((asking.heading(), body(asking), &*asking.notes()[0]), ("Who wins?", [choices].into(), answer));
+        assert_eq!(body(next)[0], answer);
+        assert!(!asking.svg().contains("The answer"));
+    }
+}
+
+#[test]
+fn a_run_without_texts_has_a_slide_for_each_turn_and_a_long_one_says_that_it_is_cut() {
+    let deck = slides("at 0ms timeout S1\nat 100ms crash S2\nat 120ms restart S2\n");
+    assert_eq!(headings(&deck).len(), 3, "{:?}", headings(&deck));
+    assert!(headings(&deck)[0].contains("leader") && headings(&deck)[1] == "S2 crashes." && !deck.is_cut());
+    assert_eq!(headings(&slides("")), ["The cluster at 0ms."]);
+    let long = slides(&(1..=101).map(|n| format!("at {n}ms mark m{n}\n")).collect::<String>());
+    assert_eq!((long.slides().len(), long.is_cut()), (MOST_SLIDES, true));
+}
+
+#[test]
+fn a_lesson_has_a_slide_for_each_stop_with_its_deed_and_its_rule() {
+    let script = LessonScript::read(
+        "raft 1\nonly 1 rule majority = 1\nat 0ms isolate S1\ntimeout S1\nonly 1 at 5ms stop S1 leads alone.\n\
+         switch Ask a majority\nonly 2 at 5ms stop S1 waits.\npress Heal\nonly 2 at 6ms heal\nstop Healed.",
+    );
+    let mut deck = Deck::new(String::from);
+    deck.add_lesson("Chapter 1".into(), &script.expect("a lesson"), &|place, _| place.to_string());
+    deck.conclude(3, "Ask all.".into(), "§5".into());
+    assert_eq!(headings(&deck), ["S1 leads alone.", "S1 waits.", "Healed."]);
+    let [alone, waiting, healed] = deck.slides() else { panic!("three slides") };
+    assert_eq!((body(alone), body(healed)), (["New rule: Ask a majority"].into(), ["Ask all."].into()));
+    assert_eq!((&*waiting.next, healed.link()), ("Next: Heal", "2"));
+    assert!(alone.svg().contains(">leader<") && !waiting.svg().contains(">leader<"));
+}
+
+#[test]
+fn a_bare_answer_of_a_lesson_stands_above_the_heading_and_not_between_two_sentences() {
+    let script =
+        "raft 1\nat 0ms timeout S1\nstop S1 asks.\nask \"Who wins?\" (S1) S2\nwhen leader\nstop S1 leads. It won.";
+    let mut deck = Deck::new(String::from);
+    deck.add_lesson("One".into(), &LessonScript::read(script).expect("a lesson"), &|place, _| place.to_string());
+    let [asking, next] = deck.slides() else { panic!("two slides: {:?}", headings(&deck)) };
+    assert_eq!((&*asking.label, &*next.label, body(next)), ("One", "One · The answer is: S1.", ["It won."].into()));
+}
+
+#[test]
+fn a_long_text_shrinks_and_stays_text() {
+    let size = |words: &str| {
+        let deck = slides(&format!("at 0ms stop One. {words}\n"));
+        let body = deck.slides()[0].texts().into_iter().find(|text| text.role == TextRole::Body).expect("a body");
+        (body.size, deck.slides()[0].svg())
+    };
+    let (short, svg) = size("<b>&");
+    assert!(svg.contains(">&lt;b&gt;&amp;</text>"));
+    for long in ["word ".repeat(90), "领导者".repeat(80), "W".repeat(250)] {
+        assert!(size(&long).0 < short);
+    }
+}

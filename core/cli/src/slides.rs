@@ -1,0 +1,55 @@
+//! `raftlab export --as slides`: a run or a lesson as numbered pictures.
+
+use std::fs;
+use std::io;
+use std::path::Path;
+use std::sync::Arc;
+
+use raft_core::Time;
+use raft_sim_classroom::lesson::{LessonScript, is_lesson};
+use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
+use raft_sim_engine::share_link::{View, encode};
+use raft_sim_explain::export::link_in;
+
+use crate::input::{Input, text_if};
+use crate::output::note;
+
+/// Returns the slides of a scenario or a lesson. Their links start with an address, and a run lasts at least until a time.
+pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, String> {
+    let mut deck = Deck::new(String::from);
+    if let Some(text) = text_if(&input.file, is_lesson) {
+        let script = LessonScript::read(&text).map_err(|mistake| format!("{}:{mistake}", input.file))?;
+        if let Some((_, claim)) = script.false_claims().first() {
+            return Err(format!("{}:{claim}", input.file));
+        }
+        let title = script.stops()[0].run.scenario().title.clone();
+        deck.add_lesson(title.into(), &script, &|_, stop| {
+            [address, &encode(stop.run.scenario(), &View { event: Some(stop.event), ..View::default() })].concat()
+        });
+        return Ok(deck);
+    }
+    let loaded = input.load()?;
+    let until = loaded.time(until).unwrap_or_default();
+    let link = [address, &encode(&loaded.parsed.scenario, &View::default())].concat();
+    deck.add_run(Arc::new(loaded.parsed.scenario), until, &link);
+    if deck.is_cut() {
+        note(format!("the slides end before the run does: the limit is {MOST_SLIDES} slides, or 100,000 events"));
+    }
+    Ok(deck)
+}
+
+/// Writes `001.svg`, `002.svg` and so on into a folder. Returns each file's name with its heading and its notes.
+pub fn write(deck: &Deck, folder: &Path) -> io::Result<String> {
+    fs::create_dir_all(folder)?;
+    let (name, mut list) = (|number: usize| format!("{number:03}.svg"), String::new());
+    for (slide, number) in deck.slides().iter().zip(1..) {
+        fs::write(folder.join(name(number)), slide.svg())?;
+        list += &format!("{}  {}\n", name(number), slide.heading());
+        slide.notes().iter().for_each(|note| list += &format!("         {note}\n"));
+    }
+    // The slides of a longer run in the same folder would follow these.
+    let is_ours = |path: &std::path::PathBuf| fs::read(path).is_ok_and(|picture| link_in(&picture).is_some());
+    let later = (deck.slides().len() + 1..).map(|number| folder.join(name(number)));
+    later.take_while(is_ours).try_for_each(fs::remove_file)?;
+    Ok(list)
+}

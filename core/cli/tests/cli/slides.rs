@@ -1,0 +1,65 @@
+//! `raftlab export --as slides`, and the link inside each picture.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use raft_sim_classroom::slides::Deck;
+
+use crate::{raftlab, shipped};
+
+const URL: &str = "https://example.org/raft/";
+
+fn folder(name: &str) -> PathBuf {
+    std::env::temp_dir().join(format!("raftlab-slides-{name}-{}", std::process::id()))
+}
+
+fn slides(file: &str, folder: &Path) -> Vec<String> {
+    let answer = raftlab(&["export", file, "--as", "slides", "--url", URL, "--out", &folder.to_string_lossy()], "");
+    assert_eq!((answer.code, answer.err.as_str()), (0, ""));
+    answer.out.lines().map(String::from).collect()
+}
+
+#[test]
+fn figure_8_has_a_slide_for_each_step_and_each_picture_opens_its_moment() {
+    let folder = folder("run");
+    let lines = slides("#demo=figure-8", &folder);
+    let headings: Vec<&str> = lines.iter().filter_map(|line| Some(line.split_once(".svg  ")?.1)).collect();
+    assert_eq!(headings[0], "(a) S1 leads term 2.");
+    assert_eq!(headings[5], "Entry 2 is on three of five servers now. Is it committed?");
+    assert!(lines.iter().any(|line| line.trim().starts_with("The answer is: No. Its term is 2")), "{lines:#?}");
+    assert_eq!(fs::read_dir(&folder).expect("the folder").count(), headings.len());
+    let asking = folder.join("006.svg");
+    assert!(fs::read_to_string(&asking).expect("a slide").contains(&format!("<a href=\"{URL}#s2.")));
+    let state = raftlab(&["export", &asking.to_string_lossy(), "--as", "svg", "--view", "log"], "");
+    assert_eq!(
+        state.out.lines().filter(|it| it.contains("\"cmd\"") && it.contains(">x=2<")).count(),
+        4,
+        "entry 2 is on three servers and in a message: {}",
+        state.err
+    );
+
+    // A shorter deck replaces the longer one, and leaves other files alone.
+    fs::write(folder.join("mine.svg"), "<svg/>").expect("a file");
+    let lesson = slides("www/course/lessons/one-server.raft", &folder);
+    let count = lesson.iter().filter(|line| line.contains(".svg  ")).count();
+    assert!((2..headings.len()).contains(&count));
+    assert_eq!(fs::read_dir(&folder).expect("the folder").count(), count + 1);
+    let foreign = raftlab(&["run", &folder.join("mine.svg").to_string_lossy()], "");
+    assert!(foreign.code == 2 && foreign.err.contains("mine.svg: the picture contains no link"), "{}", foreign.err);
+    fs::remove_dir_all(folder).expect("it was made here");
+    assert!(raftlab(&["export", "#demo=figure-8", "--as", "slides"], "").err.contains("--out <FOLDER>"));
+}
+
+#[test]
+fn each_shipped_scenario_has_slides_with_a_heading_and_large_type() {
+    for file in shipped() {
+        let text = fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"))).expect("a file");
+        let mut deck = Deck::new(String::from);
+        deck.add_run(raft_sim_scenario::parse(&text).expect("a scenario").scenario.into(), Default::default(), URL);
+        assert!(!deck.slides().is_empty() && !deck.is_cut(), "{file}");
+        for slide in deck.slides() {
+            let is_readable = slide.texts().iter().all(|text| text.size >= 17.0);
+            assert!(!slide.heading().is_empty() && is_readable, "{file}: {}", slide.link());
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! The picture in words, for readers who do not see it.
+
+use alloc::vec;
+use alloc::vec::Vec;
+
+use raft_core::Entry;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+
+use crate::moment::{Moment, RaftPart, ServerState};
+use crate::text as drawn;
+
+/// Returns a sentence for each server and for each client with a request, with only the parts that the picture shows.
+pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
+    let part = |part, words: Text| if moment.parts.has(part) { words } else { Text::default() };
+    let entry = |entry: &Entry| match moment.parts.has(RaftPart::EntryTerms) {
+        true => text!("{entry} of term {term}", entry = drawn::caption(entry), term = entry.term),
+        false => drawn::caption(entry),
+    };
+    let server = |server: &ServerState<'_>| {
+        let role = Text::from(drawn::role(server.role, server.condition));
+        let entries = listed(server.log.into_iter().flat_map(|log| log.iter()).map(entry).collect());
+        listed(vec![
+            server.id.into(),
+            if server.condition == Condition::Up { part(RaftPart::Roles, role) } else { role },
+            part(RaftPart::Terms, text!("term {term}", term = server.term)),
+            server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
+            if entries.is_empty() { entries } else { part(RaftPart::Logs, text!("log: {entries}", entries)) },
+        ])
+    };
+    let asking = moment.clients.iter().filter_map(|it| Some((it, it.operation?)));
+    let clients = asking
+        .map(|(it, operation)| listed(vec![it.id.into(), drawn::operation(operation), drawn::heard(it, moment.parts)]));
+    moment.servers.iter().map(server).chain(clients).map(|fact| text!("{fact}.", fact)).collect()
+}
+
+/// Joins texts with commas, and leaves empty ones out.
+pub fn listed(parts: Vec<Text>) -> Text {
+    let parts = parts.into_iter().filter(|part| !part.is_empty());
+    parts.reduce(|seen, more| text!("{seen}, {more}", seen, more)).unwrap_or_default()
+}

@@ -1,0 +1,83 @@
+//! The task that gives levels of the game to a class, and checks the solutions.
+
+use leptos::prelude::*;
+use raft_library::levels;
+use raft_sim_classroom::class_list::Homework;
+
+use super::{TaskCard, text as says};
+use crate::dom::browser;
+use crate::dom::fields::Labelled;
+use crate::dom::take_away::CopyButton;
+use crate::learn::library::Door;
+use crate::learn::library_view;
+use crate::state::app_state::{Dialog, use_page};
+use crate::state::modal::DialogButton;
+use crate::text::common;
+use crate::text::language::t;
+use crate::{game, grade};
+
+/// The id of the field with the task.
+const TASK: &str = "teach-homework";
+
+/// The levels until the instructor names others.
+const FIRST_LEVELS: &str = "1-6";
+
+/// The task with the numbers of the levels, and the text for the students.
+#[component]
+pub fn HomeworkTask() -> impl IntoView {
+    let page = use_page();
+    // The check of the class reads the same numbers.
+    let list = grade::view::chosen_levels(page);
+    if list.with_untracked(|list| list.trim().is_empty()) {
+        list.set(FIRST_LEVELS.into());
+    }
+    let task = Memo::new(move |_| list.with(|list| levels::homework(list)).map(|homework| task(&homework)));
+    let choice = move || {
+        view! {
+            <Labelled name=says::LEVELS>
+                <input
+                    type="text"
+                    size="9"
+                    aria-invalid=move || task.with(Result::is_err).to_string()
+                    prop:value=list.get_untracked()
+                    on:input=move |event| list.set(event_target_value(&event))
+                />
+            </Labelled>
+        }
+    };
+    view! {
+        <TaskCard words=says::HOMEWORK choice>
+            <div class="offer">
+                <textarea
+                    id=TASK
+                    class="paper-preview"
+                    readonly
+                    aria-label=t(says::TASK)
+                    prop:value=move || task.get().unwrap_or_default()
+                />
+                <div class="offer-buttons">
+                    <CopyButton field=TASK words=says::COPY_TASK />
+                    <DialogButton dialog=Dialog::Grade words=grade::text::OPEN />
+                    <button aria-haspopup="dialog" on:click=move |_| library_view::enter(page, Door::Play)>
+                        {t(says::EXERCISES)}
+                    </button>
+                    <small class="warm" role="alert">
+                        {move || t(task.get().err().map(common::error).unwrap_or_default())}
+                    </small>
+                </div>
+            </div>
+        </TaskCard>
+    }
+}
+
+/// Returns the text for the students, with a link to each level.
+fn task(homework: &Homework) -> String {
+    let page = browser::published();
+    let mut lines = vec![t(says::win(game::text::NAME)), String::new()];
+    for (_, level) in homework.levels() {
+        let number = levels::number(level.name()).unwrap_or_default();
+        lines.push(format!("{number}. {}: {page}#level={number}", t(level.title())));
+    }
+    lines.extend([String::new(), format!("{} {page}{}", t(says::hand_in(game::text::SOLUTIONS)), game::link::MAP)]);
+    lines.join("\n")
+}

@@ -1,0 +1,70 @@
+//! The page for instructors: four tasks, each with a preview of its result and a button that delivers it.
+
+mod figure;
+mod homework;
+pub mod slides;
+mod text;
+
+use leptos::prelude::*;
+
+use self::figure::FigureTask;
+use self::homework::HomeworkTask;
+use self::slides::SlidesTask;
+use crate::exam;
+use crate::exam::sample_view::ExamSample;
+use crate::state::app_state::{Dialog, use_page};
+use crate::state::modal::{DialogButton, Modal};
+use crate::text::language::t;
+
+/// The dialog with the four tasks.
+#[component]
+pub fn TeachDialog() -> impl IntoView {
+    use_page().pause();
+    view! {
+        <Modal title=text::TITLE>
+            <div class="teach">
+                <SlidesTask />
+                <FigureTask />
+                <HomeworkTask />
+                <ExamTask />
+            </div>
+        </Modal>
+    }
+}
+
+/// The frame of a task. `words` are its name and its result, and `choice` is the field that chooses its subject.
+#[component]
+fn TaskCard(
+    words: (&'static str, &'static str),
+    #[prop(optional, into)] choice: ViewFn,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <section aria-label=t(words.0)>
+            <div class="task-head">
+                <h3>{t(words.0)}</h3>
+                {choice.run()}
+            </div>
+            <p>{t(words.1)}</p>
+            {children()}
+        </section>
+    }
+}
+
+/// A sample question, and the ways to generated questions and to the instructor's own.
+#[component]
+fn ExamTask() -> impl IntoView {
+    view! {
+        <TaskCard words=text::EXAM>
+            <div class="offer">
+                <div class="paper-preview" tabindex="0" role="group" aria-label=t(text::SAMPLE)>
+                    <ExamSample />
+                </div>
+                <div class="offer-buttons">
+                    <DialogButton class="primary" dialog=Dialog::Exam words=exam::text::OPEN />
+                    <DialogButton dialog=Dialog::PossibleLogs words=text::OWN_QUESTION />
+                </div>
+            </div>
+        </TaskCard>
+    }
+}

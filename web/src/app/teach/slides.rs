@@ -1,0 +1,91 @@
+//! The slides of the course, of a chapter, of a scenario, or of what the page has open.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_classroom::slides::Deck;
+use raft_sim_engine::share_link::{self, View};
+
+use super::figure::{RunChoices, shipped_run};
+use super::{TaskCard, text as says};
+use crate::dom::browser;
+use crate::dom::fields::Choice;
+use crate::dom::flow::Anew;
+use crate::learn::course::Course;
+use crate::learn::{lecture, lesson_text};
+use crate::scene::translated;
+use crate::slides::view::SlideDeck;
+use crate::state::app_state::{Page, link_to, use_page};
+use crate::text::common;
+use crate::text::language::t;
+
+/// The values of two choices. A chapter has its number as its value, and a scenario its name.
+const COURSE: &str = "course";
+const THIS_RUN: &str = "run";
+
+/// The task with the choice of a subject, and its slides.
+#[component]
+pub fn SlidesTask() -> impl IntoView {
+    let (page, chosen) = (use_page(), RwSignal::new(COURSE.to_owned()));
+    let choice = move || {
+        let course = Course::first();
+        let chapter = |number: usize| {
+            let name = lesson_text::title(number, course.chapters(), &course.lessons[number - 1].title);
+            view! { <Choice value=number.to_string() name is_chosen=false /> }
+        };
+        let chapters = (1..=course.lessons.len()).map(chapter).collect_view();
+        view! {
+            <select aria-label=t(says::SLIDES_OF) on:change=move |event| chosen.set(event_target_value(&event))>
+                <Choice value=COURSE name=says::COURSE is_chosen=true />
+                <Choice value=THIS_RUN name=says::THIS_RUN is_chosen=false />
+                <optgroup label=t(says::RUNS)>
+                    <RunChoices />
+                </optgroup>
+                <optgroup label=t(says::CHAPTERS)>{chapters}</optgroup>
+            </select>
+        }
+    };
+    view! {
+        <TaskCard words=says::SLIDES choice>
+            <Anew view=move || {
+                let chosen = chosen.get();
+                untrack(|| slides(page, &chosen))
+            } />
+        </TaskCard>
+    }
+}
+
+/// Returns the slides of the open run or lesson.
+pub fn of_page() -> AnyView {
+    untrack(|| slides(use_page(), THIS_RUN))
+}
+
+/// Returns the slides of a choice.
+fn slides(page: Page, chosen: &str) -> AnyView {
+    let (mut deck, address, course) = (Deck::new(translated), browser::published(), Course::first());
+    let open = page.lesson.get().filter(|_| chosen == THIS_RUN);
+    let number = chosen.parse().ok().or(open.as_ref().and_then(|lesson| lesson.number));
+    let (title, name) = if let Some((number, lesson)) = number.and_then(|it| Some((it, course.lesson(it)?))) {
+        lecture::add_chapter(&mut deck, number, &address);
+        (lesson.title.clone(), lesson.scenario.as_str())
+    } else if chosen == COURSE {
+        lecture::add_course(&mut deck, &address);
+        (course.title.clone(), chosen)
+    } else if let Some(scenario) = shipped_run(page, chosen) {
+        let title = scenario.title.clone();
+        deck.add_run(Arc::new(scenario), Time::ZERO, &[&address, "#demo=", chosen].concat());
+        (title, chosen)
+    } else {
+        let title = page.title_or(common::UNTITLED);
+        match open {
+            Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &|_, stop| {
+                let view = View { event: Some(stop.event), ..View::default() };
+                [address.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
+            }),
+            None => deck.add_run(page.scenario(), page.now(), &link_to(&page.scenario(), Time::ZERO, None)),
+        }
+        (title, THIS_RUN)
+    };
+    view! { <SlideDeck deck title=t(title) name=["raft-", name].concat() /> }.into_any()
+}

@@ -1,0 +1,56 @@
+//! The texts of the page for instructors.
+
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+/// The title.
+pub const TITLE: &str = "Teach Raft";
+/// The first task, and its result.
+pub const SLIDES: (&str, &str) = ("Slides", "One slide for each step, with the reasons in the speaker's notes.");
+/// The second task.
+pub const FIGURE: (&str, &str) = ("A figure for my page", "Your students play the run inside your own page.");
+/// The third task.
+pub const HOMEWORK: (&str, &str) =
+    ("Homework", "Students win levels of the game and hand in one link, which this page checks.");
+/// The fourth task.
+pub const EXAM: (&str, &str) = ("An exam", "Questions with a key: to print, as links, or for Moodle.");
+/// The name of the list of runs for slides.
+pub const SLIDES_OF: &str = "Subject of the slides";
+/// The name of the list of runs for a figure.
+pub const FIGURE_OF: &str = "Run of the figure";
+/// The choice of all chapters.
+pub const COURSE: &str = "The whole course";
+/// The choice of the open run or lesson.
+pub const THIS_RUN: &str = "The run on the page";
+/// The group of the chapters.
+pub const CHAPTERS: &str = "Chapters";
+/// The group of the scenarios.
+pub const RUNS: &str = "Runs";
+/// The button that copies the code of a figure.
+pub const COPY_CODE: &str = "Copy the HTML";
+/// The name of this code.
+pub const CODE: &str = "HTML of the figure";
+/// The button that opens the run with all forms of a figure.
+pub const OTHER_FORMS: &str = "More choices …";
+/// The field for the numbers of the levels.
+pub const LEVELS: &str = "Levels";
+/// The name of the text for the students.
+pub const TASK: &str = "Task for your students";
+/// The button that copies it.
+pub const COPY_TASK: &str = "Copy the task";
+/// The button that leads to the exercises.
+pub const EXERCISES: &str = "Choose an exercise …";
+/// The name of the preview of an exam.
+pub const SAMPLE: &str = "A sample question";
+/// The button that opens the check of logs.
+pub const OWN_QUESTION: &str = "Paste my question …";
+
+/// Returns the first line of a homework.
+pub fn win(game: &'static str) -> Text {
+    text!("Win these levels of the game “{game}”:", game)
+}
+
+/// Returns its last line.
+pub fn hand_in(field: &'static str) -> Text {
+    text!("Use one browser for all levels. Then hand in the “{field}”, which stands under the map:", field)
+}

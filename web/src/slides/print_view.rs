@@ -1,0 +1,34 @@
+//! Slides on paper: while they are on the page, the browser prints only them, one on each sheet.
+
+use leptos::portal::Portal;
+use leptos::prelude::*;
+use raft_sim_classroom::slides::{Deck, Slide};
+
+use crate::dom::take_away::address_of;
+use crate::dom::{browser, js};
+
+/// All slides, which only a print shows. It opens the browser's dialog when they have loaded.
+#[component]
+pub fn PrintedSlides(deck: StoredValue<Deck>) -> impl IntoView {
+    let missing = StoredValue::new(deck.with_value(|deck| deck.slides().len()));
+    let loaded = move |_| {
+        missing.update_value(|missing| *missing -= 1);
+        if missing.get_value() == 0 {
+            js::call(&browser::window(), "print", &[]);
+        }
+    };
+    let sheet = move |slide: &Slide| {
+        // In a PDF, a link that differs from the printed page only after the `#` would lead to a place in the PDF.
+        let link = slide.link().replacen('#', if slide.link().contains('?') { "#" } else { "?#" }, 1);
+        view! {
+            <a href=link>
+                <img src=address_of("image/svg+xml", &slide.svg()) alt=slide.heading().to_owned() on:load=loaded />
+            </a>
+        }
+    };
+    view! {
+        <Portal>
+            <div class="printed-slides">{deck.with_value(|deck| deck.slides().iter().map(sheet).collect_view())}</div>
+        </Portal>
+    }
+}

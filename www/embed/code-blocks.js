@@ -1,0 +1,79 @@
+// Turns the code blocks of the language `raft` into figures (docs/embed.md). `v1.js` loads this script if its own tag
+// asks for it. It is no module, because a module from another site needs a CORS header.
+(() => {
+  /** The elements that Markdown tools mark with the language: CommonMark and Docusaurus, Sphinx, Pandoc. */
+  const MARKED = ".language-raft, .highlight-raft, pre.raft";
+
+  /** The elements that tools put around a block, with its frame and its buttons. */
+  const AROUND = `${MARKED}, .highlight, .codehilite, .sourceCode`;
+
+  /** The attributes that a block can set. Its author may be a stranger to the site, so none of them runs or loads anything. */
+  const OPTIONS = "at event seed servers select speed view controls theme lang links readonly exam like poster height".split(" ");
+
+  /** @type {WeakSet<HTMLPreElement>} */
+  const replaced = new WeakSet();
+
+  /**
+   * Returns the text of a block. Some tools end its lines with elements.
+   * @param {HTMLPreElement} block
+   * @returns {string}
+   */
+  function textOf(block) {
+    const copy = (block.querySelector("code") ?? block).cloneNode(true);
+    for (const end of copy.querySelectorAll("br")) end.replaceWith("\n");
+    return copy.textContent;
+  }
+
+  /**
+   * Returns true for a block of the language. Pygments, as in Material for MkDocs, drops the name of a language that it
+   * does not know: there, the first line decides.
+   * @param {HTMLPreElement} block
+   * @returns {boolean}
+   */
+  function isRaft(block) {
+    if (block.closest("raft-playground")) return false;
+    if (block.closest(MARKED) || block.querySelector(MARKED)) return true;
+    const isUnnamed = block.matches(":is(.highlight, .codehilite) > pre") && !block.closest("[class*=highlight-]");
+    return isUnnamed && !block.querySelector("[class*=language-]") && /^(# figure:|raft \d+\n)/.test(textOf(block));
+  }
+
+  /**
+   * Returns the figure of a text. A comment such as `# figure: view=rows at=1s` sets its attributes.
+   * @param {string} text
+   * @returns {HTMLElement}
+   */
+  function figureOf(text) {
+    const figure = document.createElement("raft-playground");
+    const [, options = ""] = /^# figure:(.*)/m.exec(text) ?? [];
+    for (const [, name, value] of options.matchAll(/(\w+)=(\S+)/g)) if (OPTIONS.includes(name)) figure.setAttribute(name, value);
+    figure.title = /^title +(.*)/m.exec(text)?.[1] ?? "";
+    figure.setAttribute("link", `#text=${encodeURIComponent(text)}`);
+    figure.style.marginBlock = "1em";
+    return figure;
+  }
+
+  function replaceBlocks() {
+    for (const block of document.querySelectorAll("pre")) {
+      if (replaced.has(block) || !isRaft(block)) continue;
+      replaced.add(block);
+      let whole = block;
+      while (whole.parentElement.matches(AROUND)) whole = whole.parentElement;
+      // The block stays in the page, because a framework such as React counts on its elements.
+      whole.style.display = "none";
+      whole.after(figureOf(textOf(block)));
+    }
+  }
+
+  function start() {
+    replaceBlocks();
+    // Some sites show their next page without loading it.
+    new MutationObserver(replaceBlocks).observe(document.body, { childList: true, subtree: true });
+  }
+
+  // A page with all chapters of a book has the script once for each chapter.
+  const STARTED = Symbol.for("raft-playground code blocks");
+  if (!globalThis.document || globalThis[STARTED]) return;
+  globalThis[STARTED] = true;
+  if (document.readyState === "loading") addEventListener("DOMContentLoaded", start);
+  else start();
+})();
