@@ -47,15 +47,22 @@ async function open(url = server.url()) {
   await found("the page starts", () => document.documentElement.dataset.boot === "ready");
 }
 
-/** Clicks on the visible element with this name. */
+/**
+ * Clicks on the visible element with this name, once it stands still. WebKit scrolls to a focused field only some time
+ * after the focus, which can take the element away from the place of the click.
+ */
 async function click(name) {
-  const place = await found(`"${name}"`, (name) => {
+  const place = await found(`"${name}"`, async (name) => {
     const named = (element) => (element.getAttribute("aria-label") ?? element.textContent).trim() === name;
     const elements = [...document.querySelectorAll("button, a, [role=tab]")].filter(named);
     const element = elements.find((element) => element.getClientRects().length > 0);
-    element?.scrollIntoView({ block: "nearest" });
-    const { x, y, width, height } = element?.getBoundingClientRect() ?? {};
-    return element && [x + width / 2, y + height / 2];
+    if (!element) return null;
+    element.scrollIntoView({ block: "nearest" });
+    const { x, y, width, height } = element.getBoundingClientRect();
+    const middle = [x + width / 2, y + height / 2];
+    for (let frame = 0; frame < 2; frame++) await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+    const now = element.getBoundingClientRect();
+    return now.x === x && now.y === y && element.contains(document.elementFromPoint(...middle)) && middle;
   }, name);
   await page.click(...place);
 }
