@@ -1,9 +1,8 @@
 // Writes the files of the npm package `raft-playground`: the page in one file, and the component for bundlers.
-// Usage: node main.mjs FOLDER TARGET, a built page and the new folder of the package
+// Usage: node main.mjs FOLDER TARGET, a release and the new folder of the package
 
-import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const [folder, target] = process.argv.slice(2);
@@ -31,7 +30,7 @@ const tables = ["shown", "options", "ours"].map((table) => found(read("docs/embe
 write("README.md", read("publish/npm/README.md").replace("ATTRIBUTES", () => tables.join("\n").trim()));
 
 // The ending `.htm`: the development server of Vite changes each file that ends with `.html`.
-execFileSync("cargo", ["xtask", "one-file", resolve(folder), resolve(target, "playground.htm")], { cwd: root, stdio: "inherit" });
+copyFileSync(join(folder, "raft-playground.html"), join(target, "playground.htm"));
 
 // The component finds the page beside itself, and bundlers find it by the same line. A server that renders pages has no
 // elements. There is no script tag that asks for code blocks, so they are an import of their own.
