@@ -46,7 +46,14 @@ function keepSource() {
 /** Opens the run of this file, unless the address has another one. */
 function openRun() {
   const { content } = document.querySelector("meta[name=raft-run]");
-  if (content.startsWith("#") && !location.hash) location.replace(location.href.split("#")[0] + content);
+  if (!content.startsWith("#") || location.hash) return;
+  const address = location.href.split("#")[0] + content;
+  try {
+    // A sandboxed frame must not navigate to a file, not even to its own.
+    history.replaceState(null, "", address);
+  } catch {
+    location.replace(address);
+  }
 }
 
 const at = (name) => {
