@@ -56,7 +56,8 @@ test("the share dialog gives what raftlab gives, and a file of it", async (t) =>
     ["report with pictures at each mark, as a web page", "report.html", "report"],
   ]) {
     const text = await textOf(page, format);
-    const printed = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", "--url", openPage.server.url(), "--as", ...asked);
+    const address = name.endsWith(".svg") ? ["--url", openPage.server.url()] : [];
+    const printed = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", ...address, "--as", ...asked);
     assert.equal(text.trim(), printed.trim(), format);
     const file = await download(page, name.endsWith(".svg") ? "Save the SVG" : "Save as a file");
     assert.equal(file.name, name);
