@@ -13,6 +13,7 @@ import { writeOneFile } from "./lib/one-file.mjs";
 import { button, leader, pause, playFigure, raftlabPath, state, until } from "./lib/play.mjs";
 import { copyProgram, crashAndBranch, servePlay } from "./lib/program.mjs";
 import { DIST, DRAFT, servePage } from "./lib/server.mjs";
+import { chooseForm } from "./lib/share.mjs";
 
 const PACKAGE_WRITER = fileURLToPath(new URL("../../xtask/npm/main.mjs", import.meta.url));
 /** Many mail servers accept 10 MB. The limit shows growth that nobody wanted: a module of 1,600 KB makes such a file. */
@@ -74,6 +75,14 @@ describe("the page as one file", { skip: DRAFT }, () => {
     await button(page, /^Help/).click();
     const address = await page.getByRole("link", { name: "Licences" }).getAttribute("href");
     assert.match(await page.evaluate(async (address) => (await fetch(address)).text(), address), /^leptos 0\./m);
+  });
+
+  test("it says that it cannot save slides, and offers no other attempt", async (t) => {
+    const page = await opened(t, "#demo=figure-8");
+    await chooseForm(page, "Slides");
+    await button(page, "Save for PowerPoint").click();
+    await page.getByRole("alert").getByText("The page in one file does not contain the code for this").waitFor();
+    assert.equal(await page.getByRole("button", { name: "Try again" }).count(), 0);
   });
 
   // `cargo xtask packages` tests the same in pages of bundlers.

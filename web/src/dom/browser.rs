@@ -113,6 +113,11 @@ pub fn here() -> String {
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
+/// Returns true for the page in one file, which has its module at an address of the kind `blob:`.
+pub fn is_one_file() -> bool {
+    find("script[data-wasm^='blob:']").is_some()
+}
+
 /// Returns the address for links to this page. A page in one file can name its copy on the web, which friends can open.
 pub fn published() -> String {
     root().get_attribute("data-address").unwrap_or_else(here)

@@ -19,6 +19,10 @@ pub fn with(address: &'static str, name: &'static str, then: impl FnOnce(Option<
     if let Some(there) = js::function(&browser::window(), name) {
         return then(Some(there));
     }
+    // The page in one file runs all of its scripts at its start, and can load no others.
+    if browser::is_one_file() {
+        return then(None);
+    }
     let then = Rc::new(Cell::new(Some(then)));
     let arrived = move || {
         let function = js::function(&browser::window(), name);

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 use raft_sim_scenario::text::Text;
 
+use super::browser;
 use super::icons::CloseIcon;
 use crate::text::common;
 use crate::text::language::t;
@@ -21,10 +22,13 @@ pub fn Prose(#[prop(into)] words: Text) -> impl IntoView {
 /// The message that a file of the page did not load, with the button that tries again.
 #[component]
 pub fn NotLoaded(#[prop(into)] file: String, mut again: impl FnMut() + 'static) -> impl IntoView {
+    let is_final = browser::is_one_file();
     view! {
         <div class="not-loaded" role="alert">
-            <p>{t(common::NOT_LOADED)} " " <code>{file}</code></p>
-            <button on:click=move |_| again()>{t(common::TRY_AGAIN)}</button>
+            <p>{t(if is_final { common::NOT_CONTAINED } else { common::NOT_LOADED })} " " <code>{file}</code></p>
+            <button hidden=is_final on:click=move |_| again()>
+                {t(common::TRY_AGAIN)}
+            </button>
         </div>
     }
 }

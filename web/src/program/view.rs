@@ -33,8 +33,7 @@ pub const PANEL: Panel = Panel {
 fn ProgramPanel() -> impl IntoView {
     if script::key().is_some() {
         view! { <PlayedProgram /> }.into_any()
-    } else if browser::find("script[data-wasm^='blob:']").is_some() {
-        // The page in one file has its module at such an address.
+    } else if browser::is_one_file() {
         view! {
             <div class="program-note">
                 <p>{t(says::NOT_CONTAINED)}</p>

@@ -16,6 +16,9 @@ use raft_sim_scenario::{MessageKind, ParseError, text};
 
 /// The message about a file of the page that did not arrive. `boot.js` has the same words.
 pub const NOT_LOADED: &str = "A part of the page could not be loaded. Check the connection and try again.";
+/// The same message in the page in one file, where another attempt cannot help.
+pub const NOT_CONTAINED: &str =
+    "The page in one file does not contain the code for this: open the page on a web server.";
 /// The button that loads this file again.
 pub const TRY_AGAIN: &str = "Try again";
 
