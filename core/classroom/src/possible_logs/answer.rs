@@ -77,7 +77,8 @@ impl LogTable {
     }
 
     pub(super) fn search(&self) -> Result<(SearchInput, Commitments, Vec<Election>), Contradiction> {
-        let (facts, elections) = self.logs.elections_or_unelected().map_err(|(reason, unelected)| {
+        let (facts, elections) = self.logs.elections_or_unelected().map_err(|error| {
+            let (reason, unelected) = *error;
             let refusals = unelected.and_then(|chain| self.logs.refusals(chain, 2));
             Contradiction { text: Text::sentences([reason.text].into_iter().chain(refusals)), ..reason }
         })?;

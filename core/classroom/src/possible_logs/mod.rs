@@ -24,6 +24,7 @@
 //! );
 //! ```
 
+use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cell::RefCell;
@@ -95,6 +96,9 @@ pub struct Origin {
     pub scenario: String,
 }
 
+/// A contradiction, and the first term whose leader could get no majority.
+type Refutation = (Contradiction, Option<Chain>);
+
 impl Logs {
     /// Returns the logs with which a scenario starts. Returns `None` if its `start` lines have no entries, or if the
     /// logs are too long or too many for an answer.
@@ -146,14 +150,13 @@ impl Logs {
     }
 
     fn elections(&self) -> Result<(Commitments, Vec<Election>), Contradiction> {
-        self.elections_or_unelected().map_err(|(reason, _)| reason)
+        self.elections_or_unelected().map_err(|error| error.0)
     }
 
-    /// Its error also has the first term whose leader could get no majority.
-    fn elections_or_unelected(&self) -> Result<(Commitments, Vec<Election>), (Contradiction, Option<Chain>)> {
+    fn elections_or_unelected(&self) -> Result<(Commitments, Vec<Election>), Box<Refutation>> {
         match self.static_contradiction() {
-            Some(reason) => Err((reason, None)),
-            None => self.find(&SearchInput::new(self), None, None).ok_or_else(|| self.contradiction()),
+            Some(reason) => Err(Box::new((reason, None))),
+            None => self.find(&SearchInput::new(self), None, None).ok_or_else(|| Box::new(self.contradiction())),
         }
     }
 
