@@ -54,6 +54,15 @@ pub fn logs_after(chance: &mut Chance, level: Level, count: usize, needs_votes: 
     Logs { servers, ..Logs::default() }
 }
 
+/// Repeats the entry at an index in each log that has one. The logs stay possible, and each election has the same result.
+pub fn repeat_entries(logs: &mut Logs, index: usize, times: usize) {
+    for row in logs.servers.iter_mut().filter(|row| (1..=row.log.len()).contains(&index)) {
+        for _ in 0..times {
+            row.log.insert(index, row.log[index - 1]);
+        }
+    }
+}
+
 /// Returns the logs, unless one is empty.
 pub fn without_empty(logs: Logs) -> Option<Logs> {
     logs.servers.iter().all(|row| !row.log.is_empty()).then_some(logs)

@@ -2,7 +2,7 @@
 //!
 //! - A student ticks servers or writes an index, so no offered answer gives the right one away.
 //! - The answer that the lengths of the logs suggest is right in at most a third of the questions.
-//! - The distance of the last safe index from the middle length is drawn before the logs, or it would mostly be 0 or 1.
+//! - The entries on both sides of the last safe index are repeated, or it would mostly be next to the end of a log.
 //! - Possible and impossible logs look alike: their look is drawn before the answer.
 
 use alloc::string::String;
@@ -36,11 +36,8 @@ const TESTED_BY_WINNER: AimsByLevel = [
     &[LongerLogWins, LastTermOnly, EqualLogLoses, RunningMajority],
 ];
 
-const TESTED_BY_SAFE: AimsByLevel = [
-    &[SafeOnAll, NewestLogWins],
-    &[SafeOnAll, NewestLogWins, LongerLogWins],
-    &[MajorityIsSafe, MajorityIsSafe, LongerLogWins],
-];
+const TESTED_BY_SAFE: AimsByLevel =
+    [&[SafeOnAll, NewestLogWins], &[SafeOnAll, NewestLogWins], &[MajorityIsSafe, MajorityIsSafe, LongerLogWins]];
 
 /// The misconceptions about elections.
 pub const OF_WINNERS: &[Misconception] =
@@ -57,12 +54,13 @@ pub struct Aim {
     may_be_guessed: bool,
     /// The number of entries with which all logs start. With 0, they can differ at index 1.
     shared: usize,
-    /// The number of entries by which the log of middle length is longer than its safe part.
-    unsafe_entries: usize,
 }
 
 /// The right answer, and the typical wrong ones.
 pub type Key = (usize, Vec<(usize, Vec<Misconception>)>);
+
+/// Draws logs, and returns a question about them if they fit the aim.
+type DrawQuestion = fn(&mut Chance, Aim) -> Option<SheetQuestion>;
 
 /// Returns the drawn questions of a sheet. No two have the same logs or the same rule.
 pub fn questions(plan: &ExamPlan, code: u32) -> Vec<SheetQuestion> {
@@ -72,14 +70,13 @@ pub fn questions(plan: &ExamPlan, code: u32) -> Vec<SheetQuestion> {
     while questions.len() < plan.count as usize {
         let kind =
             if plan.kind == QuestionKind::Mixed { QuestionKind::ALL[1 + questions.len() % 5] } else { plan.kind };
-        let mut aim = |tested: AimsByLevel| {
-            let (mistake, may_be_guessed) = (*chance.pick(tested[level as usize]), chance.once_in(3));
-            // The entry of Figure 8 is on a majority, so the log of middle length is longer than its safe part.
-            let least = usize::from(mistake == MajorityIsSafe);
-            let unsafe_entries = least + draw::below(chance, 4 - least);
-            Aim { level, mistake, may_be_guessed, shared: draw::below(chance, 4), unsafe_entries }
+        let mut aim = |tested: AimsByLevel| Aim {
+            level,
+            mistake: *chance.pick(tested[level as usize]),
+            may_be_guessed: chance.once_in(3),
+            shared: draw::below(chance, 4),
         };
-        let (aim, ask): (Aim, fn(&mut Chance, Aim) -> Option<SheetQuestion>) = match kind {
+        let (aim, ask): (Aim, DrawQuestion) = match kind {
             QuestionKind::Mixed | QuestionKind::Possible => (aim_at_history(chance, level), history),
             QuestionKind::Winner => (aim(TESTED_BY_WINNER), winner),
             QuestionKind::Safe => (aim(TESTED_BY_SAFE), safe),
@@ -138,7 +135,7 @@ fn aim_at_history(chance: &mut Chance, level: Level) -> Aim {
     };
     let pair = chance.pick(pairs);
     let shared = draw::below(chance, 3).max((pair[0] == NoTermSkipped).into());
-    Aim { level, mistake: *chance.pick(pair), may_be_guessed: true, shared, unsafe_entries: 0 }
+    Aim { level, mistake: *chance.pick(pair), may_be_guessed: true, shared }
 }
 
 /// Draws "Can these logs exist?".
@@ -197,16 +194,22 @@ pub fn safe_up_to() -> String {
 /// Draws "Which entries are safe?".
 fn safe(chance: &mut Chance, aim: Aim) -> Option<SheetQuestion> {
     let count = if aim.level == Level::Easy { 3 } else { 5 };
-    let cluster = Electorate { logs: aim.logs(chance, count)?, down: 0 };
-    let mut lengths: Vec<usize> = cluster.logs.servers.iter().map(|row| row.log.len()).collect();
-    compact::sort(&mut lengths);
-    // Without a conflict, the log of middle length is the answer.
-    let is_plain = !aim.may_be_guessed && possible::conflicts(&cluster.logs) == 0;
-    if is_plain || cluster.safe(None).len() + aim.unsafe_entries != lengths[count / 2] || !cluster.suits(aim.mistake) {
+    let logs = Aim { shared: aim.shared.min(2), ..aim }.logs(chance, count)?;
+    let mut cluster = Electorate { logs, down: 0 };
+    // Without a conflict, the middle length is always the answer, so these logs must be rare.
+    let may_agree = aim.may_be_guessed && aim.shared == 0;
+    if !may_agree && possible::conflicts(&cluster.logs) == 0 || !cluster.suits(aim.mistake) {
         return None;
     }
+    let last_safe = cluster.safe(None).len();
+    for index in [last_safe + 1, last_safe] {
+        draw::repeat_entries(&mut cluster.logs, index, draw::below(chance, 3));
+    }
+    let mut lengths: Vec<usize> = cluster.logs.servers.iter().map(|row| row.log.len()).collect();
+    compact::sort(&mut lengths);
     let beliefs = [MajorityIsSafe, SafeOnAll, NewestLogWins, LongerLogWins];
-    let (right, wrong) = aim.key(&beliefs, &|belief| cluster.safe(belief).len(), &[lengths[0]])?;
+    let guesses = &lengths[count / 2 - 1..=count / 2];
+    let (right, wrong) = aim.key(&beliefs, &|belief| cluster.safe(belief).len(), guesses)?;
     let (reason, proof) = cluster.proof_of_safe_entries()?;
     Some(SheetQuestion {
         kind: QuestionKind::Safe,

@@ -11,7 +11,8 @@ fn ticked(question: &SheetQuestion, servers: impl Iterator<Item = ServerId>) -> 
     names.iter().map(|name| 1 << boxes.iter().position(|other| other == name).expect("a box")).sum()
 }
 
-/// Checks the key of a question about logs. The test of `raftlab exam` plays the runs of the changed rules.
+/// Checks the key of a question about logs. The key of a changed rule is the property that the run of its bug violates,
+/// which the tests of the library check.
 #[track_caller]
 pub fn confirm(question: &SheetQuestion) {
     let SheetQuestion { kind, table, right, .. } = question;
@@ -78,7 +79,7 @@ fn a_seed_gives_the_same_questions_in_each_version_and_their_keys_hold() {
         let bug = if let Proof::Bug(name) = question.proof { name } else { "" };
         all += &format!("{} {bug} {} {:?}\n", question.table.link(), question.right, question.wrong);
     }
-    assert_eq!(Digest::of(&all.as_bytes()), 0);
+    assert_eq!(Digest::of(&all.as_bytes()), 17_440_581_744_271_899_624);
 }
 
 #[test]
@@ -146,7 +147,7 @@ fn a_link_that_is_cut_or_of_another_exam_gets_no_points() {
         (&first_edition, link.clone(), "the sheet has the questions 2.winner.easy.3, and the exam has winner.easy.3"),
         (&without_own, link.clone(), "the sheet and the exam differ in the instructor's own logs"),
         (&exam, link.replace(".12.", ".13."), "the sheet is not from the exam with seed 7"),
-        (&exam, link.replace("0007.", "0008."), "the link is incomplete or damaged"),
+        (&exam, link.replace("0007.", "0020."), "the link is incomplete or damaged"),
         (&exam, link.replace("02xx", "02xy"), "the link is incomplete or damaged"),
     ] {
         assert!(exam.grade(&link).is_err_and(|why| why.starts_with(error)), "{link}: {:?}", exam.grade(&link));
