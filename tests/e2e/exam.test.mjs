@@ -9,8 +9,8 @@ import { button, raftlab } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
-const EXAM = "#exam=mixed.hard.8.7";
-const exam = (...more) => raftlab("exam", "--level=hard", "--questions=8", "--seed=7", `--url=${openPage.server.url()}`, ...more);
+const EXAM = "#exam=2.mixed.hard.8.7";
+const exam = (...more) => raftlab("exam", "--edition=2", "--level=hard", "--questions=8", "--seed=7", `--url=${openPage.server.url()}`, ...more);
 const questions = (...more) => JSON.parse(exam("--json", ...more)).questions;
 
 async function saved(page, name) {
@@ -24,6 +24,12 @@ async function type(page, name, text) {
   await page.keyboard.press("Tab");
 }
 
+/** Goes from the dialog of an exam to the check of its class. */
+async function grade(page) {
+  await page.getByRole("dialog", { name: "Exam questions with a key" }).getByText("Give it as homework").click();
+  await button(page, "Check the solutions of a class …").click();
+}
+
 test("an instructor saves the same files as the command line writes, and plays a proof", async (t) => {
   const page = await openPage(t, { layout: "start" });
   await button(page, /^Teach/).click();
@@ -33,6 +39,7 @@ test("an instructor saves the same files as the command line writes, and plays a
   await type(page, "Questions", "8");
   await type(page, "Seed", "7");
   await page.getByRole("combobox", { name: "Level" }).selectOption("hard");
+  await page.getByText("Give it as homework").click();
   await axe(page);
   for (const [name, option] of [
     ["Save the sheet to print", "--as=sheet"],
@@ -51,42 +58,83 @@ test("the dialog of logs leads to the questions, and an impossible question lead
   const page = await openPage(t, { hash: "#logs=1_1_1" });
   await button(page, "Make exam questions …").click();
   await type(page, "Seed", "7");
+  await page.getByRole("combobox", { name: "Kind" }).selectOption("Could these logs exist?");
   await button(page, "Show the contradiction").first().click();
   await page.getByText("No, these logs are impossible.").waitFor();
+});
+
+test("own logs become a question, and the key of a changed rule opens its run", async (t) => {
+  const page = await openPage(t, { hash: "#logs=1.1.2_1.1.1.1_1" });
+  await button(page, "Put these logs on an exam sheet …").click();
+  await page.getByRole("combobox", { name: "Question 1, with your logs" }).selectOption("Who can win?");
+  await type(page, "Questions", "8");
+  await type(page, "Seed", "7");
+  await page.getByRole("combobox", { name: "Level" }).selectOption("hard");
+  assert.equal(await saved(page, "Save the key"), exam("--as=key", "--own=winner=1 1 2; 1 1 1 1; 1"));
+  await button(page, "Remove question 1").click();
+  assert.ok((await page.locator("#exam-link").inputValue()).endsWith(EXAM));
+  await page.getByRole("group", { name: /^5\. The rule/ }).getByRole("button", { name: "Play the run" }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  const bug = questions()[4].link.split("#demo=")[1];
+  const scenario = readFileSync(new URL(`../../core/library/scenarios/bugs/${bug}.raft`, import.meta.url), "utf8");
+  await page.getByText(scenario.match(/^title (.+)/m)[1]).first().waitFor();
+});
+
+test("the questions fit a phone", async (t) => {
+  const page = await openPage(t, { hash: "#exam=2.mixed.hard.30.7", viewport: { width: 390, height: 844 } });
+  const fits = () => page.locator("dialog[open] .dialog-body").evaluate((body) => body.scrollWidth <= body.clientWidth);
+  await page.locator(".exam fieldset").nth(29).waitFor();
+  assert.ok(await fits());
+  await button(page, "Add your own logs …").click();
+  await page.locator("#logs-link").waitFor();
+  assert.ok(await fits());
 });
 
 test("a student's answers survive a reload, and the table of the class names the misconception", async (t) => {
   const student = await openPage(t, { hash: exam("--class=1").match(/#[^"]+/)[0] });
   const asked = questions("--sheet=1");
-  const wrong = asked[0].choices.find(({ letter }) => letter !== asked[0].answer);
-  for (const [n, { answer }] of asked.slice(0, 7).entries()) {
-    const name = new RegExp(`^${n === 0 ? wrong.letter : answer}\\. `);
-    await student.locator(".exam fieldset").nth(n).getByRole("radio", { name }).check();
+  const [wrong] = asked[0].mistakes;
+  const question = (n) => student.locator(".exam fieldset").nth(n);
+  await question(2).getByRole("textbox").fill("99");
+  await question(2).getByText(/^“99” is not an index from 0 to/).waitFor();
+  for (const [n, { answer }] of [wrong, ...asked.slice(1, 7)].entries()) {
+    if (typeof answer === "number") await question(n).getByRole("textbox").fill(`${answer}`);
+    else if (typeof answer === "string") await question(n).getByRole("radio", { name: new RegExp(`^${answer}\\. `) }).check();
+    else for (const name of answer.length > 0 ? answer : ["No server"]) await question(n).getByRole("checkbox", { name }).check();
   }
   await student.reload();
   await student.getByText("7 of 8 answered").waitFor();
-  assert.equal(await student.getByRole("dialog").getByRole("radio", { checked: true }).count(), 7);
+  assert.equal(await question(2).getByRole("textbox").inputValue(), `${asked[2].answer}`);
+  assert.equal(await question(1).getByRole("checkbox", { checked: true }).count(), asked[1].answer.length || 1);
   assert.ok(!(await student.content()).includes(asked[1].reason));
   await axe(student);
   const list = `name,link\nAda,${await student.locator("#sheet-link").inputValue()}\nBen,\n`;
   const file = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(list) };
 
   const page = await openPage(t);
-  await page.keyboard.press("o");
-  await button(page, /^Teach a class/).click();
-  await button(page, "Check the solutions of a class …").click();
+  await page.evaluate(() => (location.hash = "#exam=2.mixed.hard.8.8"));
+  await grade(page);
   await page.getByLabel("Class list, or files").setInputFiles(file);
   await page.getByText(/^No link belongs to this exam/).waitFor();
   await page.evaluate((hash) => (location.hash = hash), EXAM);
-  await page.getByRole("dialog", { name: "Exam questions with a key" }).waitFor();
-  await button(page, "Check the solutions of a class …").click();
+  await grade(page);
   await page.getByLabel("Class list, or files").setInputFiles(file);
   const [name] = wrong.misconceptions;
   await page.getByText(`6 of 8 right on sheet 1, 1 without an answer: ${name} (1)`).waitFor();
   await page.getByRole("table", { name: "Misconceptions of the class" }).getByRole("row", { name: `${name} 1 1` }).waitFor();
   await axe(page);
   assert.ok((await saved(page, "Save the table (CSV)")).includes(`points,${name}\n`));
-  assert.ok((await saved(page, "Save the report of Ada")).includes(`The student chose ${wrong.letter}.`));
+  assert.ok((await saved(page, "Save the report of Ada")).includes(`The student chose ${wrong.answer}.`));
+});
+
+test("a released link keeps the questions of edition 1, and its class is graded", async (t) => {
+  const page = await openPage(t, { hash: "#exam=mixed.easy.4.4711" });
+  const key = raftlab("exam", "--edition=1", "--level=easy", "--questions=4", "--seed=4711", "--as=key", `--url=${openPage.server.url()}`);
+  assert.equal(await saved(page, "Save the key"), key);
+  await grade(page);
+  const buffer = Buffer.from("name,link\nAda,https://example.org/#sheet=mixed.easy.4.1.B0AA.44edaea0\n");
+  await page.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
+  await page.getByText(/^1 of 4 right on sheet 1/).waitFor();
 });
 
 test("a pasted link opens its dialog, and a damaged one says what to do", async (t) => {
@@ -95,33 +143,46 @@ test("a pasted link opens its dialog, and a damaged one says what to do", async 
   await page.keyboard.press("o");
   await page.locator("#paste").fill(EXAM);
   await page.getByRole("dialog").getByRole("button", { name: "Open", exact: true }).click();
-  assert.match(await saved(page, "Save the key"), /#exam=mixed\.hard\.8\.7/);
+  assert.match(await saved(page, "Save the key"), /#exam=2\.mixed\.hard\.8\.7/);
 });
 
 // https://docs.moodle.org/en/Moodle_XML_format
-test("the file for Moodle is XML with the elements of its multiple-choice questions", async () => {
+test("the file for Moodle has a category for each kind, and only the right answers earn points", async () => {
   const xml = exam("--as=moodle");
   assert.match(xml, /^<\?xml [^>]*\?>\n<quiz>\n<question type="category"><category><text>\$course\$\//);
   const page = await openPage.browser.newPage();
   const found = await page.evaluate((xml) => {
     const root = new DOMParser().parseFromString(xml, "application/xml");
     if (root.querySelector("parsererror, text > *")) return "no XML, or HTML that is not escaped";
-    return [...root.querySelectorAll("quiz > question[type=multichoice]")].map((question) => {
-      const text = (path) => question.querySelector(`:scope > ${path}`).textContent;
+    let category;
+    return [...root.querySelectorAll("quiz > question")].flatMap((question) => {
+      const text = (path) => question.querySelector(`:scope > ${path}`)?.textContent;
+      if (question.getAttribute("type") === "category") return (category = text("category > text").split("/")[2]), [];
+      const earning = [...question.querySelectorAll("answer")].filter((answer) => answer.getAttribute("fraction") > 0);
       const html = (name) => new DOMParser().parseFromString(text(`${name}[format=html] > text`), "text/html");
       return {
         name: text("name > text"),
-        single: text("single"),
-        logs: [...html("questiontext").querySelectorAll("tr + tr")].map((row) => [...row.cells].slice(1).map((cell) => +cell.textContent)),
-        answers: [...question.querySelectorAll("answer > text")].map((text) => [text.textContent, text.parentNode.getAttribute("fraction")]),
+        category,
+        form: text("single") ?? question.getAttribute("type"),
+        logs: [...html("questiontext").querySelectorAll("tr + tr")].map((row) => [...row.querySelectorAll("td[style^=border]")].map((cell) => +cell.textContent)),
+        right: earning.map((answer) => answer.firstChild.textContent.replace("&#x27;", "'")),
+        percent: Math.round(earning.reduce((sum, answer) => sum + +answer.getAttribute("fraction"), 0)),
         link: html("generalfeedback").querySelector("a").href,
       };
     });
   }, xml);
   await page.close();
-  const expected = questions().map(({ logs, choices, answer, link }, n) => {
-    const answers = choices.map(({ text, letter }) => [text, letter === answer ? "100" : "0"]);
-    return { name: `Raft 00${n + 1}`, single: "true", logs, answers, link };
+  const kinds = {
+    possible: ["Could these logs exist?", "true"],
+    winner: ["Who can win?", "false"],
+    safe: ["Which entries are safe?", "numerical"],
+    reply: ["What does a request cause?", "false"],
+    rule: ["A rule is changed: what can break?", "true"],
+  };
+  const expected = questions().map(({ kind, logs, choices, answer, link }, n) => {
+    const [category, form] = kinds[kind];
+    const right = [choices.find(({ letter }) => letter === answer)?.text ?? answer].flat().map(String);
+    return { name: `Raft 00${n + 1}`, category, form, logs, right: right.length > 0 ? right : ["No server"], percent: 100, link };
   });
-  assert.deepEqual(found, expected);
+  assert.deepEqual(found.sort((one, other) => one.name.localeCompare(other.name)), expected);
 });

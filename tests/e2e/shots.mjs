@@ -72,7 +72,7 @@ const printed = (form) => ({
   screens: ["desktop"],
   url: "about:blank",
   wait: null,
-  act: (page) => page.setContent(raftlab("exam", "--level=hard", "--questions=8", "--seed=7", `--as=${form}`)),
+  act: (page) => page.setContent(raftlab("exam", "--edition=2", "--level=hard", "--questions=8", "--seed=7", `--as=${form}`)),
 });
 
 /**
@@ -238,7 +238,7 @@ const STATES = {
   "paxos-lesson": { screens: BOTH, layout: "start", hash: "#lesson=raft-or-paxos&stop=5", act: answered },
   "possible-logs": { screens: BOTH, hash: "#logs=1.2.4_1.2_1.2_1_1.3", wait: ".logs-future" },
   "impossible-logs": { screens: BOTH, hash: "#logs=1.1.2_1_2.2.2", wait: ".logs-answer" },
-  exam: { screens: BOTH, hash: "#exam=mixed.hard.8.7", wait: ".exam fieldset" },
+  exam: { screens: BOTH, hash: "#exam=2.mixed.hard.8.7", wait: ".exam fieldset" },
   "exam-sheet": printed("sheet"),
   "exam-key": printed("key"),
   ...PROGRAM_STATES,

@@ -60,6 +60,51 @@ fn a_class_gets_points_and_its_misconceptions_are_counted_by_name() {
     assert_eq!(rows[1]["misconceptions"], json!({ "longer-log-wins": count }));
 }
 
+/// Returns the two digits of an answer of edition 2.
+fn digits(question: &Value, answer: &Value) -> String {
+    let boxes = question["boxes"].as_array().expect("a list");
+    let number = match answer {
+        Value::Array(names) => (0..boxes.len()).filter(|n| names.contains(&boxes[*n])).map(|n| 1 << n).sum(),
+        Value::String(letter) => u64::from(letter.as_bytes()[0] - b'A'),
+        index => index.as_u64().expect("an index"),
+    };
+    format!("{number:02x}")
+}
+
+#[test]
+fn edition_2_is_graded_with_own_logs_and_each_key_links_to_a_run() {
+    let exam = |more: &[&str]| {
+        let common = ["exam", "--edition=2", "--questions=5", "--seed=7", "--own=winner=a: 1 1 2; b: 1 1 1 1; c: 1"];
+        raftlab(&[&common, more].concat(), "").out
+    };
+    let sheet: Value = serde_json::from_str(&exam(&["--json", "--sheet=1"])).expect("JSON");
+    let questions = sheet["questions"].as_array().expect("a list");
+    let kinds: Vec<&Value> = questions.iter().map(|question| &question["kind"]).collect();
+    assert_eq!(kinds, ["winner", "possible", "winner", "safe", "reply", "rule"]);
+    assert_eq!(questions[0]["answer"], json!(["a", "b"]));
+    let right: String = questions.iter().map(|question| digits(question, &question["answer"])).collect();
+    let links = exam(&["--class=1"]);
+    let link = |answers: &str| links.split('"').nth(1).expect("a link").replace(&"xx".repeat(6), answers);
+    let list = format!("name,link\nAda,{}\nBen,{}\n", link(&right), link(&format!("01xx{}", &right[4..])));
+    let text = raftlab(&["grade", sheet["exam"].as_str().expect("a link"), "-"], &list).out;
+    assert!(text.contains("Ada: 6 of 6 right"), "{text}");
+    assert!(text.contains("Ben: 4 of 6 right on sheet 1, 1 without an answer: only-newest-wins (1)"), "{text}");
+    for question in &questions[2..] {
+        let checked = raftlab(&["check", question["link"].as_str().expect("a link")], "");
+        assert_eq!(checked.code, 0, "{question}: {}", checked.err);
+    }
+}
+
+#[test]
+fn without_an_edition_the_questions_are_the_old_ones_and_a_note_names_the_new_ones() {
+    let [old, first] =
+        [&["exam", "--questions=4"][..], &["exam", "--questions=4", "--edition=1"]].map(|line| raftlab(line, ""));
+    assert_eq!(old.out, first.out);
+    assert!(old.err.contains("--edition 2") && first.err.is_empty(), "{}{}", old.err, first.err);
+    let refused = raftlab(&["exam", "--kind=rule"], "");
+    assert!(refused.code == 2 && refused.err.contains("add --edition 2"), "{}", refused.err);
+}
+
 #[test]
 fn the_last_link_of_a_student_counts_and_not_the_best() {
     let text = grade(&[], &format!("name,link\nAda,{}\nAda,{}\n", answered(2, "").0, answered(2, "longer-log-wins").0));
