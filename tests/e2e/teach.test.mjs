@@ -103,7 +103,7 @@ test("each numbered picture of a chapter opens its stop when it is dropped on th
     await page.getByRole("img", { name: new RegExp(`^Stop ${stop} of`) }).waitFor();
   }
   await drop(page, "photo.png", png.subarray(0, 33));
-  await page.getByRole("region", { name: "Notices" }).getByText("The picture contains no link.").waitFor();
+  await page.getByRole("paragraph").getByText("The picture contains no link.").waitFor();
 });
 
 test("the share dialog has the slides of the reader's own run, and they print one on each sheet", async (t) => {
