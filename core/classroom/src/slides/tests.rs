@@ -1,3 +1,5 @@
+//! Which moments become slides, and what stands on them.
+
 use alloc::format;
 use alloc::string::ToString;
 
