@@ -11,10 +11,9 @@
 //! assert!(deck.slides()[0].svg().contains("It has two votes."));
 //! ```
 //!
-//! `of_run.rs` and `of_lesson.rs` choose the moments and their words, and `layout.rs` places them. An SVG and a file for
-//! PowerPoint have the same places.
+//! `of_run.rs` and `of_lesson.rs` choose the moments and their words, and the picture's crate places them. An SVG and a
+//! file for PowerPoint have the same places.
 
-mod layout;
 mod of_lesson;
 mod of_run;
 
@@ -27,9 +26,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Quiz};
 
 use crate::lesson::heading_and_rest;
-use layout::SlidePicture;
-pub use layout::{HEIGHT, SlideText, TextRole, WIDTH};
 pub use of_run::MOST_SLIDES;
+pub use raft_sim_picture::slide::{HEIGHT, Paragraph, Slide, SlideText, TextRole, WIDTH};
 
 /// The most lines of the story in the notes of a slide.
 const MOST_NOTES: usize = 12;
@@ -40,31 +38,6 @@ pub struct Deck {
     slides: Vec<Slide>,
     is_cut: bool,
     translate: fn(Text) -> String,
-}
-
-/// One slide, in the reader's language.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub struct Slide {
-    /// The name of its run or chapter.
-    label: String,
-    heading: String,
-    picture: Option<SlidePicture>,
-    paragraphs: Vec<Paragraph>,
-    /// The deed between this slide and the next one.
-    next: String,
-    notes: Vec<String>,
-    /// The words of its link, and the address.
-    link: (String, String),
-}
-
-/// A paragraph below the picture.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Paragraph {
-    /// Its words.
-    pub words: String,
-    /// True for a question or a rule, which is bold.
-    pub is_strong: bool,
 }
 
 impl Deck {
@@ -164,34 +137,6 @@ fn is_authors(what: &What) -> bool {
 
 fn yes_or_no(is_yes: bool) -> Text {
     if is_yes { text!("Yes") } else { text!("No") }
-}
-
-impl Slide {
-    /// Returns its first sentence.
-    pub fn heading(&self) -> &str {
-        &self.heading
-    }
-
-    /// Returns the notes for the speaker: the answer to its question, and the reasons for what has happened.
-    pub fn notes(&self) -> &[String] {
-        &self.notes
-    }
-
-    /// Returns the address of its moment.
-    pub fn link(&self) -> &str {
-        &self.link.1
-    }
-
-    fn add(&mut self, words: String, is_strong: bool) {
-        self.paragraphs.extend((!words.is_empty()).then_some(Paragraph { words, is_strong }));
-    }
-
-    /// Shows the answer to the question of the slide before, as its first paragraph.
-    fn add_answer(&mut self, answer: String) {
-        if !answer.is_empty() {
-            self.paragraphs.insert(0, Paragraph { words: answer, is_strong: false });
-        }
-    }
 }
 
 #[cfg(test)]

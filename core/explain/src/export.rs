@@ -4,7 +4,6 @@
 mod clocks;
 #[cfg(feature = "serde")]
 mod json;
-mod link;
 mod one_file;
 mod reel;
 mod report;
@@ -32,9 +31,9 @@ use crate::intervals::Intervals;
 pub use clocks::{PATTERN, shiviz};
 #[cfg(feature = "serde")]
 pub use json::{json, to_json};
-pub use link::{MOST_PICTURE_BYTES, link_in, linked};
 #[doc(hidden)]
 pub use one_file::page_with_run;
+pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, link_in, linked};
 pub use reel::{FRAME, MOST_FRAMES, Reel};
 pub use report::report;
 pub use sequence::{mermaid, plantuml};

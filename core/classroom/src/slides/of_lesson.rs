@@ -7,9 +7,9 @@ use alloc::vec::Vec;
 use raft_sim_engine::world::event_log::{Record, Trace};
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::moment::RaftPart;
+use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::text::Text;
 
-use super::layout::SlidePicture;
 use super::{Deck, Slide};
 use crate::lesson::{Button, LessonScript, LessonStop};
 

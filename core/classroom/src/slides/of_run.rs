@@ -10,10 +10,10 @@ use raft_core::{Note, Time};
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::Moment;
+use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Quiz, Scenario};
 
-use super::layout::SlidePicture;
 use super::{Deck, is_authors, story};
 use crate::prediction::predict;
 

@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::string::String;
 
-use super::svg::escaped;
+use crate::svg::escaped;
 
 /// The size up to which a picture is searched for its link.
 pub const MOST_PICTURE_BYTES: usize = 64 * 1024 * 1024;

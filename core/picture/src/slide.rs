@@ -1,21 +1,20 @@
-//! The places of a slide's picture and texts, and the slide as SVG.
+//! A slide: the places of its picture and its texts, and its SVG.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-use raft_sim_explain::export::linked;
-use raft_sim_picture::description::in_words;
-use raft_sim_picture::geometry::{Rect, tenths};
-use raft_sim_picture::lettering::Font;
-use raft_sim_picture::marks::Colour;
-use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::moment::ClientState;
-use raft_sim_picture::svg::{self, escaped, light};
-use raft_sim_picture::{Arrangement, Moment, View, picture};
 use raft_sim_scenario::text::Text;
 
-use super::{Paragraph, Slide};
+use crate::description::in_words;
+use crate::geometry::{Rect, tenths};
+use crate::lettering::Font;
+use crate::link::linked;
+use crate::marks::Colour;
+use crate::mentions::{Mention, stressed};
+use crate::moment::ClientState;
+use crate::svg::{self, escaped, light};
+use crate::{Arrangement, Moment, View, picture};
 
 /// The width of a slide, in pixels.
 pub const WIDTH: f64 = 1_280.0;
@@ -38,9 +37,41 @@ const NARROWER: f64 = 0.94;
 
 const FONTS: &str = "Arial, Helvetica, 'Liberation Sans', sans-serif";
 
+/// One slide, in the reader's language. Its fields are for the crate that chooses the slides, and can change.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Slide {
+    /// The name of its run or chapter.
+    #[doc(hidden)]
+    pub label: String,
+    #[doc(hidden)]
+    pub heading: String,
+    #[doc(hidden)]
+    pub picture: Option<SlidePicture>,
+    #[doc(hidden)]
+    pub paragraphs: Vec<Paragraph>,
+    /// The deed between this slide and the next one.
+    #[doc(hidden)]
+    pub next: String,
+    #[doc(hidden)]
+    pub notes: Vec<String>,
+    /// The words of its link, and the address.
+    #[doc(hidden)]
+    pub link: (String, String),
+}
+
+/// A paragraph below the picture.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Paragraph {
+    /// Its words.
+    pub words: String,
+    /// True for a question or a rule, which is bold.
+    pub is_strong: bool,
+}
+
 /// The picture of a slide.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct SlidePicture {
+pub struct SlidePicture {
     elements: String,
     /// Its own width and height, whose ratio is that of its place.
     size: (f64, f64),
@@ -49,12 +80,7 @@ pub(super) struct SlidePicture {
 
 impl SlidePicture {
     /// Draws a moment with the things that a sentence names. A question hides the facts of the cluster.
-    pub(super) fn of(
-        mut moment: Moment<'_>,
-        said: &str,
-        is_asked: bool,
-        translate: fn(Text) -> String,
-    ) -> SlidePicture {
+    pub fn of(mut moment: Moment<'_>, said: &str, is_asked: bool, translate: fn(Text) -> String) -> SlidePicture {
         let mentions = stressed(said);
         // That a write is lost would answer the question.
         moment.clients.iter_mut().for_each(|client| client.is_wronged &= !is_asked);
@@ -194,6 +220,33 @@ fn wrapped(mut text: &str, font: Font, width: f64) -> Vec<&str> {
 }
 
 impl Slide {
+    /// Returns its first sentence.
+    pub fn heading(&self) -> &str {
+        &self.heading
+    }
+
+    /// Returns the notes for the speaker: the answer to its question, and the reasons for what has happened.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+
+    /// Returns the address of its moment.
+    pub fn link(&self) -> &str {
+        &self.link.1
+    }
+
+    /// Adds a paragraph, unless it is empty.
+    pub fn add(&mut self, words: String, is_strong: bool) {
+        self.paragraphs.extend((!words.is_empty()).then_some(Paragraph { words, is_strong }));
+    }
+
+    /// Shows the answer to the question of the slide before, as its first paragraph.
+    pub fn add_answer(&mut self, answer: String) {
+        if !answer.is_empty() {
+            self.paragraphs.insert(0, Paragraph { words: answer, is_strong: false });
+        }
+    }
+
     /// Returns its texts in their places.
     pub fn texts(&self) -> Vec<SlideText> {
         let line = |words: &String, is_strong| vec![Paragraph { words: words.clone(), is_strong }];
