@@ -13,7 +13,7 @@ use crate::output::note;
 use crate::{Arguments, export};
 
 /// The most valid values that an error message lists.
-const MOST_LISTED: usize = 10;
+const MOST_LISTED: usize = 12;
 
 /// Reads the command line. Exits if it is wrong or asks for help.
 pub fn read(line: impl Iterator<Item = OsString>) -> Arguments {
