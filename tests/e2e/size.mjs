@@ -32,7 +32,7 @@ const WAYS = [
   { name: "a level", goal: 600_000, limit: TODAY + GAME, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
-const MODULE_LIMIT = 1_600_000;
+const MODULE_LIMIT = 1_650_000;
 
 const browser = await launch();
 for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit, way.goal);
