@@ -1,4 +1,4 @@
-//! Which moments become slides, and what stands on them.
+//! The moments that become slides, and their words.
 
 use alloc::format;
 use alloc::string::ToString;

@@ -27,11 +27,11 @@ pub enum QuestionKind {
     Mixed,
     /// Can these logs exist?
     Possible,
-    /// Who can win the next election?
+    /// The servers that can win the next election.
     Winner,
-    /// Which entries are safe?
+    /// The entries that are safe.
     Safe,
-    /// How do servers react to this request?
+    /// The reactions of servers to a request.
     Reply,
     /// This rule is changed: what can break? Edition 1 does not have it.
     Rule,
