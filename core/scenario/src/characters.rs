@@ -18,6 +18,24 @@ pub(crate) fn is_right_to_left(c: char) -> bool {
         | '\u{10800}'..='\u{10FFF}' | '\u{1E800}'..='\u{1EFFF}')
 }
 
+/// Returns the output of a program without its colours and cursor movements (ECMA-48, §5.4). Each other forbidden
+/// character becomes U+FFFD, and the ends of lines stay.
+pub fn without_escape_codes(text: &str) -> String {
+    let (mut plain, mut rest) = (String::with_capacity(text.len()), text.chars().peekable());
+    while let Some(c) = rest.next() {
+        match c {
+            '\u{1b}' if rest.next_if_eq(&'[').is_some() => {
+                while rest.next_if(|c| matches!(c, ' '..='?')).is_some() {}
+                rest.next_if(|c| matches!(c, '@'..='~'));
+            }
+            '\r' if rest.peek() == Some(&'\n') => {}
+            c if c != '\n' && is_forbidden(c) => plain.push(char::REPLACEMENT_CHARACTER),
+            c => plain.push(c),
+        }
+    }
+    plain
+}
+
 /// Returns a piece of unknown text for a message: at most 60 characters, without invisible ones.
 pub fn shown(text: &str) -> String {
     let visible = |c: &char| !is_forbidden(*c) && *c != '\t';

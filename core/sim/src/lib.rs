@@ -37,7 +37,7 @@ pub mod scenario {
 /// Programs as servers: implementations of Raft in any language, their checks and their test suite.
 pub mod programs {
     pub use raft_sim_engine::programs::{checks, storm};
-    pub use raft_sim_scenario::programs::{answers, contract};
+    pub use raft_sim_scenario::programs::{answers, contract, extensions};
     pub use raft_sim_suite::*;
 }
 

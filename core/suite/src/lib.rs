@@ -12,6 +12,7 @@
 //! - [`stages`]: the test suite; [`schedule`]: random faults for its searches.
 //! - [`shorten`](mod@shorten): the shortest scenario that still fails; `failure`: a failed run (feature `programs`).
 //! - `runner`: the tests of a stage, and their verdicts (feature `programs`).
+//! - `readable`: a run as a person reads it (feature `programs`).
 //!
 //! Programs should depend on `raft-sim`, whose paths stay the same in each version.
 #![no_std]
@@ -36,6 +37,8 @@ pub mod shorten;
 pub mod failure;
 #[cfg(feature = "programs")]
 pub mod runner;
+#[cfg(feature = "programs")]
+pub mod readable;
 
 #[cfg(test)]
 mod tests;

@@ -11,9 +11,13 @@ use core::fmt::Display;
 use core::ops::Range;
 
 use raft_core::{Index, RoleName, ServerId, Term, Time};
+use raft_sim_scenario::characters::without_escape_codes;
 use raft_sim_scenario::programs::contract::{Answer, Effect, Fault, Feature, Input, Report, Start, Terms};
+use raft_sim_scenario::programs::extensions::{ExtendedAnswer, ExtendedReply, InputContext};
 use raft_sim_scenario::{MessageKind, units};
 use serde_json::{Map, Value};
+
+use super::readable::readable_input;
 
 /// The version of the protocol.
 pub const VERSION: u32 = 1;
@@ -24,7 +28,38 @@ const MOST_SHOWN: usize = 60;
 /// The longest time of a timer.
 const LONGEST: Time = Time::seconds(24 * 60 * 60);
 
-/// Returns the line of an input, without its end.
+/// The latest time of a wake-up. No run lasts so long.
+const LATEST: Time = Time::seconds(365 * 24 * 60 * 60);
+
+/// The field of an answer with the program's log lines.
+const PRINTED: &str = "printed";
+
+/// Returns the line that a program gets for an input, without its end.
+pub fn extended_line(input: &Input, context: InputContext) -> String {
+    let InputContext { extensions, now, seed, starts, .. } = context;
+    let plain = match input {
+        _ if extensions.is_wake(input) => r#"{"type":"wake"}"#.to_owned(),
+        _ if extensions.is_timeout(input) => r#"{"type":"timeout"}"#.to_owned(),
+        _ => line(input),
+    };
+    match input {
+        Input::Start(_) => with_fields(&plain, format_args!(r#""seed":{seed},"starts":{starts},"now":0"#)),
+        _ if extensions.clock => with_fields(&plain, format_args!(r#""now":{}"#, millis(now))),
+        _ => plain,
+    }
+}
+
+/// Adds fields to the JSON of an object that has some.
+fn with_fields(object: &str, fields: impl Display) -> String {
+    format!("{},{fields}}}", object.strip_suffix('}').unwrap_or(object))
+}
+
+/// Returns the line of an input for an error.
+pub fn shown_input(input: &Input, context: InputContext) -> String {
+    shown(&extended_line(&readable_input(input), context), 300)
+}
+
+/// Returns the line of an input without its context, and without its end.
 pub fn line(input: &Input) -> String {
     let text = |text: &str| Value::from(text).to_string();
     let servers = |all: &[ServerId]| {
@@ -66,6 +101,11 @@ pub(crate) fn millis(time: Time) -> String {
 
 /// Reads an answer. The error names the wrong place, the value there and the valid form.
 pub fn answer(line: &str, to_start: bool) -> Result<Answer, String> {
+    extended_answer(line, to_start).map(|extended| extended.answer)
+}
+
+/// Reads an answer with all its fields.
+pub(crate) fn extended_answer(line: &str, to_start: bool) -> Result<ExtendedAnswer, String> {
     let value: Value = serde_json::from_str(line).map_err(|error| match error.is_eof() {
         true => String::from("the JSON does not end on this line. Write each answer as one line"),
         false => {
@@ -86,32 +126,69 @@ pub fn answer(line: &str, to_start: bool) -> Result<Answer, String> {
         vote: fields.may("vote", "the number of a server, or null", server_or_null)?,
         log: log.map(|terms| Terms { first: first.unwrap_or(Index(1)), terms }),
     };
-    let note = fields.may("note", "a text", string)?;
-    let supports =
-        fields.may("supports", "a list with \"read\", \"change\", \"snapshot\" and \"restart\"", |value| {
-            let feature = |value: &Value| {
-                let named = |(_, name): &&(Feature, &str)| value.as_str() == Some(name);
-                Feature::ALL.iter().find(named).map(|(feature, _)| *feature)
-            };
-            value.as_array()?.iter().map(feature).collect::<Option<Vec<_>>>()
-        })?;
+    let mut extended = ExtendedAnswer::default();
+    let note = fields.may("note", "a text", plain_text)?;
+    let words = "a list with \"read\", \"change\", \"snapshot\", \"restart\", \"clock\" and \"timeout\"";
+    let supports = fields.may("supports", words, |value| {
+        let mut features = Vec::new();
+        for word in value.as_array()? {
+            match word.as_str()? {
+                "clock" => extended.extensions.clock = true,
+                "timeout" => extended.extensions.timeout = true,
+                word => features.push(Feature::ALL.iter().find(|(_, name)| *name == word)?.0),
+            }
+        }
+        Some(features)
+    })?;
     if supports.is_some() && !to_start {
         return Err("supports: only the answer to \"start\" has this field".to_owned());
     }
+    extended.wake = fields.may("wake", "a time in milliseconds, such as 362.5, or null", moment_or_null)?.flatten();
+    extended.printed = fields.may(PRINTED, "a list of texts", plain_texts)?.unwrap_or_default();
     fields.end("an answer")?;
-    Ok(Answer { effects, report, note, supports: supports.unwrap_or_default() })
+    extended.answer = Answer { effects, report, note, supports: supports.unwrap_or_default() };
+    Ok(extended)
 }
 
 /// Reads the answer of a program to an input. The fault names the mistake, the input and the answer.
 pub fn answer_to(input: &Input, text: &str) -> Result<Answer, Fault> {
-    answer(text, matches!(input, Input::Start(_))).map_err(|mistake| Fault {
-        kind: "malformed answer",
-        text: format!(
-            "The answer is malformed: {mistake}.\n    input:  {}\n    answer: {}",
-            shown(&line(input), 300),
-            shown(text, 300)
-        ),
-    })
+    answer(text, matches!(input, Input::Start(_))).map_err(|mistake| fault(&mistake, &shown(&line(input), 300), text))
+}
+
+/// Does the same with all fields of the answer.
+pub fn extended_answer_to(input: &Input, context: InputContext, text: &str) -> ExtendedReply {
+    extended_answer(text, matches!(input, Input::Start(_)))
+        .map_err(|mistake| fault(&mistake, &shown_input(input, context), text))
+}
+
+/// Returns the fault of a line that is no answer: the program gives up, or the line has a mistake.
+fn fault(mistake: &str, input: &str, line: &str) -> Fault {
+    let value: Value = serde_json::from_str(line).unwrap_or_default();
+    if let Some(reason) = value["fatal"].as_str() {
+        return Fault { kind: "fatal", text: without_escape_codes(&shown(reason, 4_000)) };
+    }
+    let text = format!("The answer is malformed: {mistake}.\n    input:  {input}\n    answer: {}", shown(line, 300));
+    Fault { kind: "malformed answer", text: without_escape_codes(&text) }
+}
+
+/// Returns the log lines in the line of an answer.
+pub(crate) fn printed(line: &str) -> Vec<String> {
+    let value: Value = serde_json::from_str(line).unwrap_or_default();
+    let texts = plain_texts(&value[PRINTED]).unwrap_or_default();
+    texts.iter().flat_map(|text| text.lines()).map(String::from).collect()
+}
+
+/// Adds log lines to the line of an answer, so that its recording has them.
+pub fn with_printed(line: String, more: Vec<String>) -> String {
+    if more.is_empty() {
+        return line;
+    }
+    if !line.contains(PRINTED) {
+        return with_fields(&line, format_args!("\"{PRINTED}\":{}", Value::from(more)));
+    }
+    let Ok(Value::Object(mut answer)) = serde_json::from_str(&line) else { return line };
+    answer.insert(PRINTED.into(), [printed(&line), more].concat().into());
+    Value::from(answer).to_string()
 }
 
 /// Reads an effect.
@@ -168,6 +245,31 @@ fn json(value: &Value) -> Arc<str> {
 
 fn string(value: &Value) -> Option<Arc<str>> {
     value.as_str().map(Arc::from)
+}
+
+fn plain_text(value: &Value) -> Option<Arc<str>> {
+    value.as_str().map(|text| without_escape_codes(text).into())
+}
+
+fn plain_texts(value: &Value) -> Option<Vec<Arc<str>>> {
+    value.as_array()?.iter().map(plain_text).collect()
+}
+
+/// Reads a time on a clock, and rounds it up to a microsecond: a program that wakes too early has to ask again.
+fn moment_or_null(value: &Value) -> Option<Option<Time>> {
+    if value.is_null() {
+        return Some(None);
+    }
+    let text = value.as_number()?.to_string();
+    if text.contains('-') {
+        return Some(Some(Time::ZERO));
+    }
+    if text.contains('e') {
+        return Some(Some(LATEST));
+    }
+    let (whole, part) = text.split_once('.').unwrap_or((&text, ""));
+    let micros = format!("{whole}{part:0<3.3}").parse().unwrap_or(u64::MAX).min(LATEST.0);
+    Some(Some(Time(micros + u64::from(part.len() > 3))))
 }
 
 fn index(value: &Value) -> Option<Index> {
@@ -230,7 +332,7 @@ impl<'v> Fields<'v> {
         &mut self,
         name: &'static str,
         expected: &str,
-        read: impl Fn(&'v Value) -> Option<T>,
+        read: impl FnOnce(&'v Value) -> Option<T>,
     ) -> Result<T, String> {
         self.may(name, expected, read)?.ok_or_else(|| mistake(&self.path(name), expected, None))
     }
@@ -240,7 +342,7 @@ impl<'v> Fields<'v> {
         &mut self,
         name: &'static str,
         expected: &str,
-        read: impl Fn(&'v Value) -> Option<T>,
+        read: impl FnOnce(&'v Value) -> Option<T>,
     ) -> Result<Option<T>, String> {
         self.known.push(name);
         let Some(value) = self.all.get(name) else { return Ok(None) };
@@ -315,6 +417,15 @@ mod tests {
         check_mistake(r#"{"effects":[],"supports":[]}"#, "supports: only the answer to \"start\" has this field");
         let debug = answer("starting server 1", true).expect_err("no JSON");
         assert!(debug.contains("standard error"), "{debug}");
+    }
+
+    #[test]
+    fn a_wake_up_is_never_early() {
+        let cases = [("0", 0), ("-3", 0), ("12", 12_000), ("12.0", 12_000), ("1.25", 1_250), ("1.0001", 1_001)];
+        for (text, micros) in cases.into_iter().chain([("1e30", LATEST.0), ("18446744073709551615", LATEST.0)]) {
+            let answer = extended_answer(&format!(r#"{{"effects":[],"wake":{text}}}"#), false);
+            assert_eq!(answer.map(|answer| answer.wake), Ok(Some(Time(micros))), "{text}");
+        }
     }
 
     #[test]

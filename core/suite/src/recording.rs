@@ -1,5 +1,7 @@
 //! The recording of a run with programs: its scenario, and each input with its answer, as lines of JSON among the events
 //! of the run. It opens like any other run, although no program is there.
+//!
+//! An input has no context here: the scenario determines it.
 
 use alloc::borrow::ToOwned;
 use alloc::collections::VecDeque;
@@ -9,6 +11,7 @@ use alloc::string::{String, ToString};
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::programs::contract::{Answer, Fault, Input, OF_RUN as EVENTS, Programs};
+use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::{Scenario, format as text_of, parse, units};
 use serde_json::{Value, json};
 
@@ -77,6 +80,10 @@ struct RecordedPrograms {
 
 impl Programs for RecordedPrograms {
     fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
+        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
+    }
+
+    fn extended_step(&mut self, server: ServerId, input: &Input, _: InputContext) -> ExtendedReply {
         let asked = serde_json::from_str::<Value>(&protocol::line(input)).unwrap_or_default().to_string();
         let step = self.steps.pop_front().filter(|(of, known, _)| *of == server.to_string() && *known == asked);
         let Some((_, _, answer)) = step else {
@@ -84,7 +91,7 @@ impl Programs for RecordedPrograms {
             return Err(Fault { kind: OTHER_INPUT, text: String::new() });
         };
         let is_start = matches!(input, Input::Start(_));
-        answer.and_then(|answer| protocol::answer(&answer, is_start).ok()).ok_or_else(|| {
+        answer.and_then(|answer| protocol::extended_answer(&answer, is_start).ok()).ok_or_else(|| {
             let text = self.problem.strip_prefix(&format!("{server}: ")).unwrap_or(&self.problem);
             Fault { kind: "recorded", text: text.to_owned() }
         })

@@ -19,8 +19,9 @@ use raft_sim_engine::world::event_log::{self, Trace};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::narration::line;
-use raft_sim_scenario::programs::answers::{Answers, Question, Reply};
+use raft_sim_scenario::programs::answers::{Answers, Question};
 use raft_sim_scenario::programs::contract::{Feature, Input, Programs};
+use raft_sim_scenario::programs::extensions::{ExtendedReply, Extensions, InputContext};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, State, Step, Trigger, Who, format_action, format_predicate};
 
@@ -127,11 +128,12 @@ impl<'p> LiveRun<'p> {
         let (mut records, mut running) = (Vec::new(), BTreeSet::new());
         let run = loop {
             let run = Run::new(Arc::new(scenario.clone()), &mut trace);
-            let Some(question) = run.world().question().cloned() else { break run };
+            let Some((question, context)) = run.world().question_in_context() else { break run };
             trace.drain().for_each(drop);
-            let reply = ask(programs, &question, Time::ZERO, &mut records, &mut running);
+            let reply = ask(programs, question, context, Time::ZERO, &mut records, &mut running);
+            let inputs = question.inputs;
             drop(run);
-            scenario.programs.add(question.inputs, reply);
+            scenario.programs.add(inputs, reply);
         };
         let mut live = LiveRun { run, trace, programs, records, recorded: 0, running, flights: 0 };
         live.record();
@@ -141,16 +143,17 @@ impl<'p> LiveRun<'p> {
     /// Lets the next event happen. Returns false if there is none.
     fn step(&mut self) -> bool {
         if !self.run.can_wait_in_next() {
-            while let Some((question, at)) = self.run.next_question() {
-                let reply = ask(self.programs, &question, at, &mut self.records, &mut self.running);
+            while let Some((question, context, at)) = self.run.next_question() {
+                let reply = ask(self.programs, &question, context, at, &mut self.records, &mut self.running);
                 self.run.add_answer(&question, reply);
             }
         }
         if !self.run.step(&mut self.trace) {
             return false;
         }
-        while let Some(question) = self.run.world().question() {
-            let reply = ask(self.programs, question, self.run.world().now(), &mut self.records, &mut self.running);
+        while let Some((question, context)) = self.run.world().question_in_context() {
+            let reply =
+                ask(self.programs, question, context, self.run.world().now(), &mut self.records, &mut self.running);
             self.run.answer_question(reply, &mut self.trace);
         }
         self.record();
@@ -237,6 +240,8 @@ impl<'p> LiveRun<'p> {
         };
         // A timer explains why something does not happen, and not why something happens that must not.
         let misfit = first_misfit(&self.records).filter(|_| !matches!(condition, Predicate::Not(_)));
+        // A program that keeps its own time needs no timers.
+        let misfit = misfit.filter(|_| world.extensions() == Extensions::default());
         let cause = misfit.map(|misfit| alloc::format!(". A possible cause: {misfit}"));
         let condition = alloc::format!("{}{within}", format_predicate(condition));
         Some(Problem::Expected { condition, found: String::from(found) + &cause.unwrap_or_default() })
@@ -272,18 +277,20 @@ fn is_act(what: &event_log::What) -> bool {
 fn ask(
     programs: &mut dyn Programs,
     question: &Question,
+    context: InputContext,
     at: Time,
     records: &mut Vec<Record>,
     running: &mut BTreeSet<ServerId>,
-) -> Reply {
+) -> ExtendedReply {
     let Question { server, input, .. } = question;
     // A server can crash and restart within one event.
     if matches!(input, Input::Start(_)) && running.contains(server) {
         programs.stop(*server);
     }
     running.insert(*server);
-    let reply = programs.step(*server, input);
-    let what = What::Step { server: *server, input: input.clone(), answer: reply.as_ref().ok().cloned() };
+    let reply = programs.extended_step(*server, input, context);
+    let answer = reply.as_ref().ok().map(|extended| extended.answer.clone());
+    let what = What::Step { server: *server, input: input.clone(), answer };
     records.push(Record { at, what });
     reply
 }

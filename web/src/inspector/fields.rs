@@ -7,6 +7,7 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::narration::vote_refusal;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, text};
+use raft_sim_suite::readable::readable_value;
 
 use crate::text::common;
 
@@ -116,7 +117,7 @@ pub fn of_message(flight: &Flight, now: Time, protocol: Protocol) -> (Text, Vec<
     }
     fields.push(field("size", text!("{n} bytes", n = flight.size()), "about"));
     if let Some(body) = flight.parcel.of_program() {
-        fields.push(field("message", Text::verbatim(body), "as the program wrote it"));
+        fields.push(field("message", Text::verbatim(readable_value(body)), "as the program wrote it"));
         return (head, fields);
     }
     match &flight.parcel {

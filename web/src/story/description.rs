@@ -12,7 +12,7 @@ use crate::text::common;
 /// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
 /// separate, because each is translated separately.
 pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
-    let (now, commit) = (world.now(), world.checker().committed());
+    let (now, commit) = (world.now(), world.committed());
     let last = world.servers().iter().map(|server| server.log().last_index()).max().unwrap_or_default();
     let mut says = vec![text!("Time: {moment}.", moment = common::moment(now))];
     let leader = cluster.leader.and_then(|id| cluster.server(id));

@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::{Scenario, parse};
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::Answered;
@@ -33,12 +34,16 @@ struct Cluster<'a> {
 
 impl Programs for Cluster<'_> {
     fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
-        let line = protocol::line(input);
+        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
+    }
+
+    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
+        let line = protocol::extended_line(input, context);
         let text = self.lines.ask(server, &line, matches!(input, Input::Start(_))).map_err(|fault| Fault {
-            text: format!("{}\n    input:  {}", fault.text, protocol::shown(&line, 300)),
+            text: format!("{}\n    input:  {}", fault.text, protocol::shown_input(input, context)),
             ..fault
         })?;
-        let answer = protocol::answer_to(input, &text);
+        let answer = protocol::extended_answer_to(input, context, &text);
         self.answers.push(text);
         answer
     }

@@ -12,6 +12,7 @@ mod recording;
 #[cfg(test)]
 mod reference;
 mod report;
+mod standard_error;
 mod story;
 
 use std::collections::BTreeMap;
@@ -146,7 +147,7 @@ impl TestSuite {
         if self.json {
             writeln!(out, "{}", serde_json::to_string(&report)?)?;
         } else {
-            writeln!(out, "{} passed, {} failed, {} skipped", report.passed, report.failed, report.skipped)?;
+            writeln!(out, "{}", report.summary())?;
         }
         Ok(verdict(report.failed == 0))
     }
@@ -228,7 +229,7 @@ impl TestSuite {
     fn restarts(&self, first: &Played) -> bool {
         let Some(scenario) = STAGES.iter().find_map(|stage| stage.scenarios().last()) else { return false };
         let pool = Pool::default();
-        let run = |pool| self.program.play(&scenario, &mut Until(Time::ZERO), pool).answers;
+        let run = |pool| self.program.play(&scenario, &mut Until(Time::ZERO), pool).played.records;
         first.supports.contains(&Feature::Restart) && run(None) == run(Some(&pool)) && run(None) == run(Some(&pool))
     }
 

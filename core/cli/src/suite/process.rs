@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
 use std::ffi::OsString;
-use std::io::{self, Read};
-use std::process::{Child, ChildStderr, Command, Stdio};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::thread::{JoinHandle, sleep, spawn};
+use std::io;
+use std::process::{Child, Command, Stdio};
+use std::sync::{Mutex, PoisonError};
+use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use raft_core::ServerId;
+use raft_sim_scenario::characters::without_escape_codes;
+use raft_sim_scenario::programs::extensions::{ExtendedAnswer, ExtendedReply, InputContext};
 use raft_sim_suite::{Answer, Fault, Feature, Input, Programs, protocol};
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
 
 use super::pipes::{LONGEST_ANSWER, OutputLine, Pipes};
-
-/// The bytes of standard error that an error shows, at most.
-const MOST_ERRORS: usize = 2_000;
+use super::standard_error::StandardError;
 
 /// The time between two looks at the memory of a program that does not answer.
 const SLICE: Duration = Duration::from_millis(50);
@@ -28,6 +28,12 @@ const START: Duration = Duration::from_secs(30);
 
 /// The bytes of the longest answer that is kept for a repetition.
 const LONGEST_KEPT: usize = 1_024;
+
+/// The kind of fault of a program that ended by itself.
+const ENDED: &str = "ended";
+
+/// The kind of fault of a program that does not answer in time.
+const LATE: &str = "no answer";
 
 /// The limits of one program.
 #[derive(Clone, Copy, Debug)]
@@ -42,6 +48,9 @@ pub struct Limits {
 #[derive(Default)]
 pub struct Pool(Mutex<VecDeque<ProgramProcess>>);
 
+/// A function that finds the place of a panic or a hang in the standard error of a failed step.
+pub type StackReader<'a> = &'a dyn Fn(&str) -> Option<String>;
+
 /// The programs of one cluster.
 pub struct Cluster<'a> {
     command: &'a [OsString],
@@ -49,32 +58,48 @@ pub struct Cluster<'a> {
     /// The processes that it may use. Without a pool, each start has a new process.
     pool: Option<&'a Pool>,
     programs: BTreeMap<ServerId, ProgramProcess>,
-    /// The lines of all answers, in their order.
+    /// The lines of all answers in their order, each with the log lines of its step.
     pub answers: Vec<String>,
     known: AnswerCache,
+    stack_reader: Option<StackReader<'a>>,
 }
 
 /// The short answers by their line. More than half of all answers repeat an earlier one.
 #[derive(Default)]
-struct AnswerCache(HashMap<String, Answer>);
+struct AnswerCache(HashMap<String, ExtendedAnswer>);
 
 impl AnswerCache {
     /// Reads the answer to an input, unless it was read before.
-    fn read(&mut self, input: &Input, text: &str) -> Result<Answer, Fault> {
-        if matches!(input, Input::Start(_)) || text.len() > LONGEST_KEPT {
-            return protocol::answer_to(input, text);
+    fn read(&mut self, input: &Input, context: InputContext, text: &str) -> ExtendedReply {
+        // The answers of a program with a clock differ in their times.
+        if matches!(input, Input::Start(_)) || context.extensions.clock || text.len() > LONGEST_KEPT {
+            return protocol::extended_answer_to(input, context, text);
         }
         if let Some(answer) = self.0.get(text) {
             return Ok(answer.clone());
         }
-        protocol::answer_to(input, text).inspect(|answer| _ = self.0.insert(text.to_owned(), answer.clone()))
+        protocol::extended_answer_to(input, context, text)
+            .inspect(|answer| _ = self.0.insert(text.to_owned(), answer.clone()))
     }
 }
 
 impl<'a> Cluster<'a> {
     /// Creates a cluster. No program runs yet.
     pub fn new(command: &'a [OsString], limits: Limits, pool: Option<&'a Pool>) -> Cluster<'a> {
-        Cluster { command, limits, pool, programs: BTreeMap::new(), answers: Vec::new(), known: AnswerCache::default() }
+        Cluster {
+            command,
+            limits,
+            pool,
+            programs: BTreeMap::new(),
+            answers: Vec::new(),
+            known: AnswerCache::default(),
+            stack_reader: None,
+        }
+    }
+
+    /// Lets a function explain a program that ends or is late. A late program gets SIGQUIT, on which Go prints its stacks.
+    pub fn with_stack_reader(self, reader: StackReader<'a>) -> Cluster<'a> {
+        Cluster { stack_reader: Some(reader), ..self }
     }
 
     fn idle(&self) -> Option<ProgramProcess> {
@@ -85,6 +110,10 @@ impl<'a> Cluster<'a> {
 
 impl Programs for Cluster<'_> {
     fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
+        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
+    }
+
+    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
         let to_start = matches!(input, Input::Start(_));
         if to_start {
             let new = || ProgramProcess::start(self.command).map_err(|text| Fault { kind: "does not start", text });
@@ -93,14 +122,24 @@ impl Programs for Cluster<'_> {
         }
         let program = self.programs.get_mut(&server).expect("a server starts before its other inputs");
         let time = if to_start { self.limits.answer.max(START) } else { self.limits.answer };
-        let line = protocol::line(input);
+        let line = protocol::extended_line(input, context);
         // After a mistake, the process ends.
         let could_restart = std::mem::take(&mut program.can_restart);
-        let text = program.ask(&line, time, self.limits)?;
-        let answer = self.known.read(input, &text);
-        self.answers.push(text);
-        program.can_restart = answer.as_ref().is_ok_and(|answer| match to_start {
-            true => answer.supports.contains(&Feature::Restart),
+        let text = program.ask(&line, time, self.limits).map_err(|Fault { kind, mut text }| {
+            if [ENDED, LATE].contains(&kind) {
+                if kind == LATE && self.stack_reader.is_none() {
+                    text.push_str(" It must write one line for each input, and flush its output.");
+                }
+                let place = self.stack_reader.and_then(|read| read(&program.stacks()));
+                let place = place.map_or_else(|| program.errors.last_lines(), |place| format!("\n{place}"));
+                text = format!("{text}\n    input:  {}{place}", protocol::shown_input(input, context));
+            }
+            Fault { kind, text: without_escape_codes(&text) }
+        })?;
+        let answer = self.known.read(input, context, &text);
+        self.answers.push(protocol::with_printed(text, program.errors.end_step()));
+        program.can_restart = answer.as_ref().is_ok_and(|extended| match to_start {
+            true => extended.answer.supports.contains(&Feature::Restart),
             false => could_restart,
         });
         answer
@@ -118,8 +157,7 @@ impl Programs for Cluster<'_> {
 struct ProgramProcess {
     child: Child,
     pipes: Pipes,
-    errors: Arc<Mutex<Vec<u8>>>,
-    reader: Option<JoinHandle<()>>,
+    errors: StandardError,
     /// The memory of processes, where the operating system tells it.
     system: Option<System>,
     asked: u64,
@@ -200,10 +238,8 @@ impl ProgramProcess {
         let (stdin, stdout) = (child.stdin.take().expect("a pipe"), child.stdout.take().expect("a pipe"));
         let stderr = child.stderr.take().expect("a pipe");
         let pipes = Pipes::new(stdin, stdout);
-        let errors = Arc::new(Mutex::new(Vec::new()));
-        let tail = errors.clone();
-        let reader = Some(spawn(move || keep_tail(stderr, &tail)));
-        Ok(ProgramProcess { child, pipes, errors, reader, system: System::new().ok(), asked: 0, can_restart: false })
+        let errors = StandardError::new(stderr);
+        Ok(ProgramProcess { child, pipes, errors, system: System::new().ok(), asked: 0, can_restart: false })
     }
 
     /// Gives an input to the program and waits for the answer.
@@ -230,17 +266,11 @@ impl ProgramProcess {
                         format!("The program wrote more than {LONGEST_ANSWER} bytes without an end of the line.");
                     return Err(Fault { kind: "too much output", text });
                 }
-                Some(OutputLine::End) => return Err(self.ended(line)),
+                Some(OutputLine::End) => return Err(self.ended()),
                 None => self.check_memory(limits)?,
             }
             if began.elapsed() > time {
-                let text = format!(
-                    "The program did not answer within {time:?}. It must write one line for each input, and flush its \
-                     output.\n    input:  {}{}",
-                    protocol::shown(line, 300),
-                    self.last_errors()
-                );
-                return Err(Fault { kind: "no answer", text });
+                return Err(Fault { kind: LATE, text: format!("The program did not answer within {time:?}.") });
             }
         }
     }
@@ -260,32 +290,26 @@ impl ProgramProcess {
     }
 
     /// Describes a program that ended by itself.
-    fn ended(&mut self, line: &str) -> Fault {
+    fn ended(&mut self) -> Fault {
         let status = within_a_second(|| self.child.try_wait().ok().flatten());
         let how = status.map_or("closed its output".to_owned(), |status| format!("ended ({status})"));
         // The last lines can still be on their way.
-        if status.is_some()
-            && let Some(reader) = self.reader.take()
-        {
-            within_a_second(|| reader.is_finished().then_some(()));
+        if status.is_some() {
+            within_a_second(|| self.errors.is_closed().then_some(()));
         }
-        let text = format!(
-            "The program {how} instead of an answer.\n    input:  {}{}",
-            protocol::shown(line, 300),
-            self.last_errors()
-        );
-        Fault { kind: "ended", text }
+        Fault { kind: ENDED, text: format!("The program {how} instead of an answer.") }
     }
 
-    /// Returns the last lines of standard error, or those from the last panic on.
-    fn last_errors(&self) -> String {
-        let errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
-        let text = String::from_utf8_lossy(&errors);
-        let lines: Vec<&str> = text.trim_end().lines().collect();
-        let panic = lines.iter().rposition(|line| line.starts_with("panic:") || line.contains("panicked at"));
-        let last = lines.iter().skip(panic.unwrap_or(lines.len().saturating_sub(12))).take(12);
-        let last: String = last.map(|line| format!("\n    | {line}")).collect();
-        if last.is_empty() { last } else { format!("\n    standard error:{last}") }
+    /// Asks a program that still runs for its stacks, and returns the standard error of the current step.
+    fn stacks(&mut self) -> String {
+        #[cfg(unix)]
+        if let Ok(None) = self.child.try_wait() {
+            use rustix::process::{Pid, Signal, kill_process};
+            // An error means that the program has ended already.
+            let _ = kill_process(Pid::from_child(&self.child), Signal::QUIT);
+            within_a_second(|| self.errors.is_closed().then_some(()));
+        }
+        self.errors.of_step()
     }
 }
 
@@ -309,15 +333,4 @@ fn within_a_second<T>(mut ask: impl FnMut() -> Option<T>) -> Option<T> {
         sleep(Duration::from_millis(5));
     }
     None
-}
-
-/// Reads standard error to its end and keeps the last bytes.
-fn keep_tail(mut stderr: ChildStderr, tail: &Mutex<Vec<u8>>) {
-    let mut bytes = [0; 4_096];
-    while let Ok(read @ 1..) = stderr.read(&mut bytes) {
-        let mut tail = tail.lock().unwrap_or_else(PoisonError::into_inner);
-        tail.extend_from_slice(&bytes[..read]);
-        let surplus = tail.len().saturating_sub(MOST_ERRORS);
-        tail.drain(..surplus);
-    }
 }

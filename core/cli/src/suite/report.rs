@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::io;
 use std::io::Write;
 
+use raft_sim_scenario::characters::without_escape_codes;
 use raft_sim_suite::runner::Verdict;
 use serde::Serialize;
 
@@ -82,6 +83,16 @@ impl Report {
             failed: count(|result| matches!(result, Verdict::Failed(_))),
             skipped: count(|result| matches!(result, Verdict::Skipped { .. })),
             stages,
+        }
+    }
+
+    /// Returns the last line for a terminal.
+    pub fn summary(&self) -> String {
+        let Report { passed, failed, skipped, .. } = self;
+        let counts = format!("{passed} passed, {failed} failed, {skipped} skipped");
+        match *skipped > passed + failed {
+            true => format!("{counts}: most tests were skipped, so this run says little about the program"),
+            false => counts,
         }
     }
 
@@ -168,7 +179,7 @@ impl Failure {
                 false => writeln!(text, "To see it in the page: drop {recording} on the Raft Playground"),
             };
         }
-        text
+        without_escape_codes(&text)
     }
 }
 

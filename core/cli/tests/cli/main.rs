@@ -12,6 +12,8 @@ mod slides;
 mod own_raft;
 mod page;
 #[cfg(unix)]
+mod protocol;
+#[cfg(unix)]
 mod real_etcd;
 
 use std::io::{ErrorKind, Write};

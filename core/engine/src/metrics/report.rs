@@ -186,7 +186,7 @@ impl Report {
             servers,
             messages: kinds.map(|(kind, counted)| message_report(kind, counted)).collect(),
             width: metrics.series.width().0,
-            series: column_reports(metrics, gauges, world.checker().committed()),
+            series: column_reports(metrics, gauges, world.committed()),
         }
     }
 }

@@ -14,9 +14,20 @@ impl World {
         &self.metrics
     }
 
+    /// Returns the highest index that is known to be committed.
+    #[doc(hidden)]
+    pub fn committed(&self) -> Index {
+        self.outside.as_ref().map_or(self.checker.committed(), |outside| outside.committed)
+    }
+
+    /// Records the commit of an entry that no reported log shows.
+    pub(crate) fn measure_commit_since(&mut self, appended: Time) {
+        self.metrics.tally.commits.add(self.now.since(appended));
+    }
+
     /// Restarts the metrics.
     pub(crate) fn measure_anew(&mut self) {
-        self.metrics.restart(self.now, self.checker.committed());
+        self.metrics.restart(self.now, self.committed());
     }
 
     /// Stops the metrics, for callers that try many worlds.
@@ -47,7 +58,7 @@ impl World {
 
     fn turn_column(&mut self) {
         let gauges = self.gauges(self.metrics.series.turns());
-        let committed = self.checker.committed();
+        let committed = self.committed();
         let Metrics { series, servers, committed: before, .. } = &mut self.metrics;
         series.open.committed = (committed.0 - before.0) as u32;
         *before = committed;
@@ -59,7 +70,7 @@ impl World {
 
     /// Returns the state at a time before the next event.
     pub(crate) fn gauges(&self, at: Time) -> Column {
-        let committed = self.checker.committed();
+        let committed = self.committed();
         let of_server = |server: &Server| {
             let (writes, inbox) = match &server.host {
                 Host::Up(process) => (process.disk.unsynced.len(), 0),

@@ -240,7 +240,7 @@ impl World {
         let id = self.running(who)?;
         let leads = self.server(id).is_some_and(Server::leads);
         match timer {
-            _ if self.outside.is_some() => {
+            _ if self.outside.is_some() && !(timer == Timer::Election && self.extensions().timeout) => {
                 let set = self.process_mut(id).and_then(|process| *process.timers.of(timer));
                 set.ok_or(ActError::NotSet(id, timer))?;
             }

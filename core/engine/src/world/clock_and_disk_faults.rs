@@ -101,6 +101,9 @@ impl World {
         let now = self.now;
         let Some(server) = self.server_mut(id) else { return Err(ActError::NoServer(id)) };
         let before = core::mem::replace(&mut server.pace, pace);
+        if let Some(program) = server.process_mut().and_then(|process| process.node.program_mut()) {
+            program.clock.end_pace(now, before);
+        }
         let armed: Vec<(Alarm, Armed)> =
             server.process().into_iter().flat_map(|process| process.timers.all()).collect();
         for (timer, armed) in armed {

@@ -167,10 +167,7 @@ impl World {
             load: Load::default(),
             joins: Vec::new(),
             removals: Arc::default(),
-            outside: scenario
-                .programs
-                .are_needed()
-                .then(|| Box::new(Outside::new(scenario.programs.clone(), &scenario.servers))),
+            outside: scenario.programs.are_needed().then(|| Box::new(Outside::new(scenario))),
         };
         for id in ids {
             let start = scenario.starts.iter().find(|start| start.server == id);

@@ -8,15 +8,18 @@
 //! there is none.
 
 mod answers;
+pub(crate) mod clock;
 mod effects;
 mod inputs;
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 
-use raft_core::{Command, Image, Index, Payload, Position, ServerId};
-use raft_sim_scenario::programs::answers::{Answers, Question, Reply};
+use raft_core::{Command, Image, Index, Payload, Position, ServerId, Time};
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::programs::answers::{Answers, Question};
 use raft_sim_scenario::programs::contract::Feature;
+use raft_sim_scenario::programs::extensions::{ELECTION, ExtendedReply, Extensions, InputContext};
 
 use super::event_log::Trace;
 use super::event_queue::Event;
@@ -29,7 +32,7 @@ use crate::programs::majority::Majority;
 use crate::programs::storm::Storms;
 use crate::world::World;
 
-/// The most inputs of one run.
+/// The most inputs of one run. A wake-up without effects does not count.
 pub const MOST_INPUTS: usize = 200_000;
 
 /// The state machines by their snapshots: the last index, and the data for the program.
@@ -41,13 +44,21 @@ pub(crate) struct Outside {
     pub(crate) answers: Answers,
     /// The input without an answer. Until then, nothing happens.
     pub(crate) question: Option<Question>,
+    /// The context of this input.
+    context: InputContext,
     /// The first mistake of a program. Then the programs stop.
     pub(crate) problem: Option<Problem>,
     /// The server that answered a client last.
     pub(crate) answered: Option<ServerId>,
     /// The changes of the voters that the operator wants.
     pub(crate) changes: Changes,
-    starts: u64,
+    /// The highest index that a program has applied. Programs report no commit index.
+    pub(crate) committed: Index,
+    /// The extensions of the program that started last.
+    extensions: Extensions,
+    seed: u64,
+    /// The number of starts of each server.
+    starts: BTreeMap<ServerId, u64>,
     inputs: usize,
     requests: u64,
     checks: Checks,
@@ -56,6 +67,8 @@ pub(crate) struct Outside {
     storms: Storms,
     /// The commands by their text.
     commands: Arc<BTreeMap<Arc<str>, Command>>,
+    /// The latest arrival of each command that is not applied yet, at a program that does not report its log.
+    arrivals: BTreeMap<Arc<str>, Time>,
     /// The contents of entries, as far as the answers show them.
     entries: Arc<BTreeMap<Position, Payload>>,
     /// The state machines that the programs got as snapshots.
@@ -64,8 +77,11 @@ pub(crate) struct Outside {
 
 impl Outside {
     /// Returns the state before the first server starts.
-    pub(crate) fn new(answers: Answers, voters: &[ServerId]) -> Outside {
-        Outside { answers, majority: Majority::of(voters), ..Outside::default() }
+    // Apart from its caller: the first visit of the page loads no code for programs.
+    #[inline(never)]
+    pub(crate) fn new(scenario: &Scenario) -> Outside {
+        let (answers, majority) = (scenario.programs.clone(), Majority::of(&scenario.servers));
+        Outside { answers, majority, seed: scenario.seed, ..Outside::default() }
     }
 }
 
@@ -74,6 +90,18 @@ impl World {
     /// Returns the input without an answer. Until a program answers it, nothing happens.
     pub fn question(&self) -> Option<&Question> {
         self.outside.as_ref()?.question.as_ref()
+    }
+
+    /// Returns the input without an answer, with its context.
+    #[doc(hidden)]
+    pub fn question_in_context(&self) -> Option<(&Question, InputContext)> {
+        Some((self.question()?, self.outside.as_ref()?.context))
+    }
+
+    /// Returns the extensions of the contract that the programs support.
+    #[doc(hidden)]
+    pub fn extensions(&self) -> Extensions {
+        self.outside.as_ref().map(|outside| outside.extensions).unwrap_or_default()
     }
 
     /// Returns the first mistake of a program.
@@ -87,7 +115,7 @@ impl World {
     }
 
     /// Adds the answer to a question.
-    pub(crate) fn add_answer(&mut self, question: &Question, reply: Reply) {
+    pub(crate) fn add_answer(&mut self, question: &Question, reply: ExtendedReply) {
         if let Some(outside) = &mut self.outside {
             outside.answers.add(question.inputs, reply);
         }
@@ -102,7 +130,7 @@ impl World {
     }
 
     /// Answers the open question, and lets its server go on.
-    pub(crate) fn answer_question(&mut self, reply: Reply, trace: &mut Trace) {
+    pub(crate) fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
         let Some(question) = self.outside.as_mut().and_then(|outside| outside.question.take()) else { return };
         self.add_answer(&question, reply);
         let Question { server, input, inputs } = question;
@@ -147,11 +175,13 @@ impl World {
         self.up().find(|id| *id != leader && self.server(*id).is_some_and(Server::leads))
     }
 
-    /// Returns true if a running server has set one of Raft's two timers: `election` or `heartbeat`.
+    /// Returns true if a running server has set one of Raft's two timers: `election` or `heartbeat`. A program that
+    /// supports `timeout` has an election timer unless it leads.
     pub fn has_timer(&self, id: ServerId, timer: &str) -> bool {
         let server = self.server(id).filter(|server| server.condition() == Condition::Up);
         server.is_some_and(|server| match timer {
-            "election" => server.election_timer().is_some(),
+            ELECTION if self.extensions().timeout => !server.leads(),
+            ELECTION => server.election_timer().is_some(),
             _ => server.heartbeat_timer().is_some(),
         })
     }

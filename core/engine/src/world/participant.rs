@@ -15,7 +15,9 @@ use raft_core::{
 };
 use raft_sim_scenario::programs::answers::History;
 use raft_sim_scenario::programs::contract::{Effect, Feature, Input, Report, Terms};
+use raft_sim_scenario::programs::extensions::InputContext;
 
+use super::outside::clock::ProgramClock;
 use crate::programs::checks::{ApplyProgress, Promise};
 
 /// The part of a server that decides.
@@ -156,6 +158,9 @@ pub struct Program {
     pub(crate) inputs: VecDeque<Input>,
     /// The input that it got last.
     pub(crate) last: Option<Input>,
+    /// The context of this input.
+    pub(crate) context: InputContext,
+    pub(crate) clock: ProgramClock,
     /// The effects that are still to be done.
     pub(crate) effects: VecDeque<Effect>,
     /// The unfinished writes, the oldest first.
@@ -221,6 +226,8 @@ impl Program {
             inputs_so_far,
             inputs: VecDeque::new(),
             last: None,
+            context: InputContext::default(),
+            clock: ProgramClock::default(),
             effects: VecDeque::new(),
             writes: VecDeque::new(),
             written: 0,
@@ -245,6 +252,10 @@ impl Program {
 
     fn role(&self) -> RoleName {
         self.report.role.unwrap_or(RoleName::Follower)
+    }
+
+    pub(crate) fn leads(&self) -> bool {
+        self.role() == RoleName::Leader
     }
 
     fn term(&self) -> Term {

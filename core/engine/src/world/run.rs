@@ -10,7 +10,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
-use raft_sim_scenario::programs::answers::{Question, Reply};
+use raft_sim_scenario::programs::answers::Question;
+use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger, format_predicate};
 
@@ -184,17 +185,18 @@ impl Run {
         (run, has_ended)
     }
 
-    /// Returns the first question of the next event, with its time. The event happens in a copy.
+    /// Returns the first question of the next event, with its context and its time. The event happens in a copy.
     #[doc(hidden)]
-    pub fn next_question(&self) -> Option<(Question, Time)> {
+    pub fn next_question(&self) -> Option<(Question, InputContext, Time)> {
         let mut copy = self.clone();
         copy.step(&mut Trace::silent());
-        Some((copy.world.question()?.clone(), copy.world.now))
+        let (question, context) = copy.world.question_in_context()?;
+        Some((question.clone(), context, copy.world.now))
     }
 
     /// Adds the answer to a question of a later event.
     #[doc(hidden)]
-    pub fn add_answer(&mut self, question: &Question, reply: Reply) {
+    pub fn add_answer(&mut self, question: &Question, reply: ExtendedReply) {
         self.world.add_answer(question, reply);
     }
 
@@ -207,7 +209,7 @@ impl Run {
 
     /// Answers the open question, and goes on with its event.
     #[doc(hidden)]
-    pub fn answer_question(&mut self, reply: Reply, trace: &mut Trace) {
+    pub fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
         self.world.answer_question(reply, trace);
         self.watch(trace);
     }

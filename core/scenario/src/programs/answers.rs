@@ -11,6 +11,7 @@ use core::hash::{Hash, Hasher};
 use raft_core::ServerId;
 
 use super::contract::{Answer, Fault, Input};
+use super::extensions::{ExtendedReply, InputContext};
 use crate::hasher::Digest;
 
 /// The answer to one input, or the reason why there is none.
@@ -29,8 +30,8 @@ impl History {
 
     /// Returns the history after one more input.
     #[doc(hidden)]
-    pub fn after(self, input: &Input) -> History {
-        History(Digest::of(&(self, input)))
+    pub fn after(self, input: &Input, context: InputContext) -> History {
+        History(Digest::of(&(self, input, context)))
     }
 }
 
@@ -38,7 +39,7 @@ impl History {
 ///
 /// A scenario's text does not contain them. They are equal if both are answers of programs: equal inputs have equal ones.
 #[derive(Clone, Default)]
-pub struct Answers(Option<Arc<BTreeMap<History, Arc<Reply>>>>);
+pub struct Answers(Option<Arc<BTreeMap<History, Arc<ExtendedReply>>>>);
 
 impl Answers {
     /// Returns programs that have not answered yet.
@@ -53,13 +54,13 @@ impl Answers {
 
     /// Returns the answer of a program after these inputs.
     #[doc(hidden)]
-    pub fn after(&self, inputs: History) -> Option<Arc<Reply>> {
+    pub fn after(&self, inputs: History) -> Option<Arc<ExtendedReply>> {
         self.0.as_ref()?.get(&inputs).cloned()
     }
 
     /// Adds an answer.
     #[doc(hidden)]
-    pub fn add(&mut self, inputs: History, reply: Reply) {
+    pub fn add(&mut self, inputs: History, reply: ExtendedReply) {
         Arc::make_mut(self.0.get_or_insert_default()).insert(inputs, Arc::new(reply));
     }
 }

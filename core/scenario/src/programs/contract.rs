@@ -10,6 +10,7 @@ use core::ops::Range;
 
 use raft_core::{Index, Position, RoleName, ServerId, Term, Time};
 
+use super::extensions::{ExtendedReply, InputContext, WAKE};
 use crate::message_kind::MessageKind;
 use crate::value::Value;
 
@@ -69,6 +70,7 @@ impl Input {
     pub fn in_words(&self) -> String {
         match self {
             Input::Message { from, body } => format!("the message {} from {from}", quoted_kind(body)),
+            Input::Timer(timer) if &**timer == WAKE => String::from("a wake-up"),
             Input::Timer(timer) => format!("the timer \"{timer}\""),
             Input::Written(_) => String::from("a finished write"),
             Input::Start(_) => String::from("the start"),
@@ -238,6 +240,11 @@ pub struct Fault {
 pub trait Programs {
     /// Gives an input to a server's program and returns the answer. [`Input::Start`] starts a new program.
     fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault>;
+
+    /// Does the same with the [extensions](super::extensions) of the contract. A run calls this function.
+    fn extended_step(&mut self, server: ServerId, input: &Input, _context: InputContext) -> ExtendedReply {
+        self.step(server, input).map(Into::into)
+    }
 
     /// Ends the program of a server at once, as a crash does.
     fn stop(&mut self, server: ServerId);

@@ -5,7 +5,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{Cause, Command, Index, Membership, Note, Payload, Position, RoleName, ServerId, StepDown};
-use raft_sim_scenario::programs::contract::{Answer, Input, Terms};
+use raft_sim_scenario::programs::contract::{Effect, Input, Terms};
+use raft_sim_scenario::programs::extensions::ExtendedAnswer;
 
 use crate::programs::checks::Problem;
 use crate::world::World;
@@ -20,9 +21,10 @@ impl World {
         &mut self,
         id: ServerId,
         input: &Input,
-        answer: &Answer,
+        extended: &ExtendedAnswer,
         trace: &mut Trace,
     ) -> Result<(), Problem> {
+        let answer = &extended.answer;
         let place = self.servers.iter().position(|server| server.id == id);
         let (Some(outside), Some(Server { host: Host::Up(process), stored: Some(stored), .. })) =
             (&mut self.outside, place.map(|place| &mut self.servers[place]))
@@ -33,6 +35,7 @@ impl World {
         let Participant::Program(program) = &mut process.node else { return Ok(()) };
         if matches!(input, Input::Start(_)) {
             program.supports.clone_from(&answer.supports);
+            (program.context.extensions, outside.extensions) = (extended.extensions, extended.extensions);
         }
         program.effects.extend(answer.effects.iter().cloned());
         let promised = program.promise;
@@ -69,10 +72,15 @@ impl World {
             self.write(&mut trace.pages, || What::GivesUp(id));
         }
         let changes = self.changes_of(id, from, promised.vote.filter(|_| promised.term == after.term), (before, after));
+        // The log lines of each heartbeat would bury the story.
+        let is_routine =
+            |effect: &Effect| matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. } | Effect::StopTimer(_));
+        let matters =
+            before != after || !changes.is_empty() || checked.is_err() || !answer.effects.iter().all(is_routine);
         for note in changes.into_iter().chain(notes) {
             self.write(&mut trace.pages, || What::Decided(id, note));
         }
-        if let Some(text) = &answer.note {
+        for text in extended.printed.iter().filter(|_| matters).chain(&answer.note) {
             self.write(&mut trace.pages, || What::Notes(id, text.clone()));
         }
         let after = self.server(id).and_then(Server::process).map_or(after, |process| Standing::of(&process.node));

@@ -10,6 +10,7 @@ use raft_core::{
 };
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::programs::contract::{Effect, Fault, Feature, Input, Report, kind as kind_of, quoted_kind};
+use raft_sim_scenario::programs::extensions::ELECTION;
 
 use crate::programs::checks::{Problem, Unchecked};
 use crate::programs::storm::Repeated;
@@ -18,6 +19,7 @@ use crate::world::kv_store::{Operation, Request};
 use crate::world::network::{Parcel, Place, Reply};
 use crate::world::node_host::{Alarm, Host, Server, Waiting};
 use crate::world::participant::{OpenRequest, Program, ProgramDisk, Writing};
+use crate::world::standing::Standing;
 use crate::world::{World, asker};
 
 impl World {
@@ -68,7 +70,7 @@ impl World {
     }
 
     /// Stops a timer, also if it fired while the server was busy.
-    fn stop_timer(&mut self, id: ServerId, timer: &Arc<str>) -> Alarm {
+    pub(super) fn stop_timer(&mut self, id: ServerId, timer: &Arc<str>) -> Alarm {
         let Some(program) = self.program_mut(id) else { return Alarm::from(Timer::Election) };
         program.inputs.retain(|input| !matches!(input, Input::Timer(name) if name == timer));
         let alarm = program.alarm(timer);
@@ -107,6 +109,7 @@ impl World {
         if let Some(snapshot) = unrestored {
             return Err(Problem::NotRestored { server: id, snapshot });
         }
+        let before = Standing::of(&process.node);
         let (Some(program), Some(request)) = (process.node.program_mut(), Request::decode(&encoded)) else {
             return Ok(());
         };
@@ -131,6 +134,13 @@ impl World {
         let applied = process.store.apply(index, &request);
         let first = process.applied.next();
         process.applied = index;
+        let known_committed = outside.committed;
+        outside.committed = known_committed.max(index);
+        let (after, arrival) = (Standing::of(&process.node), outside.arrivals.remove(command));
+        self.measure(id, before, after, None);
+        if let Some(arrival) = arrival.filter(|_| index > known_committed) {
+            self.measure_commit_since(arrival);
+        }
         for proposal in asked {
             self.answer(id, proposal, Told::Appended(Position { term, index }));
         }
@@ -294,7 +304,7 @@ impl Program {
 /// Returns the name of a timer in the protocol with programs.
 fn name_of(timer: Timer) -> &'static str {
     match timer {
-        Timer::Election => "election",
+        Timer::Election => ELECTION,
         Timer::Heartbeat => "heartbeat",
         _ => "",
     }

@@ -8,9 +8,11 @@ use alloc::vec::Vec;
 use raft_core::{Command, Durable, HardState, ProposalId, ServerId};
 use raft_sim_scenario::programs::answers::{History, Question};
 use raft_sim_scenario::programs::contract::{Input, Start};
+use raft_sim_scenario::programs::extensions::WAKE;
 use raft_sim_scenario::text::Text;
 
 use super::MOST_INPUTS;
+use super::clock::ProgramClock;
 use crate::programs::checks::Problem;
 use crate::programs::storm::{Repeated, Storm};
 use crate::world::World;
@@ -30,12 +32,14 @@ impl World {
     fn start_program(&mut self, id: ServerId) -> Option<Program> {
         let first = self.setup.members.clone();
         let outside = self.outside.as_mut()?;
-        outside.starts += 1;
-        let inputs = History::new(outside.starts);
+        let starts = *outside.starts.entry(id).and_modify(|starts| *starts += 1).or_insert(1);
+        let (inputs, seed) = (History::new(outside.starts.values().sum()), outside.seed);
         let members = outside.changes.members(&first);
         let stored = self.server_mut(id)?.stored.get_or_insert_default();
         let (data, promise) = (stored.data.clone().into_iter().collect(), stored.promise);
         let mut program = Program::new(id, inputs, promise, members);
+        (program.context.seed, program.context.starts) = (seed, starts);
+        program.clock = ProgramClock::new(self.now);
         program.inputs.push_back(Input::Start(Start {
             server: id,
             voters: if first.contains(id) { first.voters } else { Vec::new() },
@@ -81,7 +85,9 @@ impl World {
         let now = self.now;
         let Some(timer) = self.program(id).map(|program| program.name(alarm)) else { return };
         let Some(outside) = &mut self.outside else { return };
-        if outside.storms.count(now, id, Repeated::Timer(timer.clone())) {
+        // The clock limits the wake-ups.
+        let is_wake = outside.extensions.clock && &*timer == WAKE;
+        if !is_wake && outside.storms.count(now, id, Repeated::Timer(timer.clone())) {
             return self.storm(id, Repeated::Timer(timer), "", trace);
         }
         self.give(id, Input::Timer(timer), trace);
@@ -108,7 +114,9 @@ impl World {
             Some(client) => alloc::format!("{client}#{serial} {operation}").into(),
             None => operation.to_string().into(),
         };
+        let arrival = self.hides_log(id).then(|| (text.clone(), self.now));
         if let Some(outside) = &mut self.outside {
+            outside.arrivals.extend(arrival);
             Arc::make_mut(&mut outside.commands).entry(text.clone()).or_insert(command);
         }
         if let Some(request) = self.request_of(id, OpenRequest::Command(proposal, text.clone())) {
@@ -128,8 +136,9 @@ impl World {
 
     /// Lets a server do what it can do now.
     pub(crate) fn proceed(&mut self, id: ServerId, trace: &mut Trace) {
+        let now = self.now;
         while self.question().is_none() && self.problem().is_none() {
-            let Some(Server { host: Host::Up(process), stored: Some(stored), .. }) = self.server_mut(id) else {
+            let Some(Server { host: Host::Up(process), stored: Some(stored), pace, .. }) = self.server_mut(id) else {
                 return;
             };
             let Participant::Program(program) = &mut process.node else { return };
@@ -151,20 +160,23 @@ impl World {
                     log.clone_from(&program.log);
                 }
             }
-            let Some(input) = program.inputs.pop_front() else { return };
-            let inputs = program.inputs_so_far.after(&input);
+            let Some((input, context)) = program.next_input(now, *pace) else { return };
+            let inputs = program.inputs_so_far.after(&input, context);
             self.ask_program(id, input, inputs, trace);
         }
     }
 
     /// Looks for the answer to an input, which is the last one of `inputs`.
     pub(super) fn ask_program(&mut self, id: ServerId, input: Input, inputs: History, trace: &mut Trace) {
+        let context = self.program(id).map(|program| program.context).unwrap_or_default();
         let Some(outside) = &mut self.outside else { return };
         let Some(reply) = outside.answers.after(inputs) else {
             outside.question = Some(Question { server: id, input, inputs });
+            outside.context = context;
             return;
         };
-        outside.inputs += 1;
+        let is_idle = matches!(&*reply, Ok(extended) if extended.answer.effects.is_empty());
+        outside.inputs += usize::from(!(is_idle && context.extensions.is_wake(&input)));
         let is_endless = outside.inputs > MOST_INPUTS;
         let Some(program) = self.program_mut(id) else { return };
         program.inputs_so_far = inputs;
@@ -176,7 +188,8 @@ impl World {
         match &*reply {
             Err(fault) => self.fail(Problem::Program { server: id, fault: fault.clone() }, trace),
             Ok(answer) => {
-                if let Err(problem) = self.answered_by(id, &input, answer, trace) {
+                let checked = self.answered_by(id, &input, answer, trace);
+                if let Err(problem) = checked.and_then(|()| self.set_wake_up(id, answer.wake)) {
                     self.fail(problem, trace);
                 }
             }
@@ -188,7 +201,9 @@ impl World {
         let Some(outside) = self.outside.as_mut().filter(|outside| outside.problem.is_none()) else { return };
         let text = problem.to_string();
         outside.problem = Some(problem);
-        let (at, found) = (self.now, Text::verbatim(text.trim_end_matches('.')));
+        // The further lines, such as a traceback, are too long for the story.
+        let sentence = text.lines().next().unwrap_or_default().trim_end_matches('.');
+        let (at, found) = (self.now, Text::verbatim(sentence));
         let failure = Failure { step: 0, action: None, at, what: text, text: found.clone(), found };
         self.write(&mut trace.pages, || What::Fails(Box::new(failure)));
     }

@@ -1,0 +1,91 @@
+//! The clock of a program that keeps its own time, and its wake-ups.
+
+use raft_core::{ServerId, Time};
+use raft_sim_scenario::clock::Pace;
+use raft_sim_scenario::programs::contract::{Fault, Input};
+use raft_sim_scenario::programs::extensions::{InputContext, WAKE};
+
+use crate::programs::checks::Problem;
+use crate::world::World;
+use crate::world::node_host::Server;
+use crate::world::participant::Program;
+
+/// The shortest time between two wake-ups. It limits the inputs of a program that polls.
+const BETWEEN_WAKE_UPS: Time = Time::millis(1);
+
+/// The clock of a program. It shows zero at the start of the program.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct ProgramClock {
+    /// The true time since which it has its pace.
+    since: Time,
+    /// The time that it showed then.
+    showed: Time,
+    /// The time that it shows at the next wake-up.
+    wake: Option<Time>,
+    /// The earliest time that it may show at the next wake-up.
+    earliest_wake: Time,
+}
+
+impl ProgramClock {
+    /// Returns a clock that starts at a true time.
+    pub(crate) fn new(now: Time) -> ProgramClock {
+        ProgramClock { since: now, ..ProgramClock::default() }
+    }
+
+    fn shows(&self, now: Time, pace: Pace) -> Time {
+        self.showed + pace.instead_of(Pace::TRUE, now.since(self.since))
+    }
+
+    /// Ends the time in which the clock had this pace.
+    pub(crate) fn end_pace(&mut self, now: Time, pace: Pace) {
+        (self.showed, self.since) = (self.shows(now, pace), now);
+    }
+}
+
+impl Program {
+    /// Takes the next input that waits, and sets its context.
+    pub(super) fn next_input(&mut self, now: Time, pace: Pace) -> Option<(Input, InputContext)> {
+        let extensions = self.context.extensions;
+        if self.leads() {
+            self.inputs.retain(|input| !extensions.is_timeout(input));
+        }
+        let mut input = self.inputs.pop_front()?;
+        if !extensions.clock {
+            return Some((input, self.context));
+        }
+        let mut shown = self.clock.shows(now, pace).max(self.context.now);
+        // A wake-up that is due comes first, so that its effects do not look like those of another input. It does so only
+        // once: with a slow disk, the next wake-up can always be due.
+        let has_woken = self.last.iter().chain([&input]).any(|input| extensions.is_wake(input));
+        if !has_woken && self.clock.wake.is_some_and(|wake| wake <= shown) {
+            self.inputs.push_front(core::mem::replace(&mut input, Input::Timer(WAKE.into())));
+        }
+        if extensions.is_wake(&input) {
+            // The timer of a fast or slow clock is rounded down.
+            shown = shown.max(self.clock.wake.unwrap_or_default());
+            self.clock.earliest_wake = shown + BETWEEN_WAKE_UPS;
+        }
+        self.context.now = shown;
+        Some((input, self.context))
+    }
+}
+
+impl World {
+    /// Replaces the next wake-up of a program that has just answered.
+    pub(super) fn set_wake_up(&mut self, id: ServerId, wake: Option<Time>) -> Result<(), Problem> {
+        let (now, pace) = (self.now, self.server(id).map_or(Pace::TRUE, Server::pace));
+        let Some(program) = self.program_mut(id).filter(|program| program.context.extensions.clock) else {
+            let text = "The answer has the field \"wake\". Add \"clock\" to \"supports\" in the answer to \"start\".";
+            let fault = |_| Fault { kind: "wake without a clock", text: text.into() };
+            return wake.map(fault).map_or(Ok(()), |fault| Err(Problem::Program { server: id, fault }));
+        };
+        let clock = &mut program.clock;
+        clock.wake = wake.map(|wake| wake.max(clock.earliest_wake));
+        let after = clock.wake.map(|wake| wake.since(clock.shows(now, pace)));
+        let alarm = self.stop_timer(id, &WAKE.into());
+        if let Some(after) = after {
+            self.arm(id, alarm, &(after..after));
+        }
+        Ok(())
+    }
+}
