@@ -196,3 +196,19 @@ test("the recorded run of a program opens like any other run", async (t) => {
   await command(page, "play");
   await page.getByText("Only S2's program knows how the run goes on from here").waitFor();
 });
+
+test("the traceback of a program keeps its lines, and the story has only its first one", async (t) => {
+  const page = await openPage(t, { layout: "start" });
+  const text = "S2: The program ended instead of an answer.\n    | File raft.py, line 7\n    | KeyError: term";
+  const campaign = TWO_LEADERS.at(-2);
+  const lines = [
+    ...TWO_LEADERS.slice(0, -2),
+    { ...campaign, answer: { ...campaign.answer, printed: ["\u001b[31mI lead\u001b[0m"] } },
+    { ...TWO_LEADERS.at(-1), answer: undefined },
+    { event: "problem", text },
+  ];
+  await drop(page, "ended.jsonl", lines.map((line) => JSON.stringify(line)).join("\n"));
+  assert.match(await page.locator("#stop-says.traceback").innerText(), /line 7\n +\| KeyError/);
+  await page.getByText("S1: I lead").first().waitFor();
+  assert.doesNotMatch(await page.locator(".line", { hasText: "The program ended" }).innerText(), /KeyError/);
+});

@@ -32,6 +32,7 @@ pub fn QuizCard() -> impl IntoView {
             Some(Halt::Violated) | None => String::new(),
         })
     };
+    let has_traceback = move || said().contains('\n') && page.scenario().programs.are_needed();
     let open = move || asked.with_some(|asked| !asked.given);
     let verdict = Memo::new(move |_| asked.with_some(Asked::verdict));
     let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
@@ -40,7 +41,7 @@ pub fn QuizCard() -> impl IntoView {
     let why_not = move |_| untrack(missed).into_iter().for_each(|id| page.ask_about_server(id));
     view! {
         <div class="stop-card">
-            <span role="status" id="stop-says">
+            <span role="status" id="stop-says" class=move || if has_traceback() { "traceback" } else { "" }>
                 <PointingSentence text=said />
             </span>
             <When holds=move || asked.with(Option::is_some)>

@@ -4,10 +4,11 @@ use std::path::Path;
 
 use raft_core::{Index, ServerId, Time};
 use raft_sim_scenario::programs::contract::Start;
+use raft_sim_scenario::programs::extensions::{ELECTION, InputContext, WAKE};
 use raft_sim_suite::{Effect, Input, stages};
 
 use raft_sim_scenario::settings::TABLE;
-use raft_sim_suite::protocol::{answer, line};
+use raft_sim_suite::protocol::{answer, extended_line};
 
 const PAGE: &str = "../../docs/testing-your-raft.md";
 
@@ -21,10 +22,10 @@ fn examples(page: &str) -> Vec<&str> {
     page.split("```json\n").skip(1).filter_map(|rest| rest.split("```").next()).flat_map(str::lines).collect()
 }
 
-/// One input of each type.
-fn inputs() -> Vec<Input> {
+/// The line of one input of each type.
+fn inputs() -> Vec<String> {
     let voters = |last| (1..=last).map(ServerId).collect();
-    vec![
+    let inputs = [
         Input::Start(Start {
             server: ServerId(1),
             voters: voters(3),
@@ -39,14 +40,20 @@ fn inputs() -> Vec<Input> {
         Input::Snapshot { index: Index(10), data: "x=1 C1#3".into() },
         Input::Change { id: 8, voters: voters(4) },
         Input::Read { id: 9 },
-    ]
+    ];
+    let mut context = InputContext::default();
+    (context.seed, context.starts) = (1, 1);
+    let mut lines = inputs.map(|input| extended_line(&input, context)).to_vec();
+    (context.extensions.clock, context.extensions.timeout, context.now) = (true, true, Time(212_500));
+    lines.extend([WAKE, ELECTION].map(|timer| extended_line(&Input::Timer(timer.into()), context)));
+    lines
 }
 
 #[test]
 fn the_reference_has_an_example_of_each_input() {
     let page = page();
     let examples = examples(&page);
-    for input in inputs().iter().map(line) {
+    for input in inputs() {
         assert!(examples.contains(&&*input), "the reference has no example {input}");
     }
 }
@@ -54,7 +61,7 @@ fn the_reference_has_an_example_of_each_input() {
 #[test]
 fn every_other_example_is_a_valid_answer_or_effect() {
     let page = page();
-    let inputs: Vec<String> = inputs().iter().map(line).collect();
+    let inputs = inputs();
     let mut kinds = [false; 8];
     for example in examples(&page).into_iter().filter(|example| !inputs.iter().any(|input| input == example)) {
         let is_answer = example.contains("\"effects\"");

@@ -2,8 +2,10 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::process::Command;
+use std::sync::{Arc, LazyLock};
 
+use raft_sim_engine::timeline::compare::Measure;
 use raft_sim_engine::world::event_log::{Trace, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_suite::recording;
@@ -13,13 +15,19 @@ use crate::{Answer, raftlab_in};
 
 const OWN_CLOCK: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/students/python/own_clock.py");
 
+/// The path of Python itself, because the wrapper of a version manager starts slowly.
+static PYTHON: LazyLock<String> = LazyLock::new(|| {
+    let output = Command::new("python3").args(["-c", "import sys; print(sys.executable)"]).output();
+    String::from_utf8(output.expect("python3 is installed").stdout).expect("a path in UTF-8")
+});
+
 /// Runs `raftlab test` with Python in a new folder, which has the scenario as `run.raft`.
 fn test(name: &str, scenario: &str, options: &[&str], python: &[&str]) -> (Answer, PathBuf) {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("protocol-{name}"));
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).expect("a folder");
     fs::write(folder.join("run.raft"), format!("raft 1\n{scenario}\n")).expect("a file");
-    let arguments = [&["test"], options, &["--", "python3", "-S"], python].concat();
+    let arguments = [&["test"], options, &["--", PYTHON.trim(), "-S"], python].concat();
     (raftlab_in(folder.to_str().expect("a path in UTF-8"), &arguments, ""), folder)
 }
 
@@ -120,4 +128,21 @@ fn the_recording_of_a_failure_plays_with_its_wake_ups_and_log_lines() {
     assert!(
         trace.drain().any(|record| matches!(record.what, What::Notes(_, text) if text[1..].starts_with(" likes ")))
     );
+}
+
+#[test]
+fn the_metrics_count_the_commits_of_a_program() {
+    // The run commits an empty entry and two commands. Only a reported log shows the empty entry.
+    for (hidden, commits) in [(&[][..], 3), (&["log", "log_first"], 2)] {
+        let lines = include_str!("../released/files/answers.jsonl").lines().map(|line| {
+            let mut line: Value = serde_json::from_str(line).expect("JSON");
+            if let Some(Value::Object(answer)) = line.get_mut("answer") {
+                answer.retain(|name, _| !hidden.contains(&name.as_str()));
+            }
+            line.to_string()
+        });
+        let played = recording::read(&lines.collect::<Vec<_>>().join("\n")).expect("a recording");
+        let (run, _) = Run::played(played.scenario, 10_000);
+        assert_eq!((Measure::Committed.of(run.world()), run.world().committed().0), (Some(commits), 3));
+    }
 }

@@ -18,7 +18,7 @@ pub use self::contrast::{Contrast, Knob};
 pub use self::measure::{Measure, Unit};
 use crate::world::World;
 use crate::world::client::Verdict;
-use crate::world::event_log::{Record, Trace};
+use crate::world::event_log::{Record, Trace, What};
 use crate::world::kv_store::{ClientId, caption};
 use crate::world::node_host::Condition;
 use crate::world::run::Run;
@@ -150,7 +150,9 @@ impl Pair {
 
     /// Compares the latest events. Returns true if they are the same in both runs.
     fn watch(&mut self, at: Time) {
-        let [first, second] = self.traces.each_mut().map(|trace| trace.drain().collect::<Vec<Record>>());
+        // The log lines of a program change nothing, and can contain the real time.
+        let counts = |record: &Record| !matches!(record.what, What::Notes(..));
+        let [first, second] = self.traces.each_mut().map(|trace| trace.drain().filter(counts).collect::<Vec<Record>>());
         if first == second {
             self.same = self.runs[0].world().events().min(self.runs[1].world().events());
             return;
