@@ -90,6 +90,9 @@ fn explain(mut error: clap::Error, program: &mut Command, name: Option<String>) 
     let Some(command) = name.and_then(|name| program.find_subcommand_mut(name)) else { return error };
     if error.kind() == ErrorKind::UnknownArgument && !word.starts_with('-') {
         let text = match command.get_name() {
+            "test" if std::path::Path::new(&word).is_dir() => {
+                format!("write `--lab` before the folder of a lab: raftlab test --lab {word}")
+            }
             "test" => format!("write `--` before your program: raftlab test -- {word} …"),
             name => format!("'{word}' is one too many for `raftlab {name}`: use one command for each"),
         };

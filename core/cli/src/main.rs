@@ -14,6 +14,7 @@ mod export;
 mod find;
 mod grade;
 mod input;
+mod lab;
 mod logs;
 mod new;
 mod open;

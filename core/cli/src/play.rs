@@ -7,7 +7,7 @@ mod watch;
 
 use std::hash::{BuildHasher, Hasher, RandomState};
 use std::path::Path;
-use std::sync::Mutex;
+use std::sync::{Mutex, PoisonError};
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
@@ -45,7 +45,7 @@ pub struct Play {
 
 impl Play {
     /// Serves the page until the user ends the program.
-    pub fn run(self, out: &mut Output) -> Outcome {
+    pub fn run(mut self, out: &mut Output) -> Outcome {
         let scenario = match &self.file {
             Some(file) => {
                 let parsed = load(file)?.parsed;
@@ -56,6 +56,7 @@ impl Play {
             }
             None => Scenario { title: self.program.name(), servers: Scenario::first_servers(3), ..Scenario::default() },
         };
+        self.program.build()?;
         // A program that cannot start is a mistake of the command line.
         play_until(&self.program, &scenario, &mut Until(Time::ZERO))?;
         let key = format!("{:016x}{:016x}", random(), random());
@@ -64,9 +65,12 @@ impl Play {
         let page = with_element(&self.page.read()?, &element)?;
         // The page may ask this command, and nobody else.
         let page = String::from_utf8_lossy(&page).replace("connect-src ", "connect-src 'self' ").into_bytes();
-        let files = Files::of(&self.program.command, Path::new("."));
+        let files = match &self.program.lab {
+            Some(lab) => Files::in_folders(lab.folders.clone()),
+            None => Files::of(&self.program.command, Path::new(".")),
+        };
         // One run at a time: a run uses all processes of a cluster.
-        let turn = Mutex::new(());
+        let turn = Mutex::new(WatchedProgram { program: self.program, built: None });
         let answer = |request: &Request| -> Answer {
             if is_of_another_site(request) {
                 return (request.what == "GET /").then(|| ("text/plain", ELSEWHERE.into()));
@@ -82,9 +86,10 @@ impl Play {
                     // The page of an earlier version, which `--page` can name, starts without a text.
                     let text = if request.body.is_empty() { &first } else { &request.body };
                     let until = Time(request.query.parse().ok()?);
-                    let _turn = turn.lock();
+                    let mut watched = turn.lock().unwrap_or_else(PoisonError::into_inner);
                     let run = parse(text).map_err(|mistake| mistake.to_string());
-                    let run = run.and_then(|parsed| play_until(&self.program, &parsed.scenario, &mut Until(until)));
+                    let run = run
+                        .and_then(|parsed| play_until(watched.current(&files)?, &parsed.scenario, &mut Until(until)));
                     Some(("text/plain", run.unwrap_or_else(|mistake| mistake).into_bytes()))
                 }
                 "GET /changed" => Some(("text/plain", files.changed(&request.query).into_bytes())),
@@ -92,6 +97,24 @@ impl Play {
             }
         };
         self.page.serve("", out, &answer)
+    }
+}
+
+/// A program that is built again when its files have changed.
+struct WatchedProgram {
+    program: Program,
+    /// The state of the files before the last successful build.
+    built: Option<String>,
+}
+
+impl WatchedProgram {
+    fn current(&mut self, files: &Files) -> Result<&Program, String> {
+        let state = Some(files.state());
+        if state != self.built {
+            self.program.build()?;
+            self.built = state;
+        }
+        Ok(&self.program)
     }
 }
 

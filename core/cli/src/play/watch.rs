@@ -16,8 +16,8 @@ const LOOK: Duration = Duration::from_millis(50);
 /// The most entries of a folder that are watched, with those below it.
 const MOST_FILES: usize = 500;
 
-/// The endings of files that programs and editors write. A program with a log file must not start itself again.
-const OUTPUT: [&str; 10] = ["bak", "csv", "err", "json", "jsonl", "lock", "log", "out", "tmp", "txt"];
+/// The endings of files that programs, compilers and editors write. A program with a log file must not start itself again.
+const OUTPUT: [&str; 11] = ["bak", "csv", "err", "exe", "json", "jsonl", "lock", "log", "out", "tmp", "txt"];
 
 /// The files of a program: those in its command line, and the source files in their folders.
 pub struct Files {
@@ -28,7 +28,9 @@ pub struct Files {
 impl Files {
     /// Finds the files of a command that runs in the folder `here`.
     pub fn of(command: &[OsString], here: &Path) -> Files {
-        let paths = command.iter().map(|word| here.join(word)).filter(|path| path.exists());
+        // Windows starts `my-raft.exe` for the word `my-raft`.
+        let program = command.first().map(|word| here.join(word).with_added_extension("exe"));
+        let paths = command.iter().map(|word| here.join(word)).chain(program).filter(|path| path.exists());
         let (named, mut folders): (Vec<PathBuf>, Vec<PathBuf>) = paths.partition(|path| path.is_file());
         folders.extend(named.iter().filter(|file| is_source(file)).filter_map(|file| Some(file.parent()?.to_owned())));
         if named.is_empty() {
@@ -36,6 +38,11 @@ impl Files {
             folders.push(here.to_owned());
         }
         Files { named, folders }
+    }
+
+    /// Takes the source files of these folders.
+    pub fn in_folders(folders: Vec<PathBuf>) -> Files {
+        Files { named: Vec::new(), folders }
     }
 
     /// Returns the state of the files when it differs from `known`, or after a while.
@@ -51,7 +58,7 @@ impl Files {
     }
 
     /// Returns a text that changes with the files.
-    fn state(&self) -> String {
+    pub fn state(&self) -> String {
         let files = self.named.iter().cloned().chain(self.folders.iter().flat_map(|folder| sources(folder)));
         let stamp = |file: PathBuf| fs::metadata(&file).ok().map(|data| (file, (data.modified().ok(), data.len())));
         let mut hasher = DefaultHasher::new();
@@ -98,6 +105,8 @@ mod tests {
             ("go run .", "raft.go", true),
             ("./my-raft", "my-raft", true),
             ("./my-raft", "raft.go", false),
+            ("target/release/my-raft", "target/release/my-raft.exe", true),
+            ("target/release/my-raft", "target/release/my-raft.d", false),
             ("cargo run", "src/raft/log.rs", true),
             ("cargo run", "target/my-raft.d", false),
         ];

@@ -8,6 +8,7 @@ mod second_paxos;
 mod bugs;
 mod pipes;
 mod process;
+mod program;
 mod recording;
 #[cfg(test)]
 mod reference;
@@ -15,8 +16,8 @@ mod report;
 mod standard_error;
 mod story;
 
+use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::ffi::OsString;
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
 use std::path::PathBuf;
@@ -33,27 +34,32 @@ use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::{Scenario, format};
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::{Answered, difference};
-use raft_sim_suite::run::{Director, Until, play_on};
+use raft_sim_suite::run::{Director, Until};
 use raft_sim_suite::runner::{Test, Verdict, reason_to_skip};
 use raft_sim_suite::stages::{STAGES, Stage};
 use raft_sim_suite::{Feature, Played, refused};
 
-use crate::arguments::{count, duration, seeds, threads};
+use crate::arguments::{count, seeds, threads};
 use crate::input::load;
+use crate::lab::LabParts;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
-use process::{Cluster, Limits, Pool};
+use process::Pool;
+pub use program::Program;
 use report::{Failure, Report, TestResult};
 
 /// The longest real time to shorten a failure.
 const SHORTENING: Duration = Duration::from_secs(20);
+
+/// The most answers to shorten a failure of a lab. Its speed is known, and a count gives the same run on each machine.
+const LAB_SHORTENING: usize = 20_000;
 
 /// The seeds of each search without `--seeds`.
 const SEEDS: Range<u64> = 1..31;
 
 /// Test your own Raft, written in any language
 ///
-/// The program runs once for each server and talks to raftlab in lines of JSON: see PROTOCOL.md in the folder that `raftlab new` writes.
+/// The program runs once for each server and talks to raftlab in lines of JSON: see PROTOCOL.md in the folder that `raftlab new` writes. The Raft of a lab in Go needs no such program: name its folder with --lab.
 #[derive(Args)]
 pub struct TestSuite {
     /// Run only this stage; repeat the option for more stages
@@ -87,35 +93,6 @@ pub struct TestSuite {
     program: Program,
 }
 
-/// A program with the limits of its processes.
-#[derive(Args)]
-pub struct Program {
-    /// Limit the real time for one answer of the program
-    #[arg(long, value_name = "TIME", value_parser = duration, default_value = "5s")]
-    answer_time: Duration,
-    /// Limit the memory of each process, in MiB
-    #[arg(long, value_name = "MIB", value_parser = count, default_value = "1024")]
-    memory: u64,
-    /// The program and its arguments
-    #[arg(last = true, required = true, value_name = "PROGRAM", value_hint = ValueHint::CommandWithArguments)]
-    pub command: Vec<OsString>,
-}
-
-impl Program {
-    /// Returns the command line as a person types it.
-    pub fn name(&self) -> String {
-        process::name(&self.command)
-    }
-
-    /// Plays a scenario, and then the steps of a director. Without a pool, each start has a new process.
-    fn play(&self, scenario: &Scenario, director: &mut dyn Director, pool: Option<&Pool>) -> Answered {
-        let limits = Limits { answer: self.answer_time, memory: self.memory.saturating_mul(1024 * 1024) };
-        let mut cluster = Cluster::new(&self.command, limits, pool);
-        let played = play_on(scenario, director, &mut cluster);
-        Answered { played, answers: cluster.answers }
-    }
-}
-
 /// Plays a scenario with a program and returns the recording. A director can add steps.
 pub fn play_until(program: &Program, scenario: &Scenario, director: &mut dyn Director) -> Result<String, String> {
     process::end_with_signals();
@@ -135,7 +112,8 @@ type TimedRun = (Answered, Range<Instant>);
 
 impl TestSuite {
     /// Runs the stages, or one scenario, and prints the results.
-    pub fn run(self, out: &mut Output) -> Outcome {
+    pub fn run(mut self, out: &mut Output) -> Outcome {
+        self.program.build()?;
         process::end_with_signals();
         let report = match &self.replay {
             Some(file) => self.replay(file, out)?,
@@ -150,6 +128,10 @@ impl TestSuite {
             writeln!(out, "{}", report.summary())?;
         }
         Ok(verdict(report.failed == 0))
+    }
+
+    fn lab_parts(&self) -> Option<&LabParts> {
+        self.program.lab.as_ref().map(|lab| &lab.parts)
     }
 
     fn play(&self, scenario: &Scenario) -> Answered {
@@ -192,8 +174,10 @@ impl TestSuite {
 
     /// Runs the stages in their order.
     fn suite(&self, out: &mut Output) -> Result<Report, Box<dyn std::error::Error>> {
-        let is_chosen =
-            |stage: &&Stage| self.stages.is_empty() || self.stages.iter().any(|chosen| chosen.name == stage.name);
+        let is_chosen = |stage: &&Stage| match self.stages.is_empty() {
+            true => self.lab_parts().is_none_or(|parts| parts.covers(stage)),
+            false => self.stages.iter().any(|chosen| chosen.name == stage.name),
+        };
         // The shortest possible run shows which optional inputs the program handles.
         let first = self.play(&Scenario::default());
         check_start(&first)?;
@@ -215,12 +199,19 @@ impl TestSuite {
                 tests.push(test);
                 Ok(())
             };
-            match reason_to_skip(stage, &first.supports) {
+            let reason = match self.lab_parts() {
+                Some(parts) => parts.reason_to_skip_stage(stage),
+                None => reason_to_skip(stage, &first.supports),
+            };
+            match reason {
                 Some(reason) => stage.scenarios().map(|scenario| skipped(scenario.title, &reason)).try_for_each(add)?,
                 None => self.stage(stage, &pools, &mut add)?,
             }
             let ms = began.elapsed().as_millis();
             stages.push(report::StageResult { name: stage.name, about: stage.about, ms, tests });
+        }
+        if let Some(next) = self.lab_parts().and_then(LabParts::next).filter(|_| !self.json) {
+            writeln!(out, "{next}")?;
         }
         Ok(Report::new(stages))
     }
@@ -244,8 +235,14 @@ impl TestSuite {
         add: &mut dyn FnMut(TestResult) -> io::Result<()>,
     ) -> io::Result<()> {
         let search = Test::search(stage, self.seeds.clone().unwrap_or(SEEDS));
-        let tests: Vec<Test> = Test::fixed(stage).filter(|_| !self.random).chain([search]).collect();
-        let runs = Mutex::new(tests.iter().flat_map(|test| test.runs().map(move |number| (test, number))).enumerate());
+        let fixed = Test::fixed(stage).zip(stage.scenarios()).filter(|_| !self.random).map(|(test, scenario)| {
+            let reason = self.lab_parts().and_then(|parts| parts.reason_to_skip(&scenario));
+            reason.map_or(Ok(test), |reason| Err((scenario.title, reason)))
+        });
+        let tests: Vec<_> = fixed.chain([Ok(search)]).collect();
+        let runs = Mutex::new(
+            tests.iter().flatten().flat_map(|test| test.runs().map(move |number| (test, number))).enumerate(),
+        );
         let (last_needed, finished) = (AtomicUsize::new(usize::MAX), AtomicUsize::new(0));
         let shows_progress = stderr().is_terminal();
         let work = |job: usize, results: Sender<(usize, TimedRun)>| {
@@ -279,7 +276,10 @@ impl TestSuite {
             }
             drop(sender);
             let mut done = in_order(results.into_iter());
-            tests.iter().try_for_each(|test| add(self.judge(stage, test, &mut done)))
+            tests.iter().try_for_each(|test| match test {
+                Ok(test) => add(self.judge(stage, test, &mut done)),
+                Err((title, reason)) => add(skipped(title.clone(), reason)),
+            })
         })
     }
 
@@ -294,8 +294,17 @@ impl TestSuite {
         });
         let (title, result) = test.judge(runs, |run, problem, name| {
             let began = Instant::now();
-            let has_time = || began.elapsed() < SHORTENING;
-            let found = run.shortened(problem, test.is_search(), &mut |scenario| self.play(scenario), &has_time);
+            let answers = Cell::new(0);
+            let has_time = || match self.program.lab {
+                Some(_) => answers.get() < LAB_SHORTENING,
+                None => began.elapsed() < SHORTENING,
+            };
+            let mut play = |scenario: &Scenario| {
+                let run = self.play(scenario);
+                answers.update(|count| count + run.answers.len());
+                run
+            };
+            let found = run.shortened(problem, test.is_search(), &mut play, &has_time);
             shortening = began.elapsed();
             self.failure(&found.run, &found.problem, found.difference, Some(&format!("{} {name}", stage.name)))
         });
@@ -307,14 +316,13 @@ impl TestSuite {
         let played = &run.played;
         let scenario = format(&played.scenario);
         let files = name.and_then(|name| self.save(name, &scenario, &recording::recording(run, problem)));
-        let program = self.program.name();
         Failure {
             problem: problem.to_string(),
             raft: expected(problem).map(String::from),
             difference,
             story: story::story(&played.records, self.all),
             scenario,
-            replay: files.as_ref().map(|(file, _)| format!("raftlab test --replay {file} -- {program}")),
+            replay: files.as_ref().map(|(file, _)| self.program.replay_command(file)),
             recording: files.map(|(_, recording)| recording),
         }
     }

@@ -1,0 +1,10 @@
+// A file of each package of the student. Its import also seeds clock and chance before the package's variables exist.
+
+package lab
+
+import raftlabHost "lab/raftlab/host"
+
+// raftlabLoop is the first statement of each loop that can wait for something.
+func raftlabLoop(number int) {
+	raftlabHost.Loop(number)
+}

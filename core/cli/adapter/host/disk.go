@@ -1,0 +1,77 @@
+// The lab's Persister on the simulated disk.
+
+package host
+
+import (
+	"bytes"
+	"reflect"
+)
+
+type diskContent struct {
+	State    diskValue `json:"raftstate"`
+	Snapshot diskValue `json:"snapshot"`
+}
+
+type diskValue struct {
+	Size   int         `json:"bytes"`
+	Opaque opaqueValue `json:"opaque"`
+}
+
+type opaqueValue struct {
+	Bytes []byte `json:"data"`
+	// Dummies is the number of the log's dummy entries, which only a start with an empty disk shows.
+	Dummies int `json:"dummies,omitempty"`
+}
+
+type persister interface {
+	ReadRaftState() []byte
+	ReadSnapshot() []byte
+}
+
+type labDisk struct {
+	persister persister
+	// state and snapshot are the content after the last write.
+	state, snapshot []byte
+	writes          int
+}
+
+var disk labDisk
+
+// open returns the argument persister of Make, with the content from before the crash.
+func (d *labDisk) open(pointer reflect.Type) reflect.Value {
+	made := reflect.New(pointer.Elem())
+	var save func(state, snapshot []byte)
+	switch methods := made.Interface().(type) {
+	case interface{ Save(_, _ []byte) }:
+		save = methods.Save
+	case interface{ SaveStateAndSnapshot(_, _ []byte) }:
+		save = methods.SaveStateAndSnapshot
+	}
+	if d.persister, _ = made.Interface().(persister); d.persister == nil || save == nil {
+		fail("%v lacks methods of the lab's Persister: ReadRaftState, ReadSnapshot, and Save or SaveStateAndSnapshot.", pointer)
+	}
+	d.state, d.snapshot = start.Disk.State.Opaque.Bytes, start.Disk.Snapshot.Opaque.Bytes
+	if len(d.state)+len(d.snapshot) > 0 {
+		save(bytes.Clone(d.state), bytes.Clone(d.snapshot))
+	}
+	return made
+}
+
+// flush writes what the lab has saved. Later effects wait for this write.
+func (d *labDisk) flush() {
+	if raft == nil {
+		return
+	}
+	state, snapshot := d.persister.ReadRaftState(), d.persister.ReadSnapshot()
+	isSameSnapshot := bytes.Equal(snapshot, d.snapshot)
+	if isSameSnapshot && bytes.Equal(state, d.state) {
+		return
+	}
+	data := map[string]diskValue{"raftstate": {len(state), opaqueValue{state, raftLog.dummies}}}
+	if !isSameSnapshot {
+		data["snapshot"] = diskValue{len(snapshot), opaqueValue{Bytes: snapshot}}
+	}
+	addEffect(`{"type":"write","data":%s}`, asJSON(data))
+	d.state, d.snapshot = bytes.Clone(state), bytes.Clone(snapshot)
+	d.writes++
+}

@@ -1,0 +1,146 @@
+//! The module that Go builds: the lab's packages with small edits, and the adapter. Each line keeps its number.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::path::PathBuf;
+
+use super::folder::LabFolder;
+use super::source::GoFile;
+use super::toolchain::{OLDEST, Toolchain};
+
+/// Returns the path and the text of a file of the adapter.
+macro_rules! adapter {
+    ($path:literal) => {
+        ($path, include_str!(concat!("../../adapter/", $path)))
+    };
+}
+
+/// The files of the adapter that each lab gets.
+const ADAPTER: [(&str, &str); 13] = [
+    adapter!("host/clock.go"),
+    adapter!("host/disk.go"),
+    adapter!("host/log.go"),
+    adapter!("host/rpc.go"),
+    adapter!("host/scheduling.go"),
+    adapter!("host/server.go"),
+    adapter!("host/service.go"),
+    adapter!("host/start.go"),
+    adapter!("host/state.go"),
+    adapter!("host/summary.go"),
+    adapter!("host/waits.go"),
+    adapter!("host/wire.go"),
+    adapter!("sync/sync.go"),
+];
+
+/// The files of the lab that are built.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Extent {
+    /// Of the tester, only the Persister. The rest needs a module from the network, and slows each start.
+    WithoutTester,
+    /// All files of the packages that the Raft imports.
+    Whole,
+}
+
+/// The copy of a lab.
+#[derive(Default)]
+pub struct LabCopy {
+    /// The text of each path.
+    pub files: BTreeMap<String, String>,
+    /// The student's folders that it comes from.
+    pub folders: Vec<PathBuf>,
+    /// The packages that are imported so far.
+    wanted: Vec<String>,
+    loops: usize,
+    needs_modules: bool,
+}
+
+impl LabCopy {
+    /// Copies the Raft and all packages of the lab that it imports.
+    pub fn of(lab: &LabFolder, extent: Extent, go: &Toolchain) -> Result<LabCopy, String> {
+        let mut copy = LabCopy { wanted: vec!["labgob".into(), lab.raft.clone()], ..LabCopy::default() };
+        while let Some(package) = copy.wanted.pop() {
+            if !copy.folders.contains(&lab.root.join(&package)) {
+                copy.folders.push(lab.root.join(&package));
+                copy.add_package(lab, &package, extent, go)?;
+            }
+        }
+        ADAPTER.into_iter().for_each(|file| copy.add_adapter(file));
+        let (path, main) = adapter!("main.go");
+        copy.add_adapter((path, &main.replace("\"lab/raft\"", &format!("\"lab/{}\"", lab.raft))));
+        copy.add_manifest(lab, go);
+        Ok(copy)
+    }
+
+    fn add_package(&mut self, lab: &LabFolder, package: &str, extent: Extent, go: &Toolchain) -> Result<(), String> {
+        let mut files = lab.package(package)?;
+        let name = files.first().map_or("", GoFile::package).to_owned();
+        let is_tester = package != lab.raft && files.iter().any(GoFile::has_persister);
+        let is_of_student = !is_tester && !["labrpc", "labgob"].contains(&package);
+        if extent == Extent::WithoutTester {
+            files.retain(|file| if is_tester { file.has_persister() } else { !file.is_of_tester() });
+        }
+        for file in &files {
+            // The adapter itself calls the Persister, and must not be delayed there.
+            let is_scheduled = is_of_student && !file.has_persister();
+            let mut edits = Vec::new();
+            for place in file.imports() {
+                match &file.text[place.clone()] {
+                    "sync" if is_scheduled => edits.push((place, "lab/raftlab/sync".into())),
+                    "crypto/rand" => self.add_adapter(adapter!("host/crypto.go")),
+                    import if go.has_package(import) => {}
+                    import => match lab.resolve(package, import) {
+                        Some(other) => {
+                            edits.push((place, format!("lab/{other}")));
+                            self.wanted.push(other);
+                        }
+                        None => self.needs_modules = true,
+                    },
+                }
+            }
+            for body in file.open_loops().filter(|_| is_scheduled) {
+                edits.push((body..body, format!("raftlabLoop({});", self.loops)));
+                self.loops += 1;
+            }
+            let call = file.function(Some("ClientEnd"), "Call").filter(|_| package == "labrpc");
+            edits.extend(call.map(|name| (name..name, "replaced".into())));
+            self.files.insert(format!("{package}/{}", file.name), edited(&file.text, edits));
+        }
+        let (_, added) = match package {
+            "labrpc" => adapter!("added/call.go"),
+            _ if is_of_student => adapter!("added/loop.go"),
+            _ if is_tester && extent == Extent::WithoutTester => adapter!("added/annotations.go"),
+            _ => return Ok(()),
+        };
+        self.add(format!("{package}/raftlab_added.go"), &added.replace("package lab", &format!("package {name}")));
+        Ok(())
+    }
+
+    fn add_adapter(&mut self, (path, text): (&str, &str)) {
+        self.add(format!("raftlab/{path}"), text);
+    }
+
+    /// Adds a file of ours, whose language is newer than that of most labs.
+    fn add(&mut self, path: String, text: &str) {
+        self.files.insert(path, format!("//go:build go1.{OLDEST}\n\n{text}"));
+    }
+
+    /// Adds `go.mod`. It keeps the lab's version of the language, which decides what a variable of a loop means. Up to
+    /// 1.21, the versions only add features.
+    fn add_manifest(&mut self, lab: &LabFolder, go: &Toolchain) {
+        let language = lab.directive("go").and_then(super::toolchain::minor_version).unwrap_or(0).clamp(21, go.minor);
+        let mut manifest = format!("module lab\ngo 1.{language}\n");
+        if self.needs_modules {
+            let is_kept = |line: &&str| !matches!(line.split_whitespace().next(), Some("module" | "go" | "toolchain"));
+            manifest.extend(lab.manifest.split_inclusive('\n').filter(is_kept));
+            self.files.insert("go.sum".into(), lab.checksums.clone());
+        }
+        self.files.insert("go.mod".into(), manifest);
+    }
+}
+
+fn edited(text: &str, mut edits: Vec<(Range<usize>, String)>) -> String {
+    edits.sort_by_key(|(place, _)| place.start);
+    let mut text = text.to_owned();
+    edits.into_iter().rev().for_each(|(place, new)| text.replace_range(place, &new));
+    text
+}

@@ -1,0 +1,166 @@
+//! The student's Go, and the overlay that makes its runtime deterministic.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::json;
+
+use super::cache::BuildFolder;
+
+/// The minor number of the oldest Go with which the adapter is tested.
+pub const OLDEST: u32 = 22;
+
+/// The same for the newest. A later Go works as long as each replacement fits.
+const NEWEST: u32 = 26;
+
+/// A file of the standard library, a text that it has exactly once, and the new text, in which `@` is the old one.
+const REPLACEMENTS: [(&str, &str, &str); 10] = [
+    // One processor, and no thread that preempts goroutines by the real clock.
+    ("runtime/proc.go", "if procresize(procs) != nil {", "procs = 1; @"),
+    ("runtime/proc.go", "newm(sysmon, nil, -1)", ""),
+    ("runtime/proc.go", "beforeIdle(now, pollUntil)", "raftlabIdle(pollUntil)"),
+    // All chance comes from the seed. A new thread draws no number.
+    ("runtime/rand.go", "globalRand.state.Init(*seed)", "clear(seed[:]); @"),
+    ("runtime/rand.go", "func rand() uint64 {", "@ if true { return raftlabRandom() };"),
+    ("runtime/rand.go", "mp.cheaprand = rand()", ""),
+    ("runtime/select.go", "cheaprandn(uint32(norder + 1))", "randn(uint32(norder + 1))"),
+    // In the lab's tests, the servers share one generator, so the same seed does not give them the same timeouts.
+    ("math/rand/rand.go", "func Seed(seed int64) {", "@ if true { return };"),
+    // A handler of signals needs threads of its own.
+    ("os/signal/signal.go", "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "@ if true { return };"),
+    // A panic shows the file and the line.
+    ("os/proc.go", "func Exit(code int) {", "@ if true { panic(\"os.Exit or log.Fatal\") };"),
+];
+
+/// An installed Go.
+pub struct Toolchain {
+    /// The name of the version, such as `go1.22.12`.
+    version: String,
+    /// The second number of the version.
+    pub minor: u32,
+    /// The folder of the standard library.
+    library: PathBuf,
+}
+
+/// The changed files of the standard library.
+#[derive(Hash)]
+pub struct Overlay {
+    /// The file for `go build -overlay`.
+    list: PathBuf,
+    files: BTreeMap<String, String>,
+}
+
+/// Fails on an operating system on which Go has no simulated clock.
+pub fn check_system(system: &str) -> Result<(), String> {
+    match system {
+        "windows" => Err(
+            "--lab does not work on Windows, where Go has no simulated clock: use WSL, with raftlab and Go for Linux"
+                .into(),
+        ),
+        _ => Ok(()),
+    }
+}
+
+/// Returns 22 for `1.22.4` or `go1.22rc1`.
+pub fn minor_version(version: &str) -> Option<u32> {
+    version.split_once("1.")?.1.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+impl Toolchain {
+    /// Finds the command `go`.
+    pub fn find() -> Result<Toolchain, String> {
+        let output = go()
+            .args(["env", "GOVERSION", "GOROOT"])
+            .output()
+            .map_err(|error| unusable(&format!("cannot start `go`: {error}")))?;
+        if !output.status.success() {
+            return Err(unusable(&format!("`go env` fails: {}", String::from_utf8_lossy(&output.stderr).trim())));
+        }
+        let text = String::from_utf8_lossy(&output.stdout);
+        let (version, root) = text.trim_end().split_once('\n').unwrap_or_default();
+        match minor_version(version) {
+            Some(minor @ OLDEST..) => {
+                Ok(Toolchain { version: version.into(), minor, library: Path::new(root).join("src") })
+            }
+            Some(_) => Err(unusable(&format!("{version} is too old"))),
+            None => Err(unusable("`go env GOVERSION` names no known version")),
+        }
+    }
+
+    /// Returns true if an import means a package of the standard library.
+    pub fn has_package(&self, import: &str) -> bool {
+        !import.starts_with('.') && self.library.join(import).is_dir()
+    }
+
+    /// Writes the overlay.
+    pub fn overlay(&self, cache: &BuildFolder) -> Result<Overlay, String> {
+        let clock = include_str!("../../adapter/runtime/time_fake.go");
+        let mut files = BTreeMap::from([("runtime/time_fake.go".to_owned(), clock.to_owned())]);
+        for (path, old, new) in REPLACEMENTS {
+            let read = || fs::read_to_string(self.library.join(path)).unwrap_or_default();
+            let text = files.entry(path.into()).or_insert_with(read);
+            if text.matches(old).count() != 1 {
+                return Err(self.unknown(&format!("{path} does not have `{old}` exactly once")));
+            }
+            *text = text.replace(old, &new.replace('@', old));
+        }
+        let folder = cache.fill("overlay", &files)?;
+        let pair = |path| (self.library.join(path).display().to_string(), folder.join(path).display().to_string());
+        let pairs: BTreeMap<String, String> = files.keys().map(pair).collect();
+        let list = folder.join("list.json");
+        fs::write(&list, json!({"Replace": pairs}).to_string())
+            .map_err(|error| format!("{}: {error}", list.display()))?;
+        Ok(Overlay { list, files })
+    }
+
+    /// Builds the adapter in a module. The inner error has the mistakes in the lab.
+    pub fn build(&self, module: &Path, overlay: &Overlay, program: &Path) -> Result<Result<(), String>, String> {
+        let mut build = go();
+        build.args(["build", "-tags=faketime", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay"]);
+        build.arg(&overlay.list).arg("-o").arg(program).arg("./raftlab").current_dir(module);
+        let output = build.output().map_err(|error| format!("cannot start `go`: {error}"))?;
+        let errors = String::from_utf8_lossy(&output.stderr).into_owned();
+        match errors.strip_prefix("# runtime\n") {
+            _ if output.status.success() => Ok(Ok(())),
+            Some(errors) => Err(self.unknown(errors.lines().next().unwrap_or_default())),
+            None => Ok(Err(errors)),
+        }
+    }
+
+    fn unknown(&self, reason: &str) -> String {
+        unusable(&format!("raftlab does not know the runtime of {}: {reason}", self.version))
+    }
+}
+
+fn unusable(reason: &str) -> String {
+    format!(
+        "{reason}\n--lab is tested with Go 1.{OLDEST} and Go 1.{NEWEST}: install one of them from https://go.dev/dl"
+    )
+}
+
+/// Returns the command `go`, without the user's settings that would change the build.
+fn go() -> Command {
+    let mut go = Command::new("go");
+    go.envs([
+        ("GOTOOLCHAIN", "local"),
+        ("GO111MODULE", "on"),
+        ("GOWORK", "off"),
+        ("GOFLAGS", "-mod=mod"),
+        ("CGO_ENABLED", "0"),
+    ]);
+    go.env_remove("GOOS").env_remove("GOARCH");
+    go
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn windows_is_sent_to_wsl() {
+        assert!(check_system("windows").is_err_and(|error| error.contains("use WSL")));
+        assert_eq!(check_system("macos"), Ok(()));
+    }
+}

@@ -1,0 +1,92 @@
+//! The program that `raftlab test` and `raftlab play` run: a command line, or a lab.
+
+use std::ffi::{OsStr, OsString};
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::{Args, ValueHint};
+use raft_sim_scenario::Scenario;
+use raft_sim_suite::failure::Answered;
+use raft_sim_suite::run::{Director, play_on};
+
+use super::process::{self, Cluster, Limits, Pool};
+use crate::arguments::{count, duration};
+use crate::lab::{Lab, stacks};
+
+/// A program with the limits of its processes.
+#[derive(Args)]
+pub struct Program {
+    /// Build and run the Go code of a Raft lab in this folder, in place of a program
+    #[arg(long = "lab", value_name = "FOLDER", value_hint = ValueHint::DirPath, conflicts_with = "command")]
+    lab_folder: Option<PathBuf>,
+    /// Limit the real time for one answer of the program
+    #[arg(long, value_name = "TIME", value_parser = duration, default_value = "5s")]
+    answer_time: Duration,
+    /// Limit the memory of each process, in MiB
+    #[arg(long, value_name = "MIB", value_parser = count, default_value = "1024")]
+    memory: u64,
+    /// The program and its arguments
+    #[arg(
+        last = true,
+        required_unless_present = "lab_folder",
+        value_name = "PROGRAM",
+        value_hint = ValueHint::CommandWithArguments
+    )]
+    pub command: Vec<OsString>,
+    /// The lab, after [`Program::build`].
+    #[arg(skip)]
+    pub lab: Option<Lab>,
+}
+
+impl Program {
+    /// Builds a lab from its files as they are now. Any other program is built by its author.
+    pub fn build(&mut self) -> Result<(), String> {
+        self.lab = self.lab_folder.as_deref().map(Lab::build).transpose()?;
+        Ok(())
+    }
+
+    /// Returns the name for a title.
+    pub fn name(&self) -> String {
+        self.lab_folder
+            .as_ref()
+            .map_or_else(|| process::name(&self.command), |folder| format!("the lab in {}", folder.display()))
+    }
+
+    /// Returns the command that runs the scenario of a file with this program, to be pasted into a shell.
+    pub(super) fn replay_command(&self, file: &str) -> String {
+        let program = match &self.lab_folder {
+            Some(folder) => format!("--lab {}", shell_word(folder)),
+            None => format!("-- {}", self.command.iter().map(shell_word).collect::<Vec<_>>().join(" ")),
+        };
+        format!("raftlab test --replay {} {program}", shell_word(file))
+    }
+
+    /// Plays a scenario, and then the steps of a director. Without a pool, each start has a new process.
+    pub(super) fn play(&self, scenario: &Scenario, director: &mut dyn Director, pool: Option<&Pool>) -> Answered {
+        let limits = Limits { answer: self.answer_time, memory: self.memory.saturating_mul(1024 * 1024) };
+        let play = |director: &mut dyn Director, mut cluster: Cluster| {
+            let played = play_on(scenario, director, &mut cluster);
+            Answered { played, answers: cluster.answers }
+        };
+        match &self.lab {
+            None => play(director, Cluster::new(&self.command, limits, pool)),
+            Some(lab) => play(
+                &mut lab.parts.survivable(director),
+                Cluster::new(&lab.command(scenario), limits, pool).with_stack_reader(&stacks::read),
+            ),
+        }
+    }
+}
+
+/// Returns a word as the shell of this system needs it.
+pub(super) fn shell_word(word: impl AsRef<OsStr>) -> String {
+    let word = word.as_ref().to_string_lossy();
+    let is_plain = |c: char| c.is_alphanumeric() || "/._-+=:,@".contains(c) || c == std::path::MAIN_SEPARATOR;
+    if !word.is_empty() && word.chars().all(is_plain) {
+        word.into()
+    } else if cfg!(windows) {
+        format!("\"{}\"", word.replace('"', "\"\""))
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
+}
