@@ -1,0 +1,55 @@
+//! The fixed scenarios of the stage `election`.
+
+use super::FixedScenarios;
+
+pub(super) const SCENARIOS: FixedScenarios = &[
+    (
+        "three servers elect a leader",
+        "servers 3
+        when leader within 5s
+        after 1s expect one leader",
+    ),
+    (
+        "five servers elect a leader",
+        "servers 5
+        when leader within 5s
+        after 1s expect one leader",
+    ),
+    (
+        "a leader without faults stays leader",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 3s expect leader is S1",
+    ),
+    (
+        "three candidates at the same time end with one leader",
+        "servers 3
+        at 0ms timeout S1
+        timeout S2
+        timeout S3
+        when leader within 10s
+        after 1s expect one leader",
+    ),
+    (
+        "a vote of an earlier term does not count",
+        "servers 3
+        at 0ms isolate S3
+        hold S2->S1
+        timeout S1
+        after 60ms cut S1->S2
+        timeout S1
+        release S2->S1
+        after 60ms expect safe",
+    ),
+    (
+        "a vote that arrives twice counts once",
+        "servers 5
+        set duplicate 100%
+        at 0ms partition S1 S2 | S3 S4 S5
+        timeout S1
+        after 120ms expect not S1 is leader
+        heal
+        when leader within 10s",
+    ),
+];

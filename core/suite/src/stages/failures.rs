@@ -1,0 +1,134 @@
+//! The fixed scenarios of the stage `failures`.
+
+use super::FixedScenarios;
+
+pub(super) const SCENARIOS: FixedScenarios = &[
+    (
+        "two servers of three are enough",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s crash S3
+        write x=1
+        when C1 got ok within 5s
+        after 500ms restart S3
+        expect S3 x = 1 within 5s",
+    ),
+    (
+        "a leader that steps down can be elected again",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms isolate S3
+        write x=1
+        when C1 got ok within 5s
+        after 700ms crash S2
+        heal
+        after 200ms write x=2
+        expect C1 got ok within 20s",
+    ),
+    (
+        "without a majority no command is applied",
+        "servers 5
+        at 0ms timeout S1
+        when S1 is leader within 1s crash S3
+        crash S4
+        crash S5
+        write x=1
+        after 3s expect not C1 got ok
+        expect not S1 x = 1
+        restart S3
+        expect C1 got ok within 20s",
+    ),
+    (
+        "the uncommitted commands of an isolated leader are replaced",
+        "servers 3
+        clients 2
+        at 0ms timeout S1
+        when S1 is leader within 1s isolate S1
+        write x=1 to S1
+        when S2 is leader or S3 is leader within 5s write x=2 by C2
+        when C2 got ok within 10s heal
+        expect S1 x = 2 within 5s",
+    ),
+    (
+        "a longer log with an older last term gets no vote",
+        "servers 3
+        clients 4
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms isolate S1
+        write a=1 to S1 by C2
+        write a=2 to S1 by C3
+        write a=3 to S1 by C4
+        when S2 is leader or S3 is leader within 5s write x=1
+        when C1 got ok within 10s crash S1
+        crash S2
+        crash S3
+        after 50ms heal
+        restart S1
+        restart S2
+        timeout S1
+        after 60ms timeout S1
+        after 200ms expect safe",
+    ),
+    (
+        "a late message does not shorten the log",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms set latency 500ms on S1->S2
+        write x=1
+        when C1 got ok within 5s set latency 10ms on S1->S2
+        write x=2
+        when C1 got ok within 5s
+        after 600ms expect safe",
+    ),
+    (
+        "a leader does not count the copies of an entry from its earlier term",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms isolate S1
+        write x=1 to S1
+        after 30ms crash S1
+        pause C1
+        heal
+        restart S1
+        timeout S1
+        after 500ms expect safe",
+    ),
+    (
+        "a reply of an earlier term is no copy of an entry",
+        "servers 5
+        clients 7
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms hold S2->S1
+        partition S1 S2 | S3 S4 S5
+        write a=1 to S1 by C2
+        write a=2 to S1 by C3
+        write a=3 to S1 by C4
+        write a=4 to S1 by C5
+        write a=5 to S1 by C6
+        after 100ms cut S1->S2
+        pause S2
+        when S3 is leader or S4 is leader or S5 is leader within 5s write x=1
+        when C1 got ok within 10s
+        after 150ms heal
+        when S1 x = 1 within 10s timeout S1
+        after 150ms partition S1 S2 S3 | S4 S5
+        write x=2 to S1 by C7
+        release S2->S1
+        after 200ms expect not C7 got ok",
+    ),
+    (
+        "commands are applied although a fifth of the messages is lost",
+        "servers 3
+        set loss 20%
+        when leader within 10s write x=1
+        write x=2
+        write x=3
+        write x=4
+        when C1 got ok within 60s",
+    ),
+];

@@ -1,0 +1,113 @@
+//! The fixed scenarios of the stage `persistence`.
+
+use super::FixedScenarios;
+
+pub(super) const SCENARIOS: FixedScenarios = &[
+    (
+        "a committed command survives a crash of all servers",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s write x=1
+        when C1 got ok within 5s crash S1
+        crash S2
+        crash S3
+        restart S1
+        restart S2
+        restart S3
+        read x
+        when C1 got 1 within 20s",
+    ),
+    (
+        "a follower's copy of an entry survives a crash",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms crash S3
+        write x=1
+        when C1 got ok within 5s crash S1
+        crash S2
+        after 50ms restart S2
+        restart S3
+        write y=1
+        when C1 got ok within 20s expect S2 x = 1 and S3 x = 1 within 5s",
+    ),
+    (
+        "a vote survives a crash",
+        "servers 3
+        at 0ms cut S1-S3
+        timeout S1
+        when S1 is leader within 1s crash S2
+        restart S2
+        timeout S3
+        after 1s heal
+        after 2s expect one leader",
+    ),
+    (
+        "a committed command survives a crash with slow disks",
+        "servers 3
+        set fsync 20ms
+        at 0ms timeout S1
+        when S1 is leader within 1s write x=1
+        when C1 got ok within 5s crash S1
+        crash S2
+        crash S3
+        restart S1
+        restart S2
+        restart S3
+        read x
+        when C1 got 1 within 20s",
+    ),
+    (
+        "a vote counts only after it is on disk",
+        "servers 3
+        set fsync 1s on S2
+        at 0ms isolate S3
+        timeout S1
+        after 120ms expect not S1 is leader
+        set fsync 0ms on S2
+        heal
+        when leader within 10s",
+    ),
+    (
+        "a follower's copy of an entry counts only after it is on disk",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 200ms isolate S3
+        set fsync 1s on S2
+        write x=1
+        after 300ms expect not C1 got ok
+        set fsync 0ms on S2
+        heal
+        when C1 got ok within 20s",
+    ),
+    (
+        "the leader's copy of an entry counts only after it is on disk",
+        "servers 3
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 200ms isolate S3
+        set fsync 1s on S1
+        write x=1
+        after 300ms expect not C1 got ok
+        set fsync 0ms on S1
+        heal
+        when C1 got ok within 20s",
+    ),
+    (
+        "a candidacy that did not reach the disk is forgotten",
+        "servers 3
+        set latency 2ms
+        set fsync 20ms
+        at 0ms timeout S2
+        at 60ms pause S2
+        at 62ms timeout S3
+        at 70ms
+          crash S3
+          restart S3
+        at 75ms resume S2
+        at 100ms crash S2
+        at 255ms timeout S3
+        at 400ms expect safe",
+    ),
+];
