@@ -43,6 +43,9 @@ pub fn expected(problem: &Problem) -> Option<Text> {
             let message = Message::AppendEntries { previous: place(wanted), entries, commit: Index(0), round: 0 };
             answer(server, HardState { term, voted_for: None }, place(found), leader, term, message)
         }
+        Problem::LogsDiffer { server, index, term, before: (before, _), leader: None } if before > term => {
+            Some(text!("{server} has removed entry {index}, also from its disk.", server, index))
+        }
         Problem::NotElected { server, need, .. } => {
             Some(text!("{server} stays a candidate until it has {need} votes.", server, need))
         }

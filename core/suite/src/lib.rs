@@ -4,7 +4,7 @@
 //! [`Programs`] is the connection to them.
 //!
 //! - `protocol`: inputs and answers as lines of JSON (feature `programs`).
-//! - `timers`: a possible cause of a run without progress.
+//! - `possible_causes`: the mistake behind a failed expectation; `timers`: those among the timers.
 //! - [`expected`](mod@expected): the behaviour of Raft where a program went wrong.
 //! - [`run`]: a scenario on live programs; `records`: everything that happened.
 //! - `recording`: the file of a run (feature `programs`).
@@ -21,6 +21,7 @@ extern crate alloc;
 #[macro_use]
 extern crate raft_sim_scenario;
 
+mod possible_causes;
 mod timers;
 pub mod expected;
 #[cfg(feature = "programs")]

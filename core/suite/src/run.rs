@@ -21,12 +21,12 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_explain::narration::line;
 use raft_sim_scenario::programs::answers::{Answers, Question};
 use raft_sim_scenario::programs::contract::{Feature, Input, Programs};
-use raft_sim_scenario::programs::extensions::{ExtendedReply, Extensions, InputContext};
+use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, State, Step, Trigger, Who, format_action, format_predicate};
 
+use super::possible_causes::possible_cause;
 use super::records::{Record, What};
-use super::timers::first_misfit;
 
 /// A run that is over.
 #[derive(Clone, Debug)]
@@ -238,11 +238,8 @@ impl<'p> LiveRun<'p> {
             }
             _ => failure.found.clone(),
         };
-        // A timer explains why something does not happen, and not why something happens that must not.
-        let misfit = first_misfit(&self.records).filter(|_| !matches!(condition, Predicate::Not(_)));
-        // A program that keeps its own time needs no timers.
-        let misfit = misfit.filter(|_| world.extensions() == Extensions::default());
-        let cause = misfit.map(|misfit| alloc::format!(". A possible cause: {misfit}"));
+        let cause = possible_cause(condition, world, &self.records);
+        let cause = cause.map(|cause| alloc::format!(". A possible cause: {cause}"));
         let condition = alloc::format!("{}{within}", format_predicate(condition));
         Some(Problem::Expected { condition, found: String::from(found) + &cause.unwrap_or_default() })
     }

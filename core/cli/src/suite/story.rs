@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Time};
 use raft_sim_explain::export::millis;
 use raft_sim_scenario::programs::contract::type_of;
 use raft_sim_suite::{Answer, Effect, Input, Record, Report, What};
@@ -18,15 +18,52 @@ const LAST: usize = 4;
 /// The most lines of a story. The last ones count.
 const MOST_LINES: usize = 80;
 
+/// The time without progress from which the end of a run is a stall.
+const STALL: Time = Time::seconds(1);
+
+/// The number of similar events in a stall from which one line stands for all.
+const REPEATS: usize = 3;
+
+/// An event of the story.
+struct StoryLine {
+    at: Time,
+    text: String,
+    /// True for a step of a program and for a client's retry, which can repeat without end.
+    can_repeat: bool,
+    /// True for a step that changes nothing.
+    is_quiet: bool,
+    /// True for an action of the scenario, and for a step that applies a command for the first time on its server.
+    is_progress: bool,
+}
+
 /// Returns the story of a run, one line for each event. `all` keeps the steps that changed nothing, and all lines.
 pub fn story(records: &[Record], all: bool) -> Vec<String> {
+    let mut lines = events(records);
+    let mut surplus = 0;
+    if !all {
+        lines.iter_mut().rev().take(LAST).for_each(|line| line.is_quiet = false);
+        fold_stall(&mut lines);
+        lines.retain(|line| !line.is_quiet);
+        if lines.len() > MOST_LINES {
+            keep_last_rounds(&mut lines);
+        }
+        surplus = lines.len().saturating_sub(MOST_LINES);
+    }
+    let earlier = (surplus > 0).then(|| format!("{:>12}  {surplus} earlier lines: --all prints them", "…"));
+    let lines = lines[surplus..].iter().map(|line| format!("{:>12}  {}", millis(line.at), line.text));
+    earlier.into_iter().chain(lines).collect()
+}
+
+/// Returns a line for each event.
+fn events(records: &[Record]) -> Vec<StoryLine> {
     let mut reports: BTreeMap<ServerId, Report> = BTreeMap::new();
+    let mut applied = BTreeSet::new();
     let mut lines = Vec::new();
-    let records: Vec<&Record> = records.iter().filter(|record| !record.what.is_of_picture()).collect();
-    for (place, Record { at, what }) in records.iter().enumerate() {
-        let text = match what {
-            What::Act(action) => format!("scenario: {}", action.trim()),
-            What::Client(text) => text.clone(),
+    for Record { at, what } in records {
+        let line = |text| StoryLine { at: *at, text, can_repeat: false, is_quiet: false, is_progress: false };
+        lines.push(match what {
+            What::Act(action) => StoryLine { is_progress: true, ..line(format!("scenario: {}", action.trim())) },
+            What::Client(text) => StoryLine { can_repeat: text.contains(" (attempt "), ..line(text.clone()) },
             What::Sends { .. } | What::Arrives(_) | What::Crashes(_) => continue,
             What::Step { server, input, answer } => {
                 let before = reports.entry(*server).or_default();
@@ -36,46 +73,64 @@ pub fn story(records: &[Record], all: bool) -> Vec<String> {
                 let changes = answer.as_ref().map(|answer| changes(before, answer));
                 let is_quiet =
                     changes.as_ref().is_some_and(|(_, matters)| !matters) && !matches!(input, Input::Start(_));
-                if is_quiet && !all && place + LAST < records.len() {
-                    continue;
+                let mut is_progress = false;
+                for effect in answer.iter().flat_map(|answer| &answer.effects) {
+                    is_progress |= matches!(effect, Effect::Apply { command, .. } if applied.insert((server, command)));
                 }
                 let what = match changes {
                     None => "no valid answer".to_owned(),
                     Some((text, _)) if text.is_empty() => "does nothing".to_owned(),
                     Some((text, _)) => text,
                 };
-                format!("{server}: {} → {what}", arrives(input))
+                let text = format!("{server}: {} → {what}", arrives(input));
+                StoryLine { can_repeat: true, is_quiet, is_progress, ..line(text) }
             }
-        };
-        lines.push(format!("{:>12}  {text}", millis(*at)));
-    }
-    if lines.len() > MOST_LINES && !all {
-        lines = last_rounds(lines);
-    }
-    let surplus = lines.len().saturating_sub(MOST_LINES);
-    if surplus > 0 && !all {
-        lines.drain(..surplus);
-        lines.insert(0, format!("{:>12}  {surplus} earlier lines: --all prints them", "…"));
+        });
     }
     lines
 }
 
-/// Removes the steps of a server that it repeats later with other numbers. When nothing progresses, each round of
-/// messages looks like the last one.
-fn last_rounds(lines: Vec<String>) -> Vec<String> {
-    // The names of servers stay.
-    let without_numbers = |line: &str| {
-        let (_, text) = line.split_once(" ms  ").unwrap_or(("", line));
-        let mut before = ' ';
-        let stays = |c: &char| core::mem::replace(&mut before, *c) == 'S' || !c.is_ascii_digit();
-        text.chars().filter(stays).collect::<String>()
-    };
+/// Shows each event that repeats in a stall once, with its number. This includes steps that change nothing: a message
+/// that is rejected again and again explains the stall.
+fn fold_stall(lines: &mut [StoryLine]) {
+    let progress = lines.iter().rposition(|line| line.is_progress).unwrap_or_default();
+    let stall = &mut lines[progress..];
+    if !matches!(stall, [first, .., last] if last.at.since(first.at) >= STALL) {
+        return;
+    }
+    let mut similar: BTreeMap<String, Vec<&mut StoryLine>> = BTreeMap::new();
+    for line in stall.iter_mut().skip(1).filter(|line| line.can_repeat) {
+        similar.entry(shape(&line.text)).or_default().push(line);
+    }
+    for mut group in similar.into_values().filter(|group| group.len() >= REPEATS) {
+        let Some(last) = group.pop() else { continue };
+        last.text += &format!(" [{} more like this since {}]", group.len(), millis(group[0].at));
+        last.is_quiet = false;
+        group.into_iter().for_each(|line| line.is_quiet = true);
+    }
+}
+
+/// Removes the events that repeat later with other numbers.
+fn keep_last_rounds(lines: &mut Vec<StoryLine>) {
     let mut later = BTreeSet::new();
-    let is_step = |line: &str| line.contains(" → ");
-    let mut kept: Vec<String> =
-        lines.into_iter().rev().filter(|line| later.insert(without_numbers(line)) || !is_step(line)).collect();
-    kept.reverse();
-    kept
+    lines.reverse();
+    lines.retain(|line| later.insert(shape(&line.text)) || !line.can_repeat);
+    lines.reverse();
+}
+
+/// Returns a line without its numbers and lists. The names of servers and clients stay.
+fn shape(text: &str) -> String {
+    let of_part = |part: &str| {
+        let (mut before, mut depth) = (' ', 0_usize);
+        let stays = |c: &char| {
+            depth = (depth + usize::from(*c == '[')).saturating_sub(usize::from(*c == ']'));
+            let is_name = matches!(std::mem::replace(&mut before, *c), 'S' | 'C');
+            depth == 0 && (is_name || !c.is_ascii_digit())
+        };
+        part.chars().filter(stays).collect::<String>()
+    };
+    // An input can be cut within a list.
+    text.split('→').map(of_part).collect()
 }
 
 fn arrives(input: &Input) -> String {

@@ -9,6 +9,7 @@ mod kv_store;
 mod logs;
 mod seeds;
 mod slides;
+mod typical_mistakes;
 mod own_raft;
 mod page;
 #[cfg(unix)]

@@ -86,7 +86,7 @@ pub enum Problem {
         term: Term,
         /// The term of the entry before it in this log, and in the other one.
         before: (Term, Term),
-        /// The leader that this server follows, and its term.
+        /// The leader that this server follows, and its term; `None` for a log that comes from the disk.
         leader: Option<(ServerId, Term)>,
     },
     /// A server voted for a candidate whose log is older than its own (§5.4.1).
@@ -266,7 +266,7 @@ impl fmt::Display for Unchecked {
             }
             Unchecked::OfFollower { from, message } => write!(
                 f,
-                "It did so after the message {message} from {from}, whose log does not have the entry. A follower confirms only entries that its log has: it checks the previous entry of each message, also of a heartbeat."
+                "It did so after the message {message} from {from}, whose log does not have the entry. Either the leader counts more than {from} confirmed: matchIndex is the last index of the message that {from} answered, and not the end of the leader's log. Or {from} confirms entries that it lacks: a follower checks the previous entry of each message, also of a heartbeat."
             ),
         }
     }
@@ -353,6 +353,10 @@ impl fmt::Display for Problem {
             Problem::NotCommitted { server, index, term, .. } => write!(
                 f,
                 "{server} applied index {index} (term {term}) before it was committed. Copies of an entry from an earlier term do not count (§5.4.2, Figure 8)."
+            ),
+            Problem::LogsDiffer { server, index, term, before: (before, _), leader: None } if before > term => write!(
+                f,
+                "The log of {server} has an entry of term {term} at index {index}, after an entry of term {before}. A server that replaces a conflicting entry removes all entries after it, also from its disk (§5.3)."
             ),
             Problem::LogsDiffer { server, index, term, .. } => write!(
                 f,
@@ -513,6 +517,8 @@ impl Checks {
             }
         }
         match &report.log {
+            // The first log after a start comes from the disk, and not from a leader.
+            Some(log) if before.log.is_none() => self.log(server, None, log),
             Some(log) if before.log.as_ref() != Some(log) => self.log(server, report.term.or(before.term), log),
             _ => Ok(()),
         }

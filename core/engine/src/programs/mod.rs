@@ -4,3 +4,4 @@ pub mod checks;
 pub(crate) mod majority;
 pub(crate) mod elections;
 pub mod storm;
+mod unfinished_writes;

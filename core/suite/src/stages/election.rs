@@ -43,6 +43,28 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 60ms expect safe",
     ),
     (
+        "two votes of four are no majority",
+        "servers 4
+        at 0ms partition S1 S2 | S3 S4
+        timeout S1
+        after 300ms expect no leader
+        heal
+        when leader within 20s",
+    ),
+    // The slow clock keeps S3 from ending its candidacy with another election.
+    (
+        "a candidate follows the leader of its term",
+        "servers 3
+        at 0ms cut S3->S1
+        cut S3->S2
+        timeout S1
+        timeout S3
+        clock S3 x0.1
+        when S1 is leader within 1s
+        after 30ms heal
+        expect not S3 is candidate within 1s",
+    ),
+    (
         "a vote that arrives twice counts once",
         "servers 5
         set duplicate 100%

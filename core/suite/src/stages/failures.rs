@@ -71,6 +71,24 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 60ms timeout S1
         after 200ms expect safe",
     ),
+    // Only the server with the shorter log can win, and it needs the vote of S1.
+    (
+        "a shorter log with a later last term gets the vote",
+        "servers 3
+        clients 5
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms isolate S1
+        write a=1 to S1 by C2
+        write a=2 to S1 by C3
+        write a=3 to S1 by C4
+        write a=4 to S1 by C5
+        when S2 is leader or S3 is leader within 10s write x=1
+        when C1 got ok within 10s crash leader
+        after 50ms heal
+        write x=2
+        when C1 got ok within 20s",
+    ),
     (
         "a late message does not shorten the log",
         "servers 3
@@ -120,6 +138,17 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write x=2 to S1 by C7
         release S2->S1
         after 200ms expect not C7 got ok",
+    ),
+    (
+        "two copies of four are no majority",
+        "servers 4
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms partition S1 S2 | S3 S4
+        write x=1
+        after 500ms expect not C1 got ok
+        heal
+        when C1 got ok within 20s",
     ),
     (
         "commands are applied although a fifth of the messages is lost",

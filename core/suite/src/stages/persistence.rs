@@ -32,6 +32,24 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         when C1 got ok within 20s expect S2 x = 1 and S3 x = 1 within 5s",
     ),
     (
+        "removed entries do not return after a crash",
+        "servers 3
+        clients 5
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 100ms isolate S1
+        write a=1 to S1 by C2
+        write a=2 to S1 by C3
+        write a=3 to S1 by C4
+        write a=4 to S1 by C5
+        when S2 is leader or S3 is leader within 10s write x=1
+        when C1 got ok within 10s
+        after 300ms heal
+        when S1 x = 1 within 20s crash S1
+        restart S1
+        expect S1 x = 1 within 20s",
+    ),
+    (
         "a vote survives a crash",
         "servers 3
         at 0ms cut S1-S3
@@ -41,21 +59,6 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         timeout S3
         after 1s heal
         after 2s expect one leader",
-    ),
-    (
-        "a committed command survives a crash with slow disks",
-        "servers 3
-        set fsync 20ms
-        at 0ms timeout S1
-        when S1 is leader within 1s write x=1
-        when C1 got ok within 5s crash S1
-        crash S2
-        crash S3
-        restart S1
-        restart S2
-        restart S3
-        read x
-        when C1 got 1 within 20s",
     ),
     (
         "a vote counts only after it is on disk",
@@ -93,6 +96,21 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         set fsync 0ms on S1
         heal
         when C1 got ok within 20s",
+    ),
+    (
+        "a committed command survives a crash with slow disks",
+        "servers 3
+        set fsync 20ms
+        at 0ms timeout S1
+        when S1 is leader within 1s write x=1
+        when C1 got ok within 5s crash S1
+        crash S2
+        crash S3
+        restart S1
+        restart S2
+        restart S3
+        read x
+        when C1 got 1 within 20s",
     ),
     (
         "a candidacy that did not reach the disk is forgotten",

@@ -1,0 +1,13 @@
+//! The writes of a program that are not on disk yet. They explain an answer that comes too early.
+
+use raft_core::ServerId;
+
+use crate::world::World;
+
+impl World {
+    /// Returns the place of a program's oldest unfinished write among all writes since its start, from 0.
+    #[doc(hidden)]
+    pub fn first_unfinished_write(&self, id: ServerId) -> Option<usize> {
+        usize::try_from(self.program(id)?.writes.front()?.token.0 - 1).ok()
+    }
+}
