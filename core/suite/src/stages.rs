@@ -2,6 +2,9 @@
 //!
 //! A fixed scenario expects only what every correct Raft does, whatever its timers are. Where the course of a run can
 //! differ, it ends with `expect safe`, and the checks of the reports find the mistake.
+//!
+//! A server that returns can cause an election, and a new leader without an empty entry (§8) commits nothing until the
+//! next command. So a scenario that expects a value on this server first waits until the others have applied it.
 
 mod election;
 mod re_election;

@@ -9,7 +9,8 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         at 0ms timeout S1
         when S1 is leader within 1s isolate S3
         {20 writes}
-        when C1 got ok within 20s heal
+        when C1 got ok within 20s
+        when S1 n = 20 and S2 n = 20 within 5s heal
         expect S3 n = 20 within 10s",
     ),
     (
@@ -25,7 +26,8 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write a=5 to S1 by C6
         when S3 is leader or S4 is leader or S5 is leader within 5s
         {20 writes}
-        when C1 got ok within 20s heal
+        when C1 got ok within 20s
+        when S3 n = 20 and S4 n = 20 and S5 n = 20 within 5s heal
         expect S1 n = 20 and S2 n = 20 within 10s",
     ),
     (
@@ -77,7 +79,8 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write a=4 to S1 by C5
         write a=5 to S1 by C6
         when S3 is leader or S4 is leader or S5 is leader within 5s write x=2
-        when C1 got ok within 20s heal
+        when C1 got ok within 20s
+        when S3 x = 2 and S4 x = 2 and S5 x = 2 within 5s heal
         when S1 x = 2 and S2 x = 2 within 10s timeout S1
         after 100ms partition S1 S3 | S2 S4 S5
         write x=3 to S1 by C2

@@ -47,7 +47,8 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         when S1 is leader within 1s isolate S1
         write x=1 to S1
         when S2 is leader or S3 is leader within 5s write x=2 by C2
-        when C2 got ok within 10s heal
+        when C2 got ok within 10s
+        when S2 x = 2 and S3 x = 2 within 5s heal
         expect S1 x = 2 within 5s",
     ),
     (
@@ -132,7 +133,7 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         pause S2
         when S3 is leader or S4 is leader or S5 is leader within 5s write x=1
         when C1 got ok within 10s
-        after 150ms heal
+        when S3 x = 1 and S4 x = 1 and S5 x = 1 within 5s heal
         when S1 x = 1 within 10s timeout S1
         after 150ms partition S1 S2 S3 | S4 S5
         write x=2 to S1 by C7

@@ -44,7 +44,7 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write a=4 to S1 by C5
         when S2 is leader or S3 is leader within 10s write x=1
         when C1 got ok within 10s
-        after 300ms heal
+        when S2 x = 1 and S3 x = 1 within 5s heal
         when S1 x = 1 within 20s crash S1
         restart S1
         expect S1 x = 1 within 20s",

@@ -26,7 +26,8 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         at 0ms timeout S1
         when S1 is leader within 1s isolate S3
         {20 writes}
-        when C1 got ok within 20s heal
+        when C1 got ok within 20s
+        when S1 n = 20 and S2 n = 20 within 5s heal
         expect S3 n = 20 within 10s",
     ),
     (
