@@ -28,8 +28,8 @@ const REPEATS: usize = 3;
 struct StoryLine {
     at: Time,
     text: String,
-    /// True for a step of a program and for a client's retry, which can repeat without end.
-    can_repeat: bool,
+    /// The text that similar events share. Only steps of programs and retries of clients have one.
+    shape: Option<String>,
     /// True for a step that changes nothing.
     is_quiet: bool,
     /// True for an action of the scenario, and for a step that applies a command for the first time on its server.
@@ -60,10 +60,12 @@ fn events(records: &[Record]) -> Vec<StoryLine> {
     let mut applied = BTreeSet::new();
     let mut lines = Vec::new();
     for Record { at, what } in records {
-        let line = |text| StoryLine { at: *at, text, can_repeat: false, is_quiet: false, is_progress: false };
+        let line = |text| StoryLine { at: *at, text, shape: None, is_quiet: false, is_progress: false };
         lines.push(match what {
             What::Act(action) => StoryLine { is_progress: true, ..line(format!("scenario: {}", action.trim())) },
-            What::Client(text) => StoryLine { can_repeat: text.contains(" (attempt "), ..line(text.clone()) },
+            What::Client(text) => {
+                StoryLine { shape: text.contains(" (attempt ").then(|| shape(text)), ..line(text.clone()) }
+            }
             What::Sends { .. } | What::Arrives(_) | What::Crashes(_) => continue,
             What::Step { server, input, answer } => {
                 let before = reports.entry(*server).or_default();
@@ -83,7 +85,11 @@ fn events(records: &[Record]) -> Vec<StoryLine> {
                     Some((text, _)) => text,
                 };
                 let text = format!("{server}: {} → {what}", arrives(input));
-                StoryLine { can_repeat: true, is_quiet, is_progress, ..line(text) }
+                let whole = match input {
+                    Input::Message { from, body } => &format!("{server} {from} {what} {}", with_sorted_fields(body)),
+                    _ => &text,
+                };
+                StoryLine { shape: Some(shape(whole)), is_quiet, is_progress, ..line(text) }
             }
         });
     }
@@ -99,8 +105,10 @@ fn fold_stall(lines: &mut [StoryLine]) {
         return;
     }
     let mut similar: BTreeMap<String, Vec<&mut StoryLine>> = BTreeMap::new();
-    for line in stall.iter_mut().skip(1).filter(|line| line.can_repeat) {
-        similar.entry(shape(&line.text)).or_default().push(line);
+    for line in stall.iter_mut().skip(1) {
+        if let Some(shape) = line.shape.clone() {
+            similar.entry(shape).or_default().push(line);
+        }
     }
     for mut group in similar.into_values().filter(|group| group.len() >= REPEATS) {
         let Some(last) = group.pop() else { continue };
@@ -114,23 +122,24 @@ fn fold_stall(lines: &mut [StoryLine]) {
 fn keep_last_rounds(lines: &mut Vec<StoryLine>) {
     let mut later = BTreeSet::new();
     lines.reverse();
-    lines.retain(|line| later.insert(shape(&line.text)) || !line.can_repeat);
+    lines.retain(|line| line.shape.clone().is_none_or(|shape| later.insert(shape)));
     lines.reverse();
 }
 
 /// Returns a line without its numbers and lists. The names of servers and clients stay.
 fn shape(text: &str) -> String {
-    let of_part = |part: &str| {
-        let (mut before, mut depth) = (' ', 0_usize);
-        let stays = |c: &char| {
-            depth = (depth + usize::from(*c == '[')).saturating_sub(usize::from(*c == ']'));
-            let is_name = matches!(std::mem::replace(&mut before, *c), 'S' | 'C');
-            depth == 0 && (is_name || !c.is_ascii_digit())
-        };
-        part.chars().filter(stays).collect::<String>()
+    let (mut before, mut depth) = (' ', 0_usize);
+    let stays = |c: &char| {
+        depth = (depth + usize::from(*c == '[')).saturating_sub(usize::from(*c == ']'));
+        let is_name = matches!(std::mem::replace(&mut before, *c), 'S' | 'C');
+        depth == 0 && (is_name || !c.is_ascii_digit())
     };
-    // An input can be cut within a list.
-    text.split('→').map(of_part).collect()
+    text.chars().filter(stays).collect()
+}
+
+/// Returns a message with its fields in an order that does not depend on its length.
+fn with_sorted_fields(body: &str) -> String {
+    serde_json::from_str::<serde_json::Value>(body).map_or_else(|_| body.to_owned(), |message| message.to_string())
 }
 
 fn arrives(input: &Input) -> String {
