@@ -320,7 +320,7 @@ impl TestSuite {
             problem: problem.to_string(),
             raft: expected(problem).map(String::from),
             difference,
-            story: story::story(&played.records, self.all),
+            story: story::story(run, self.all),
             scenario,
             replay: files.as_ref().map(|(file, _)| self.program.replay_command(file)),
             recording: files.map(|(_, recording)| recording),

@@ -8,6 +8,7 @@ use raft_sim_scenario::characters::without_escape_codes;
 use raft_sim_suite::runner::Verdict;
 use serde::Serialize;
 
+use super::program::shell_word;
 use crate::output::Output;
 use crate::page;
 
@@ -175,7 +176,7 @@ impl Failure {
         }
         if let Some(recording) = &self.recording {
             let _ = match page::has_page() {
-                true => writeln!(text, "To see it in the page: raftlab open {recording}"),
+                true => writeln!(text, "To see it in the page: raftlab open {}", shell_word(recording)),
                 false => writeln!(text, "To see it in the page: drop {recording} on the Raft Playground"),
             };
         }

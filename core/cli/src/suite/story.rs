@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_core::{ServerId, Time};
 use raft_sim_explain::export::millis;
 use raft_sim_scenario::programs::contract::type_of;
+use raft_sim_scenario::programs::extensions::WAKE;
+use raft_sim_suite::failure::Answered;
+use raft_sim_suite::readable::{ReadableRecord, readable};
 use raft_sim_suite::{Answer, Effect, Input, Record, Report, What};
 
 use raft_sim_suite::protocol::shown;
@@ -28,6 +31,8 @@ const REPEATS: usize = 3;
 struct StoryLine {
     at: Time,
     text: String,
+    /// The program's own log lines of a step.
+    printed: Vec<String>,
     /// The text that similar events share. Only steps of programs and retries of clients have one.
     shape: Option<String>,
     /// True for a step that changes nothing.
@@ -37,8 +42,8 @@ struct StoryLine {
 }
 
 /// Returns the story of a run, one line for each event. `all` keeps the steps that changed nothing, and all lines.
-pub fn story(records: &[Record], all: bool) -> Vec<String> {
-    let mut lines = events(records);
+pub fn story(run: &Answered, all: bool) -> Vec<String> {
+    let mut lines = events(&readable(run));
     let mut surplus = 0;
     if !all {
         lines.iter_mut().rev().take(LAST).for_each(|line| line.is_quiet = false);
@@ -50,17 +55,27 @@ pub fn story(records: &[Record], all: bool) -> Vec<String> {
         surplus = lines.len().saturating_sub(MOST_LINES);
     }
     let earlier = (surplus > 0).then(|| format!("{:>12}  {surplus} earlier lines: --all prints them", "…"));
-    let lines = lines[surplus..].iter().map(|line| format!("{:>12}  {}", millis(line.at), line.text));
+    let lines = lines[surplus..].iter().flat_map(|line| {
+        let printed = line.printed.iter().map(|text| format!("{:>12}      | {text}", ""));
+        [format!("{:>12}  {}", millis(line.at), line.text)].into_iter().chain(printed)
+    });
     earlier.into_iter().chain(lines).collect()
 }
 
 /// Returns a line for each event.
-fn events(records: &[Record]) -> Vec<StoryLine> {
+fn events(records: &[ReadableRecord]) -> Vec<StoryLine> {
     let mut reports: BTreeMap<ServerId, Report> = BTreeMap::new();
     let mut applied = BTreeSet::new();
     let mut lines = Vec::new();
-    for Record { at, what } in records {
-        let line = |text| StoryLine { at: *at, text, shape: None, is_quiet: false, is_progress: false };
+    for ReadableRecord { record: Record { at, what }, printed, .. } in records {
+        let line = |text| StoryLine {
+            at: *at,
+            text,
+            printed: printed.clone(),
+            shape: None,
+            is_quiet: false,
+            is_progress: false,
+        };
         lines.push(match what {
             What::Act(action) => StoryLine { is_progress: true, ..line(format!("scenario: {}", action.trim())) },
             What::Client(text) => {
@@ -150,6 +165,7 @@ fn arrives(input: &Input) -> String {
             format!("starts with {}", shown(&disk.join(" "), MOST_SHOWN))
         }
         Input::Message { from, body } => format!("message from {from} {}", shown(body, MOST_SHOWN)),
+        Input::Timer(timer) if &**timer == WAKE => "wakes up".to_owned(),
         Input::Timer(timer) => format!("timer \"{timer}\""),
         Input::Written(id) => format!("write {id} is on disk"),
         Input::Command { id, command } => format!("command \"{command}\" (request {id})"),

@@ -146,3 +146,23 @@ fn the_metrics_count_the_commits_of_a_program() {
         assert_eq!((Measure::Committed.of(run.world()), run.world().committed().0), (Some(commits), 3));
     }
 }
+
+#[test]
+fn a_story_has_log_lines_and_terms_but_no_opaque_data_and_no_idle_wake_ups() {
+    let scenario = "servers 2\nat 0ms timeout S1\nat 120ms crash S2\nrestart S2\nexpect no leader";
+    let out = test("story", scenario, &["--replay", "run.raft", "--all"], &[OWN_CLOCK]).0.out;
+    let mut from_vote =
+        out.lines().skip_while(|line| !line.contains(r#"S2: message from S1 {"type":"vote","term":1,"#));
+    assert_eq!(from_vote.nth(1).map(str::trim), Some("| 2 likes 1"), "{out}");
+    assert!(out.contains(r#"starts with state={"term":1} "#) && !out.contains("opaque"), "{out}");
+    assert!(out.contains("wakes up → sends append") && !out.contains("wakes up → does nothing"), "{out}");
+}
+
+#[test]
+fn log_lines_may_be_many_and_may_differ_between_two_runs() {
+    let prints = r"os.write(2, b'noise\n' * 200000); print(os.getpid(), 'got', i['type'], file=sys.stderr, flush=True)";
+    let (out, _) = replay("noise", "at 1ms timeout S1\nexpect one leader", &program("timeout", prints));
+    let (start, timeout) = out.split_once("timer \"election\"").expect(&out);
+    assert!(start.contains("got start") && timeout.contains("got timeout") && !out.contains("deterministic"), "{out}");
+    assert_eq!(out.matches("| noise").count(), 2 * 19, "{out}");
+}
