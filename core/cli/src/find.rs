@@ -37,6 +37,9 @@ Examples:
   raftlab find \"why does my leader change when the disk is slow\"
   raftlab find \"tocommit(3730) is out of range [lastIndex(0)]\"";
 
+/// The most characters of a quoted line.
+const QUOTED: usize = 400;
+
 const NOTHING: &str = "nothing fits: the search knows only Raft and its clusters. Try fewer words, a name such as \
     nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log";
 
@@ -44,14 +47,15 @@ impl Find {
     /// Prints the results that fit, the best first.
     pub fn run(self, out: &mut Output) -> Outcome {
         let library = Library::new();
-        let hits: Vec<Hit<'_>> = library.search(&self.words.join(" ")).into_iter().take(self.limit as usize).collect();
+        let question = self.words.join(" ");
+        let hits: Vec<Hit<'_>> = library.search(&question).into_iter().take(self.limit as usize).collect();
         let address = self.url.map(base).transpose()?;
         if hits.is_empty() {
             note(NOTHING);
         }
         if self.json {
             // The list has only scenarios, and a problem outside Raft has none.
-            hits.iter().filter(|hit| hit.found.is_none()).for_each(|hit| note(problem(hit).trim_end()));
+            hits.iter().filter(|hit| hit.found.is_none()).for_each(|hit| note(problem(hit, &question).trim_end()));
             let found = hits.iter().filter_map(|hit| Some(as_json(&hit.found?, hit, address.as_deref())));
             let found: Vec<Value> = found.collect();
             writeln!(out, "{}", json!(found))?;
@@ -61,7 +65,7 @@ impl Find {
             writeln!(out, "Nothing fits well. These scenarios have some of your words:\n")?;
         }
         let text = |hit: &Hit<'_>| {
-            problem(hit) + &hit.found.map(|found| as_text(&found, address.as_deref())).unwrap_or_default()
+            problem(hit, &question) + &hit.found.map(|found| as_text(&found, address.as_deref())).unwrap_or_default()
         };
         out.write_all(hits.iter().map(text).collect::<Vec<_>>().join("\n").as_bytes())?;
         Ok(verdict(!hits.is_empty()))
@@ -69,10 +73,21 @@ impl Find {
 }
 
 /// Returns the meaning of a known line of a log, and what to do.
-fn problem(hit: &Hit<'_>) -> String {
+fn problem(hit: &Hit<'_>, log: &str) -> String {
     let Some(problem) = hit.problem else { return String::new() };
     let advice = Some(problem.advice()).filter(|advice| !advice.is_empty());
-    format!("The log says: {}.\n{}", problem.means, advice.map(|advice| format!("  {advice}\n")).unwrap_or_default())
+    let advice = advice.map(|advice| format!("  {advice}\n")).unwrap_or_default();
+    let line = hit.line.and_then(|number| quoted_line(log, number)).unwrap_or_default();
+    format!("The log says: {}.\n{advice}{line}", problem.means)
+}
+
+/// Returns a line of a log with its number, unless it is the only line.
+fn quoted_line(log: &str, number: u64) -> Option<String> {
+    log.trim().lines().nth(1)?;
+    let line = log.lines().nth(number as usize - 1)?.trim();
+    let mut characters = line.chars().map(|character| if character.is_control() { ' ' } else { character });
+    let start: String = characters.by_ref().take(QUOTED).collect();
+    Some(format!("  line {number}: {start}{}\n", if characters.next().is_some() { "…" } else { "" }))
 }
 
 fn as_text(found: &Found<'_>, address: Option<&str>) -> String {

@@ -75,6 +75,8 @@ pub struct Found<'a> {
 pub struct Hit<'a> {
     /// The problem that a line of the text names.
     pub problem: Option<&'static Problem>,
+    /// The number of the first line that shows the problem.
+    pub line: Option<u64>,
     /// The scenario. A problem outside Raft has none.
     pub found: Option<Found<'a>>,
     /// False if the scenario has only some words of the question.
@@ -107,12 +109,16 @@ impl Library {
                 let is_same = sameness >= demand.sameness && shared >= demand.shared;
                 let answer = answer.filter(|_| !is_log && is_same);
                 let fits = fits && is_same && (answer.is_some() || !is_log && !is_report);
-                Hit { problem: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
+                Hit { problem: None, line: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
             };
             return self.index.hits(text.trim(), |_| true).into_iter().map(hit).collect();
         }
-        let hit =
-            |problem: &'static Problem| Hit { problem: Some(problem), found: self.answer_to(problem), fits: true };
+        let hit = |(problem, line)| Hit {
+            problem: Some(problem),
+            line: Some(line),
+            found: self.answer_to(problem),
+            fits: true,
+        };
         problems.into_iter().map(hit).collect()
     }
 

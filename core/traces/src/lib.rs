@@ -83,7 +83,7 @@ pub use write::write;
 
 use names::ServerNames;
 use peers::Peers;
-use problems::Phrases;
+use problems::{LogEvidence, Phrases};
 use report::LogCheck;
 use signals::Signal;
 use text::Lacks;
@@ -460,6 +460,7 @@ pub(crate) struct LogReader {
     is_server: bool,
     signals: Vec<Signal>,
     phrases: Phrases,
+    evidence: LogEvidence,
     sightings: Vec<Sighting>,
     /// The election timeout in microseconds, if a line names it.
     election_timeout: Option<i64>,

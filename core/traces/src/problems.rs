@@ -4,31 +4,44 @@
 //! The phrases are those of etcd, k3s, hashicorp/raft (Consul, Nomad, Vault) and NATS. The order of the modules and of
 //! their rows matters: a cause stands before its effects. A meaning claims no more than its phrases show, and advice
 //! names the usual causes, the most frequent one first.
+//!
+//! Some causes stand in no single line. Their rows have an anchor and a context, which `evidence` looks for.
 
 mod harmless;
+mod known_bugs;
 mod machine;
 mod data;
 mod security;
 mod settings;
+mod member_lists;
 mod members;
 mod load;
+mod majorities;
 mod network;
 mod effects;
 mod routine;
+
+mod clues;
+mod evidence;
 
 use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
+pub(crate) use evidence::LogEvidence;
+
 /// The parts of the table.
-static TABLE: [&[Problem]; 10] = [
+static TABLE: [&[Problem]; 13] = [
     harmless::ROWS,
+    known_bugs::ROWS,
     machine::ROWS,
     data::ROWS,
     security::ROWS,
     settings::ROWS,
+    member_lists::ROWS,
     members::ROWS,
     load::ROWS,
+    majorities::ROWS,
     network::ROWS,
     effects::ROWS,
     routine::ROWS,
@@ -44,6 +57,8 @@ const TROUBLE: Problem = Problem {
     sign: Sign::None,
     overrides: None,
     phrases: "",
+    anchor: "",
+    context: &[],
 };
 const OUTSIDE: Problem = Problem { kind: Kind::Outside, ..TROUBLE };
 const ROUTINE: Problem = Problem { kind: Kind::Routine, ..TROUBLE };
@@ -70,6 +85,20 @@ pub struct Problem {
     overrides: Option<&'static str>,
     /// Its phrases in small letters, with `|` between them. A phrase starts with a word, and `*` stands for any text.
     phrases: &'static str,
+    /// The names of problems and clues, with `|` between them, whose lines show this problem if they have its context.
+    anchor: &'static str,
+    context: &'static [LineContext],
+}
+
+/// A condition on the lines around an anchor. It has names of problems and clues, with `|` between them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum LineContext {
+    /// One of them is in the same line or near it.
+    Near(&'static str),
+    /// One of them follows soon.
+    Then(&'static str),
+    /// None of them is in the same line or near it.
+    Without(&'static str),
 }
 
 /// Advice that can destroy data. Its text has the condition and a warning.
@@ -92,6 +121,8 @@ pub(crate) enum Kind {
     Routine,
     /// It only looks like a problem.
     Harmless,
+    /// It means something only together with other lines.
+    Clue,
 }
 
 /// The evidence of a line about the end of a leadership.
@@ -173,49 +204,56 @@ impl Default for Phrases {
             let phrase = move |text: &'static str| Some(Phrase { start: start(text.as_bytes())?, rank, text, problem });
             problem.phrases.split('|').filter_map(phrase)
         };
-        let mut phrases: Vec<Phrase> = all().enumerate().flat_map(of).collect();
+        let mut phrases: Vec<Phrase> = all().chain(clues::ROWS).enumerate().flat_map(of).collect();
         phrases.sort_unstable_by_key(|phrase| (phrase.start, phrase.rank, phrase.text));
         Phrases(phrases)
     }
 }
 
 impl Phrases {
-    /// Returns the problem that a line names. Of several, the first one in the table counts, unless another overrides it.
-    pub(crate) fn of_line(&self, line: &str) -> Option<&'static Problem> {
+    /// Returns the problems and clues whose phrases a line has, in the order of their ranks.
+    fn of_line(&self, line: &str) -> Vec<&'static Problem> {
         let line = &line.as_bytes()[..line.len().min(LONGEST)];
-        let mut best: Option<&Phrase> = None;
+        let mut found: Vec<&Phrase> = Vec::new();
         let mut in_word = false;
         for (at, byte) in line.iter().enumerate() {
             let was_in_word = core::mem::replace(&mut in_word, byte.is_ascii_alphanumeric());
             let Some(first) = (in_word && !was_in_word).then(|| start(&line[at..])).flatten() else { continue };
             let alike = self.0[self.0.partition_point(|phrase| phrase.start < first)..].iter();
-            let rank = best.map_or(usize::MAX, |best| best.rank);
-            let mut better = alike.take_while(|phrase| phrase.start == first && phrase.rank < rank);
-            best = better.find(|phrase| begins_with(&line[at..], phrase.text)).or(best);
+            for phrase in alike.take_while(|phrase| phrase.start == first) {
+                if let Err(place) = found.binary_search_by_key(&phrase.rank, |other| other.rank)
+                    && begins_with(&line[at..], phrase.text)
+                {
+                    found.insert(place, phrase);
+                }
+            }
         }
-        best.map(|phrase| phrase.problem)
+        found.iter().map(|phrase| phrase.problem).collect()
     }
 
-    /// Returns the problems that some lines name, the one that explains most first. Lines that a healthy cluster writes
-    /// count only if there are no others.
-    pub fn of_lines<'a>(&self, lines: impl Iterator<Item = &'a str>) -> Vec<&'static Problem> {
+    /// Returns the problems that some lines show, the one that explains most first, each with the number of its first
+    /// line. Lines that a healthy cluster writes count only if there are no others.
+    pub fn of_lines<'a>(&self, lines: impl Iterator<Item = &'a str>) -> Vec<(&'static Problem, u64)> {
         let (mut named, mut unknown, mut has_unknown_error) = (Vec::new(), 0, false);
-        for line in lines.filter(|line| !line.trim().is_empty()) {
-            match self.of_line(&super::tidy(line)) {
-                Some(problem) => named.push(problem),
+        let mut evidence = LogEvidence::default();
+        for (line, number) in lines.zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
+            match evidence.read(self, &super::tidy(line), (0, number)) {
+                Some(problem) => named.push((problem, number)),
                 None => (unknown, has_unknown_error) = (unknown + 1, has_unknown_error || is_error(line)),
             }
         }
         // "This is normal" must not hide what the other lines say.
         let is_calm = !has_unknown_error && unknown <= 2 * named.len();
-        let has = |is: fn(&Problem) -> bool| named.iter().any(|problem| is(problem));
+        named.extend(all().filter_map(|problem| Some((problem, evidence.anchors(problem).first()?.1))));
+        let has = |is: fn(&Problem) -> bool| named.iter().any(|(problem, _)| is(problem));
         let (has_trouble, has_routine) = (has(Problem::is_trouble), has(|problem| problem.kind == Kind::Routine));
         let counts = |problem: &&Problem| match problem.kind {
             Kind::Outside | Kind::Trouble => true,
             Kind::Routine => !has_trouble,
-            Kind::Harmless => !has_trouble && !has_routine && is_calm && !problem.means.is_empty(),
+            Kind::Harmless | Kind::Clue => !has_trouble && !has_routine && is_calm && !problem.means.is_empty(),
         };
-        all().filter(|problem| named.iter().any(|other| other.name == problem.name)).filter(counts).collect()
+        let first = |problem: &Problem| named.iter().find(|(other, _)| other.name == problem.name).copied();
+        all().filter(counts).filter_map(first).collect()
     }
 }
 

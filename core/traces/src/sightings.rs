@@ -46,7 +46,9 @@ impl Sighting {
 pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
     let sighting = |problem: &'static Problem| {
         let lines = || reader.signals.iter().filter(|signal| signal.problem.name == problem.name);
-        let first = lines().min_by_key(|signal| signal.at)?;
+        let anchors = reader.evidence.anchors(problem);
+        let first = lines().min_by_key(|signal| signal.at).map(|signal| (signal.source, signal.line));
+        let (file, line) = first.or(anchors.first().copied())?;
         let mut peers: Vec<String> = Vec::new();
         for peer in lines().filter_map(|signal| signal.peer.as_deref()) {
             let known = reader.names.known(peer).filter(|id| reader.names.ids().any(|other| other == *id));
@@ -55,8 +57,8 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
                 peers.push(name.to_string());
             }
         }
-        let line = first.line - reader.sources.get(first.source).map_or(0, |file| file.before);
-        Some(Sighting { problem, count: lines().count(), file: first.source, line, peers })
+        let line = line - reader.sources.get(file).map_or(0, |file| file.before);
+        Some(Sighting { problem, count: lines().count() + anchors.len(), file, line, peers })
     };
     problems::all().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
 }

@@ -69,8 +69,8 @@ pub(crate) fn read(text: &str, reader: &mut LogReader) {
     if reader.is_server {
         reader.election_timeout = duration(&ELECTION_TIMEOUT).or(reader.election_timeout);
     }
-    if let Some(problem) = reader.phrases.of_line(text) {
-        let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
+    let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
+    if let Some(problem) = reader.evidence.read(&reader.phrases, text, (source, line)) {
         let (peer, took) = (peer(text).map(shown), duration(&DURATIONS));
         reader.signals.push(Signal { line, at: Moment::default(), slack: 0, source, origin, problem, peer, took });
     }

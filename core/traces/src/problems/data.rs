@@ -1,5 +1,6 @@
 //! The data of a server: damaged, lost, outdated or of another cluster.
 
+use super::LineContext::Then;
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -12,22 +13,48 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "cluster cannot be downgraded|incompatible with current running cluster|version incompatibility|\
             local version is too low|unknown wal version|unsupported snapshot version|snapshot version not supported|\
             not supported with current protocol version|rpc does not have a header|\
-            because protocol version(s) are wrong|remote version is too low|version of remote member is not compatible|\
-            invalid downgrade|cannot downgrade storage|downgrading raft is not supported|\
-            failed version compatibility check|unrecognized log type|unrecognized msg type|\
-            panic: failed to apply request|detected unsupported stream|illegal v2store content|\
+            because protocol version(s) are wrong|remote version is too low|\
+            version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
+            downgrading raft is not supported|failed version compatibility check|unrecognized log type|\
+            unrecognized msg type|panic: failed to apply request|detected unsupported stream|illegal v2store content|\
             disallowed custom content in v2store|incompatible protocol version|raft_protocol*not supported|\
-            panic: not implemented|failed to restore snapshot*msgpack decode|unsupported raft protocol",
+            panic: not implemented|failed to restore snapshot*msgpack decode|unsupported raft protocol|\
+            unrecognized snapshot type|ignoring unknown message type|detected unsupported consumer|\
+            unsupported protocol version|cannot detect storage schema version|raft protocol version*not supported",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "backup-too-large",
+        means: "the upload of a backup meets a limit of time or size",
+        advice: "The snapshot is too large for the settings or for a slow disk. In Vault, raise http_read_timeout, \
+            max_request_duration, max_request_size and VAULT_CLIENT_TIMEOUT. A proxy has its own limits.",
+        phrases: "failed to read snapshot file*timeout|failed to read snapshot file*too large|\
+            restoring snapshot*timed out enqueuing|error installing the snapshot*deadline exceeded",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "backup-of-other-cluster",
+        means: "a backup of Vault was made with other keys",
+        advice: "It comes from another cluster, or from the time before a change of the seal. After its restore, you \
+            need the unseal keys or the key service of that cluster.",
+        phrases: "could not verify hash file",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "copied-store",
+        means: "a backup of etcd has no checksum",
+        advice: "It is a copy of member/snap/db, or its download was cut off. Use etcdctl snapshot save. A complete \
+            copy can be restored with --skip-hash-check, but may lack the last writes.",
+        phrases: "snapshot missing hash",
         ..OUTSIDE
     },
     Problem {
         name: "bad-backup",
         means: "a backup cannot be restored",
-        advice: "The file may be incomplete, a copy of the store instead of a snapshot, or made with other keys. The \
-            line says which check failed. etcd restores only into a new directory.",
-        phrases: "snapshot missing hash|expected sha256|data-dir*not empty or could not be read|\
-            error: data-dir*exists|could not verify hash file|failed to read snapshot file|\
-            failed to decompress snapshot|snapshot path does not exist",
+        advice: "Usually the file is incomplete, because its creation or download was cut off, or it is compressed or \
+            at another path. The line says which check failed. etcd restores only into a new directory.",
+        phrases: "expected sha256|data-dir*not empty or could not be read|error: data-dir*exists|\
+            failed to read snapshot file|failed to decompress snapshot|snapshot path does not exist",
         ..OUTSIDE
     },
     Problem {
@@ -43,7 +70,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a recovery with peers.json fails",
         advice: "Check its format: Raft protocol 3 needs objects with id and address, and older ones a list of \
             addresses. The server also needs its old data, and the list needs a voter.",
-        phrases: "failed to parse peers.json|refused to recover cluster|recovery failed: need at least one voter",
+        phrases: "failed to parse peers.json|refused to recover cluster|recovery failed: need at least one voter|\
+            failed to start raft: json: cannot unmarshal|failed to start raft: invalid character|raft recovery failed",
         ..OUTSIDE
     },
     Problem {
@@ -57,19 +85,36 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "no-v3-data",
+        means: "etcd has a snapshot of Raft, but not the database that belongs to it",
+        advice: "The file member/snap/db is missing or older than the snapshot. After an upgrade from etcd 2, the \
+            cluster had no v3 data: write one v3 key with 3.0 or 3.1 first. Otherwise a power failure, a hard stop or \
+            an incomplete copy has damaged the data directory. If no healthy member is left, you need a backup.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "snapshot file doesn't exist|failed to find database snapshot file|\
+            failed to recover v3 backend from snapshot|recovering backend from snapshot error|\
+            database file*does not match with snapshot|database file*is missing|failed to find [snapshot-index]",
+        ..TROUBLE
+    },
+    Problem {
+        name: "store-key",
+        means: "JetStream cannot decrypt its files",
+        advice: "Its encryption key or cipher has changed, so the files only look damaged. Start the server with the \
+            old key, or give that key as prev_key.",
+        phrases: "unable to recover keys|error decrypting our",
+        ..OUTSIDE
+    },
+    Problem {
         name: "damaged-files",
         means: "the files of a server are damaged or incomplete",
         advice: "Usual causes are a power failure or a hard stop, a full or faulty disk, deleted or copied files, and \
             bugs of some versions, also right after an upgrade. If no healthy server is left, you need a backup.",
         last_resort: Some(LastResort::Replace),
-        phrases: "crc mismatch|snapshot file doesn't exist|failed to find database snapshot file|\
-            failed to get all reachable pages|invalid freelist page|wal: file not found|\
+        phrases: "crc mismatch|failed to get all reachable pages|invalid freelist page|wal: file not found|\
             wal: max entry size limit exceeded|panic: page*already freed|panic: assertion failed: page|\
             corrupt state file|wal: snapshot not found|wal: snapshot mismatch|wal: conflicting metadata found|\
-            failed to recover v3 backend from snapshot|recovering backend from snapshot error|crc checksum failed|\
-            cannot open database*invalid database|failed to open database*invalid database|failed to read wal|\
-            read wal error|wal: slice bounds out of range|do not increase continuously|\
-            database file*does not match with snapshot|database file*is missing|failed to find [snapshot-index]|\
+            crc checksum failed|cannot open database*invalid database|failed to open database*invalid database|\
+            failed to read wal|read wal error|wal: slice bounds out of range|do not increase continuously|\
             bolt file: invalid database|bolt file: checksum error|start raft: invalid database|but self identifies as|\
             invalid page type|freelist.go:|panic: log not found|start raft: log not found|\
             put with unexpected smaller revision|message block data missing|failed to get last log at index|\
@@ -78,8 +123,21 @@ pub(super) const ROWS: &[Problem] = &[
             malformed or corrupt message|indexcachebuf corrupt|could not load * from wal|bbolt.(*db).loadfreelist|\
             bbolt.(*db).freepages|bbolt.(*freelist).read|sequence numbers for cache load did not match|\
             error opening msg block file|snap.broken|failed to read a snap file|corrupted snapshot file|\
-            load closed segment|nodetomember should never fail|mdb_corrupted|mdb_page_notfound|\
-            missing consumer metafile|missing stream metafile",
+            load closed segment|mdb_corrupted|mdb_page_notfound|missing consumer metafile|missing stream metafile|\
+            failed to repair wal|wal: corrupt|verification checksum failed|failed to unmarshal mvccpb|\
+            unmarshal should never fail|proto: illegal wiretype|failed to start: log not found|\
+            bolt file: file size too small|unable to recover message store|\
+            failed to restore from snapshot*unexpected eof",
+        ..TROUBLE
+    },
+    Problem {
+        name: "crash-in-store",
+        means: "a server crashes while it uses its BoltDB file",
+        advice: "Usually the file is damaged, by a power failure, a faulty disk or a copy of a running server. Check \
+            it with bbolt check. If no healthy server is left, you need a backup.",
+        last_resort: Some(LastResort::Replace),
+        anchor: "crashed",
+        context: &[Then("in-store")],
         ..TROUBLE
     },
     Problem {
@@ -101,6 +159,24 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "found data inconsistency|etcdserver: corrupt cluster|alarm:corrupt|found different hash values|\
             detected compaction hash mismatch|range failed to find revision pair|range cannot find rev|\
             failed to apply request*is a future revision|failed to apply request*revision in header is old",
+        ..TROUBLE
+    },
+    Problem {
+        name: "no-raft-log",
+        means: "NATS Streaming has its messages, but no log of Raft",
+        advice: "Either cluster_log_path is not on a persistent volume, or the store is from a server that ran \
+            without clustering, or is shared. Each server needs its own store and log, and both must survive a \
+            restart.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "streaming state was recovered but",
+        ..TROUBLE
+    },
+    Problem {
+        name: "missing-messages",
+        means: "the snapshot of NATS Streaming names messages that its store lacks",
+        advice: "The server must fetch them from a leader, and cannot start without one. This follows a lost, shared \
+            or in-memory store. Start the servers with complete stores first, and check their routes.",
+        phrases: "unable to restore messages",
         ..TROUBLE
     },
     Problem {
@@ -140,7 +216,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "It was initialised on its own, or its volume is from an earlier attempt. Initialise only one server, \
             and let the others join it.",
         last_resort: Some(LastResort::Replace),
-        phrases: "cluster already has state|raft is already initialized|bootstrap only works on new clusters",
+        phrases: "cluster already has state|raft is already initialized|bootstrap only works on new clusters|\
+            tls keyring already present",
         ..OUTSIDE
     },
     Problem {
@@ -158,6 +235,14 @@ pub(super) const ROWS: &[Problem] = &[
         last_resort: Some(LastResort::Replace),
         phrases: "refusing to rejoin cluster because server has been offline",
         ..TROUBLE
+    },
+    Problem {
+        name: "jetstream-disabled",
+        means: "JetStream switches itself off, because it cannot store data",
+        advice: "Usually its disk is full, or max_file_store or max_memory_store is reached. Any other failed write \
+            causes the same line, so read the error before it. Restart the server after the repair.",
+        phrases: "jetstream out of*resources",
+        ..OUTSIDE
     },
     Problem {
         name: "orphaned",

@@ -1,6 +1,7 @@
 //! Effects with several possible causes.
 
-use super::{LastResort, Problem, Sign, TROUBLE};
+use super::LineContext::{Near, Then, Without};
+use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
@@ -11,15 +12,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "second-learner",
+        means: "a server cannot join, because etcd allows only one learner at a time",
+        advice: "Several servers join at once, or an earlier join has failed and left its learner in the list. Join \
+            one server at a time, and remove a learner that never starts.",
+        phrases: "too many learner members|waiting for other members to finish joining",
+        ..TROUBLE
+    },
+    Problem {
         name: "learner-behind",
         means: "a new member is still a learner",
         answer: Some("new-member"),
-        advice: "This is normal for a short time, and when several servers join at once. If it stays so, the learner \
-            does not run, or the leader cannot reach its peer address, or its disk or network is too slow for the \
-            snapshot. etcd allows one learner at a time, so remove one whose join has failed.",
-        phrases: "can only promote a learner member|too many learner members|rpc not supported for learner|\
-            learner is not ready|not yet been promoted from learner|waiting for other members to finish joining|\
-            learner * stalled at",
+        advice: "A learner serves almost no requests, and cannot be promoted until it has caught up. If it stays so, \
+            the learner does not run, or the leader cannot reach its peer address, or its disk or network is too slow \
+            for the snapshot.",
+        phrases: "can only promote a learner member|rpc not supported for learner|learner is not ready|\
+            not yet been promoted from learner|learner * stalled at",
         ..TROUBLE
     },
     Problem {
@@ -34,7 +42,7 @@ pub(super) const ROWS: &[Problem] = &[
             etcd join failed|failed to get ca certs|failed to get member list from etcd|\
             cannot fetch cluster info from peer urls|could not retrieve cluster information|join cluster failed|\
             retry join failed|join failed*retrying|failed to join any raft leader|join attempt failed|\
-            failed to get bootstrap data|failed to bootstrap cluster data",
+            failed to get bootstrap data|failed to bootstrap cluster data|failed to join raft group",
         ..TROUBLE
     },
     Problem {
@@ -42,7 +50,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server of Vault has its keys, but does not get the data of its cluster",
         advice: "Usually the leader cannot connect back to it: port 8201 is closed, or cluster_addr is wrong or \
             127.0.0.1. After a join or a migration, a large store can also need longer than this timeout.",
-        phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring",
+        phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring|\
+            failed to create cipher*invalid key size",
         ..TROUBLE
     },
     Problem {
@@ -83,6 +92,17 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "unanswered-elections",
+        means: "a server starts one election after the other, and gets no majority",
+        answer: Some("majority-of-all"),
+        advice: "It reaches too few members: they are down or behind a firewall, or its list has old addresses or \
+            members that never started. Slow and failed requests are only an effect of this. Compare its list of \
+            members with the servers that run.",
+        anchor: "campaigns",
+        context: &[Then("campaigns"), Near("asks-for-vote"), Without("has-leader|vote-refused|leader-not-heard")],
+        ..TROUBLE
+    },
+    Problem {
         name: "slow-requests",
         means: "a server needs too long for its work",
         advice: "Most often its disk is too slow: look at the durations of fsync. Otherwise it lacks processor time or \
@@ -91,6 +111,22 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Slow,
         phrases: "apply request took too long|apply entries took too long|took too long to execute|took too long (|\
             server is likely overloaded|waiting for the applied index took too long|avoid queries with large range",
+        ..TROUBLE
+    },
+    Problem {
+        name: "applies-late",
+        means: "a server of Nomad has not yet applied the entries that its work needs",
+        advice: "After a start, it still restores its snapshot and catches up. Otherwise its disk or processor is too \
+            slow for the number of writes.",
+        phrases: "timeout waiting for raft index|timed out after*waiting for index",
+        ..TROUBLE
+    },
+    Problem {
+        name: "no-snapshot",
+        means: "the leader of JetStream has no snapshot for a follower that lacks old entries",
+        advice: "Usually that server came back without its store or with another server_name. Give each server a \
+            persistent volume, also for streams in memory, and a name that stays. Old versions also had bugs here.",
+        phrases: "snapshot to follower*no snapshot available",
         ..TROUBLE
     },
     Problem {
@@ -116,7 +152,10 @@ pub(super) const ROWS: &[Problem] = &[
             expected first catchup entry|wrong index, ae is|got an error loading * index|resetting wal state|\
             critical write error|error storing entry to wal|error applying*entries to|stream state outdated|\
             stream state encountered internal inconsistency|detected another leader with higher term|\
-            appendentry did not match|jetstream failed to store a msg",
+            appendentry did not match|jetstream failed to store a msg|error recreating stream|\
+            consumer create failed, could not locate stream|error on store update from snapshot|\
+            cluster detected*remapping|detected duplicate assignment|error loading message for catchup|\
+            catchup for stream*resetting first|stream state detected prior state|jetstream cluster could not decode",
         ..TROUBLE
     },
     Problem {
@@ -127,6 +166,17 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "stream-without-majority",
+        means: "a stream or consumer of JetStream has no majority of its replicas",
+        answer: Some("majority-of-all"),
+        advice: "This is normal for some seconds during a restart. Otherwise too many of its servers are down or cut \
+            off (one of two is too many), or came back with another server_name or without their store. If all are up \
+            and it stays so, suspect a bug: many versions left replicas stuck after restarts.",
+        sign: Sign::NoMajority,
+        phrases: "has no quorum",
+        ..TROUBLE
+    },
+    Problem {
         name: "no-majority",
         means: "a server does not reach a majority",
         answer: Some("majority-of-all"),
@@ -134,7 +184,7 @@ pub(super) const ROWS: &[Problem] = &[
             were never removed count, too, and one of two servers is no majority. If all are up, their replies come \
             too late: look for a slow disk, an overloaded processor or a slow network, or raise the timeouts.",
         sign: Sign::NoMajority,
-        phrases: "since quorum is not active|failed to contact quorum of nodes|has no quorum",
+        phrases: "since quorum is not active|failed to contact quorum of nodes",
         ..TROUBLE
     },
     Problem {
@@ -177,7 +227,7 @@ pub(super) const ROWS: &[Problem] = &[
             members are up, and then the durations of fsync and the round trips.",
         sign: Sign::Slow,
         phrases: "waiting for readindex response took too long|timed out waiting for read index response|\
-            ignored out-of-date read index|not ready to serve consistent reads",
+            ignored out-of-date read index|not ready to serve consistent reads|agreement among raft nodes before",
         ..TROUBLE
     },
     Problem {
@@ -204,7 +254,7 @@ pub(super) const ROWS: &[Problem] = &[
             failed to appendentries to|failed to make requestvote rpc|error trying to connect to route|\
             failed to confirm peer status for|failed to reach member|cannot get the version of member|\
             failed to dial * on stream|etcd cluster is unavailable|stream is offline|failed to get cluster response|\
-            could not get cluster response|lead thread didn't get connection",
+            could not get cluster response|lead thread didn't get connection|did not receive all*info results",
         ..TROUBLE
     },
     Problem {
@@ -213,7 +263,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal for a moment while the active server stops or changes. If it stays so, check \
             cluster_addr of the active server, and that its port 8201 is open, with no proxy that ends TLS.",
         sign: Sign::Unreachable,
-        phrases: "error during forwarding rpc|error during forwarded rpc request",
+        phrases: "error during forwarding rpc|error during forwarded rpc request|error sending echo request",
         ..TROUBLE
     },
     Problem {
@@ -248,15 +298,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal once. If it repeats and there is no leader, the server with the newer log usually \
             starts no election: it has left the cluster, or has another list of members. Compare the lists of all \
             servers.",
-        phrases: "vote request*since our last index is greater|vote request*since our last term is greater",
-        ..TROUBLE
-    },
-    Problem {
-        name: "votes-for-itself",
-        means: "a candidate gets a second vote request in its own term",
-        advice: "Once, two servers have started an election together. If the request is its own, the list of members \
-            has this server twice, or has an old address that now leads to it.",
-        phrases: "duplicate requestvote from",
+        phrases: "since our last index is greater|since our last term is greater",
         ..TROUBLE
     },
     Problem {
@@ -267,7 +309,7 @@ pub(super) const ROWS: &[Problem] = &[
             repeats, the follower is too slow, or a large snapshot takes longer than the leader keeps its entries: \
             raise the number of trailing logs, or write less.",
         phrases: "failed to get previous log|failed to get log*log not found|rejected, sending older logs|\
-            timeout waiting for raft index|previous log term mis-match",
+            previous log term mis-match",
         ..TROUBLE
     },
     Problem {
@@ -285,7 +327,9 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal just after a leader fails. If it repeats, the first server gets no heartbeats: it has \
             left or was removed and still runs, or it is overloaded or cut off from the leader, or its timeouts are \
             shorter.",
-        phrases: "vote request*since we have a leader|ignored msgvote*lease is not expired",
+        phrases: "vote request*since we have a leader|ignored msgvote*lease is not expired|\
+            rejecting vote from*since we have a leader|ignored msgprevote*lease is not expired|\
+            ignored vote from*lease is not expired",
         ..TROUBLE
     },
     Problem {
@@ -298,7 +342,7 @@ pub(super) const ROWS: &[Problem] = &[
             must start the pods in parallel.",
         phrases: "no metadata leader|has not established contact with a meta leader|\
             jetstream system temporarily unavailable|waiting for routing to be established|\
-            no cluster meta leader found",
+            no cluster meta leader found|waiting for meta leader",
         ..TROUBLE
     },
     Problem {
@@ -328,7 +372,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "It waits for a majority of all members, so one of two cannot start alone. Start the others, and check \
             that a firewall leaves their peer port open (2380 in etcd), and that the data directory is not from an \
             attempt with other addresses. A very slow disk causes this, too.",
-        phrases: "failed to publish local member|publish error: etcdserver",
+        phrases: "failed to publish local member|publish error: etcdserver|publish error: context deadline",
         ..TROUBLE
     },
     Problem {
@@ -340,7 +384,8 @@ pub(super) const ROWS: &[Problem] = &[
             comes and goes, look for a slow disk, processor or network.",
         phrases: "etcdserver: no leader|no cluster leader|no known leader|no leader at term|health false; no leader|\
             health error; no leader|active cluster node not found|node not active but active node not found|\
-            etcd member * has no leader|no available dqlite leader",
+            etcd member * has no leader|no available dqlite leader|lost contact with nomad quorum|\
+            no active vault instance",
         ..TROUBLE
     },
     Problem {
@@ -371,7 +416,7 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("no-answer"),
         advice: "Usually a disk is too slow or the servers are overloaded. Otherwise the cluster had no leader or no \
             majority. The logs of the servers say which.",
-        phrases: "etcdserver: request timed out|timed out enqueuing operation",
+        phrases: "etcdserver: request timed out|timed out enqueuing operation|raft proposal dropped",
         ..TROUBLE
     },
     Problem {
@@ -401,7 +446,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "dial tcp 127.0.0.1:2379: connect: connection refused|failed to test data store connection|\
             failed to test etcd connection|failed to check local etcd status|waiting for etcd server to become|\
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
-            retrying of unary invoker failed*deadlineexceeded*connection closed",
+            retrying of unary invoker failed*deadlineexceeded*connection closed|\
+            authentication handshake failed: context deadline|failed to get etcd status",
         ..TROUBLE
     },
     Problem {
@@ -421,11 +467,28 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "no-consul",
+        means: "a server does not reach the agent of Consul on its machine",
+        advice: "This matters only if it uses Consul, as Nomad does to find its servers. Start that agent and check \
+            its address and token, or name the servers in retry_join.",
+        overrides: Some("refused"),
+        phrases: "dial tcp 127.0.0.1:8500|unable to query consul datacenters|error looking up nomad servers",
+        ..OUTSIDE
+    },
+    Problem {
         name: "no-servers",
         means: "an agent knows no server of its cluster or region",
         advice: "Check its addresses to join, the name of the datacenter or region, the ports, and the addresses that \
             the servers advertise.",
         phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers",
+        ..TROUBLE
+    },
+    Problem {
+        name: "exits",
+        means: "a server has exited with an error",
+        advice: "This line of systemd shows only the effect. The cause is in the last lines that the server wrote \
+            before it: journalctl -u NAME shows them.",
+        phrases: "code=exited, status=1/failure|code=exited, status=2/|start request repeated too quickly",
         ..TROUBLE
     },
 ];

@@ -11,7 +11,8 @@ pub(super) const ROWS: &[Problem] = &[
         // A server that stops closes its own connections, and a node of k3s first tries a server without its CA.
         phrases: "tcp streaming connection*context canceled|became inactive*context canceled|no longer falling behind|\
             router connection closed: server shutdown|cluster-http-server*bad certificate|\
-            skipped leadership transfer for single|caught signal: broken pipe",
+            skipped leadership transfer for single|caught signal: broken pipe|failed to check for updates|\
+            checkpoint-api.hashicorp.com",
         ..HARMLESS
     },
     Problem {

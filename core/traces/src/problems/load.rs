@@ -1,5 +1,6 @@
 //! Servers that are too slow for their work.
 
+use super::LineContext::{Near, Then};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -11,7 +12,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "etcdserver: request is too large|received message larger than max|\
             put failed due to value being too large|maximum payload violation|maximum payload exceeded|\
             send message larger than max|attempting to apply large raft entry|exceeded recommended request limit|\
-            entry value is too large|value exceeds * byte limit|request body*too large, max size",
+            entry value is too large|value exceeds * byte limit|request body*too large, max size|\
+            request entity too large|too many operations in txn",
         ..OUTSIDE
     },
     Problem {
@@ -23,6 +25,32 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Slow,
         phrases: "slow fdatasync|sync duration of |writefullstate took",
         ..TROUBLE
+    },
+    Problem {
+        name: "large-reads",
+        means: "a client reads megabytes with one request, and the server is slow",
+        advice: "Such reads of whole ranges take processor time and memory from all other work. Find the client by \
+            the key in the line, and let it read in pages, or store fewer keys there.",
+        anchor: "large-reply",
+        context: &[Near("slow-requests")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "maintenance",
+        means: "a compaction or defragmentation takes many seconds, and requests wait",
+        advice: "The store is too large for the speed of its disk, and a member answers nothing during a \
+            defragmentation. Compact more often, defragment one member at a time, or use a faster disk.",
+        anchor: "long-maintenance",
+        context: &[Near("slow-requests|late-heartbeats|store-not-ready|timed-out|slow-read")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "defragment-timeout",
+        means: "a defragmentation does not finish in time",
+        advice: "The store is too large for this timeout, or its disk is too slow. Raise --command-timeout, or stop \
+            the member and use etcdutl defrag.",
+        phrases: "failed to defragment*deadline exceeded",
+        ..OUTSIDE
     },
     Problem {
         name: "late-heartbeats",
@@ -37,10 +65,29 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "clocks",
         means: "the clocks of two servers differ",
-        advice: "Elections do not depend on the time of day, but leases and logs do: synchronise the clocks. A very \
-            slow connection causes the same line.",
+        advice: "Synchronise the clocks with NTP. Elections do not depend on the time of day, but leases and \
+            certificates do. A very slow connection or server causes the same line.",
         phrases: "high clock drift|the clock difference against peer",
         ..OUTSIDE
+    },
+    Problem {
+        name: "snapshot-loop",
+        means: "a follower installs a snapshot, and still lacks the entries after it",
+        answer: Some("endless-snapshots"),
+        advice: "The installation takes longer than the leader keeps its entries, so the follower needs the next \
+            snapshot. Raise raft_trailing_logs, write less, or use a faster disk.",
+        anchor: "installs-snapshot",
+        context: &[Then("follower-behind"), Then("installs-snapshot")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "large-state",
+        means: "the snapshot of a server has more than a gigabyte",
+        advice: "Each start and each new follower must load all of it, which needs time and memory, and can exceed \
+            timeouts. Find out what fills the store, such as dead jobs, leases or keys that nobody removes.",
+        anchor: "large-snapshot",
+        context: &[Near("no-leader|lost-leader|snapshot-fails|follower-behind|applies-late|killed|no-reply")],
+        ..TROUBLE
     },
     Problem {
         name: "connection-limit",
@@ -60,7 +107,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "etcdserver: too many requests|api queue limit reached|has high message lag|append entries pending|\
             leader falling behind|quorum paused, falling behind|internal subscription on*took too long|\
             readloop processing time|metalayer*snapshot took|handler queue full, dropping message|\
-            too many pending push/pull requests|queue depth*exceeds limit|failed to be placed on internal channel",
+            too many pending push/pull requests|queue depth*exceeds limit|failed to be placed on internal channel|\
+            lease count exceeds warning|rate limit exceeded, try|dropping messages due to excessive",
         ..TROUBLE
     },
     Problem {

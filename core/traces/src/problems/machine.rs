@@ -21,14 +21,23 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "temporary-store",
+        means: "a server keeps its data in a temporary directory, and files are missing",
+        advice: "The system cleans /tmp at a reboot or after some days. Set store_dir or the data directory to a \
+            persistent place.",
+        phrases: "open /tmp/*jetstream*no such file|open /tmp/*raft*no such file",
+        ..OUTSIDE
+    },
+    Problem {
         name: "stream-limits",
         means: "JetStream has reached a limit of its storage or memory",
         advice: "Compare max_file_store, max_memory_store, the limits of the account and the free disk with your \
             streams. Each replica reserves the max_bytes of its stream, also while it is empty.",
-        phrases: "insufficient storage resources|insufficient memory resources|jetstream out of*resources|\
-            resource limits exceeded|account limits exceeded|account resources exceeded|server resources exceeded|\
+        phrases: "insufficient storage resources|insufficient memory resources|resource limits exceeded|\
+            account limits exceeded|account resources exceeded|server resources exceeded|\
             no suitable peers for placement*insufficient storage|due to insufficient resources|\
-            nats: insufficient resources|maximum ha assets limit",
+            nats: insufficient resources|maximum ha assets limit|insufficient resources (10023|exceeds max ha asset|\
+            exceeds available * storage",
         ..OUTSIDE
     },
     Problem {
@@ -46,7 +55,7 @@ pub(super) const ROWS: &[Problem] = &[
             damaged.",
         sign: Sign::Fails,
         phrases: "runtime: out of memory|out of memory: kill|cannot allocate memory|oom-kill|oomkilled|\
-            fatal error: out of memory|mmap too large",
+            fatal error: out of memory|mmap too large|oom killer|paging file is too small|oom_reaper",
         ..OUTSIDE
     },
     Problem {
@@ -63,9 +72,11 @@ pub(super) const ROWS: &[Problem] = &[
             start as root. Check the owner and the mode, and then SELinux.",
         sign: Sign::Fails,
         phrases: "open /*: permission denied|cannot access data directory*denied|mkdir *: permission denied|\
-            stat /*: permission denied|bolt file*permission denied|chmod /*not permitted|chown*operation not permitted|\
-            data dir*permission denied|storage directory is not writable|without desired file permission|\
-            file system permission denied|unable to open * for writing*permission denied",
+            stat /*: permission denied|bolt file*permission denied|chmod /*not permitted|\
+            chown*operation not permitted|data dir*permission denied|storage directory is not writable|\
+            without desired file permission|file system permission denied|\
+            unable to open * for writing*permission denied|open *.db: permission denied|open *: access is denied|\
+            rename *: permission denied|failed to setup node id*permission denied",
         ..OUTSIDE
     },
     Problem {
@@ -95,7 +106,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Check the path in the settings, and that its volume is mounted. If the file was there before, find \
             out what deleted it, such as a cleaner of /tmp or a second server with the same directory.",
         phrases: "bolt file*no such file|open *raft/*: no such file|open *jetstream*: no such file|\
-            open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file",
+            open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file|\
+            status=200/chdir",
         ..OUTSIDE
     },
     Problem {
@@ -113,6 +125,14 @@ pub(super) const ROWS: &[Problem] = &[
             very large file on a slow disk causes the same timeout.",
         phrases: "file already locked|db file is flocked by another process|another etcd process is using|\
             bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "open-on-windows",
+        means: "Windows does not rename or remove a file, because it is still open",
+        advice: "Either a virus scanner or a second server has it open, or the server itself, which is a bug of \
+            several versions on Windows. Exclude the data directory from scans, and upgrade.",
+        phrases: "being used by another process|rename *: access is denied",
         ..OUTSIDE
     },
 ];

@@ -1,23 +1,61 @@
 //! Membership changes, and servers that stop.
 
-use super::{LastResort, Problem, TROUBLE};
+use super::LineContext::Then;
+use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
+        name: "not-in-own-list",
+        means: "a server starts no election, because its own list of members does not have it as a voter",
+        advice: "This is normal while it joins. If it stays so, its id has changed (node_id, a lost node-id file, an \
+            upgrade to Raft protocol 3), or it left the cluster when it stopped, or the voters were gone before its \
+            promotion. Compare its id with the line \"initial configuration\".",
+        last_resort: Some(LastResort::Recover),
+        phrases: "not part of stable configuration|not part of a stable configuration",
+        ..TROUBLE
+    },
+    Problem {
         name: "removed",
         means: "a server is not a member of the cluster: it was removed, or never added",
-        advice: "Look at the list of members on the leader. A server leaves it by a command, by a graceful stop with \
-            leave_on_terminate or a stop hook, or by an automatic cleanup of dead servers, and its data directory \
-            remembers this. It is also missing if it has not joined yet, or if its id has changed: by a new node_id, \
-            or an upgrade to Raft protocol 3.",
+        advice: "It still runs with its old data directory and id, which the others reject. A command, a stop hook, a \
+            graceful leave or the automatic cleanup of dead servers has removed it, or a restore has replaced the \
+            list. Look at the list of members on the leader.",
         last_resort: Some(LastResort::Replace),
         phrases: "permanently removed from the cluster|the member has been removed|since node is not in configuration|\
-            not part of stable configuration|not part of a stable configuration|\
-            rejected stream from remote peer because it was removed|rejected the stream from peer*since it was removed|\
-            message from removed member|rejected message from removed|data-dir used by this member must be removed|\
+            rejected stream from remote peer because it was removed|\
+            rejected the stream from peer*since it was removed|message from removed member|\
+            rejected message from removed|data-dir used by this member must be removed|\
             tombstone file has been detected|our server was removed from the cluster|removed from the ha cluster|\
-            removed ourself|etcdserver: member not found|node has been deleted from the cluster",
+            removed ourself|etcdserver: member not found|node has been deleted from the cluster|\
+            removed from a ha cluster|has been removed from cluster",
         ..TROUBLE
+    },
+    Problem {
+        name: "no-voter-left",
+        means: "a membership change would leave the cluster without a voter",
+        advice: "The last voter is being removed, or the cluster was reset on a member that is a learner or was \
+            removed before. Use the data of a voter, or a backup.",
+        phrases: "panic: removed all voters|need at least one voter",
+        ..TROUBLE
+    },
+    Problem {
+        name: "crash-on-entry",
+        means: "a server crashes while it applies an entry or a snapshot",
+        advice: "This is a bug of its state machine, which a stored request triggers. All servers apply the same \
+            entries, so they can all crash, and again at each start. Keep the data, and upgrade to a version with the \
+            fix.",
+        anchor: "crashed",
+        context: &[Then("in-state-machine")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "crash-in-scheduler",
+        means: "the scheduler of Nomad crashes",
+        advice: "This is a bug that a certain job triggers, on each server that evaluates it. Upgrade, or start with \
+            num_schedulers = 0 and stop this job.",
+        anchor: "crashed",
+        context: &[Then("in-scheduler")],
+        ..OUTSIDE
     },
     Problem {
         name: "crashed",
@@ -27,8 +65,23 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "panic: runtime error|fatal error: concurrent map|segmentation violation|unexpected fault address|\
             fatal error: stack overflow|all goroutines are asleep|panic: close of|panic: send on closed|\
             fatal error: sync:|panic: interface conversion|panic: assignment to entry|panic: unexpected|\
-            panic: unaligned|panic: removed all voters|warning: data race",
+            warning: data race|goroutine * [running]|nil pointer dereference",
         ..TROUBLE
+    },
+    Problem {
+        name: "leader-setup-ca",
+        means: "each new leader of Consul fails to set up the CA of the service mesh, and steps down",
+        advice: "The election works. The line names the fault of the CA provider: its settings, its credentials, or a \
+            stored root that it no longer has.",
+        phrases: "failed to establish leadership* ca |failed to establish leadership*provider",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "leader-setup-entry",
+        means: "each new leader of Consul fails to apply a configuration entry, and steps down",
+        advice: "The election works. Correct the entry of this line in config_entries.bootstrap on all servers.",
+        phrases: "failed to apply configuration entry",
+        ..OUTSIDE
     },
     Problem {
         name: "change-refused",

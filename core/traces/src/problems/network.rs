@@ -1,8 +1,28 @@
 //! Servers that cannot be reached, and why.
 
+use super::LineContext::{Then, Without};
 use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "no-way-back",
+        means: "a server of Vault has joined, but gets no data from its leader",
+        advice: "The join uses port 8200, and the leader then connects back at cluster_addr. Usually a firewall \
+            closes port 8201, or that address is wrong. A large store also needs some time.",
+        anchor: "joined-vault",
+        context: &[Then("not-initialised|unseal-hangs"), Without("unsealed")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "etcd-join-hangs",
+        means: "a server of k3s tries to join etcd, and gets no answer",
+        advice: "The servers must reach each other directly at the addresses in this line, at ports 2379 and 2380. \
+            Usually a firewall closes these, or etcd has chosen the wrong interface, or a private address behind NAT: \
+            set --node-ip.",
+        anchor: "joins-etcd",
+        context: &[Then("store-not-ready|join-fails"), Without("learner-behind|second-learner|has-leader")],
+        ..OUTSIDE
+    },
     Problem {
         name: "killed",
         means: "a process was killed, or failed the check that keeps it running",
@@ -67,7 +87,7 @@ pub(super) const ROWS: &[Problem] = &[
             one.",
         last_resort: Some(LastResort::Recover),
         sign: Sign::Unreachable,
-        phrases: "unable to get address for server|could not find address for server",
+        phrases: "unable to get address for server|could not find address for server|unable to get address for sever",
         ..TROUBLE
     },
     Problem {
@@ -124,7 +144,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "autopilot removes a server that it takes for dead or replaced",
         advice: "Find out why that server was away or has a new id. If servers often return, set min_quorum, or \
             switch cleanup_dead_servers off.",
-        phrases: "attempting removal of failed server|attempting removal of stale",
+        phrases: "attempting removal of failed server|attempting removal of stale|removing dead server from raft",
         ..TROUBLE
     },
 ];

@@ -21,6 +21,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..ROUTINE
     },
     Problem {
+        name: "temporary-directory",
+        means: "JetStream keeps its data in a temporary directory",
+        advice: "A reboot, a new container or a cleaner of /tmp loses the streams and the log of Raft. Set store_dir \
+            to a persistent volume.",
+        phrases: "temporary storage directory used|store directory:*/tmp/",
+        ..ROUTINE
+    },
+    Problem {
         name: "adds-server",
         means: "the leader adds a server to its cluster",
         advice: "This is normal. If trouble begins here, check that the leader reaches the address in the line, and \

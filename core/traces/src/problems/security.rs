@@ -25,13 +25,28 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "sqlite",
+        means: "k3s runs without etcd",
+        advice: "It uses SQLite or an external database. Snapshots and further members of etcd need a first server \
+            with --cluster-init.",
+        phrases: "etcd datastore disabled|managed etcd database has not been initialized",
+        ..OUTSIDE
+    },
+    Problem {
         name: "wrong-key",
         means: "a server cannot decrypt data with its key",
         advice: "The data was encrypted with another key. Give all servers the same seal, key or token as when the \
             cluster began, also after a restore, and use the unseal keys of this cluster.",
         phrases: "cipher: message authentication failed|failed to decrypt encrypted stored keys|\
-            error decrypting challenge|mismatching seal types|invalid answer given|unseal failed, invalid key|\
-            unable to recover keys|failed to create cipher*invalid key size",
+            error decrypting challenge|mismatching seal types|invalid answer given|unseal failed, invalid key",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "key-service",
+        means: "Vault cannot use the service that holds its unseal key",
+        advice: "Check the credentials, the permissions and the key in the seal stanza. The token of a transit seal \
+            can expire.",
+        phrases: "error parsing seal configuration|error configuring seal|error fetching aws kms",
         ..OUTSIDE
     },
     Problem {
@@ -53,14 +68,23 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "peer-source",
+        means: "a peer connects from an address that is not in its certificate",
+        advice: "etcd checks the source address of each peer. Usually the connection passes NAT or leaves by another \
+            interface, such as a VPN, or the reverse lookup of the address fails. Add this address to the \
+            certificate, or correct the route or --node-ip.",
+        phrases: "does not match any of dnsnames",
+        ..OUTSIDE
+    },
+    Problem {
         name: "certificate-name",
         means: "a TLS certificate is not valid for the name or address in use",
         advice: "Add the name or address of the line to the subject alternative names of the certificate, or connect \
             by a name that it has. Consul and Nomad need server.DATACENTER.consul and server.REGION.nomad. A server \
             that is known by a name can be dialled by its IP address, or come through NAT.",
         phrases: "certificate is valid for|doesn't contain any ip sans|not valid for any names|\
-            does not match any of dnsnames|relies on legacy common name|invalid role or region for certificate|\
-            certificate is only valid for|unauthorized raft connection",
+            relies on legacy common name|invalid role or region for certificate|certificate is only valid for|\
+            unauthorized raft connection",
         ..OUTSIDE
     },
     Problem {
@@ -90,15 +114,24 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "gossip-key",
+        means: "the agents do not have the same gossip key",
+        advice: "Give all of them the same encrypt setting. An agent reads it only at its first start, and then uses \
+            the keyring file in its data directory.",
+        phrases: "no installed keys could decrypt|remote state is not encrypted|\
+            remote state is encrypted and encryption is not configured|encryption is configured but",
+        ..OUTSIDE
+    },
+    Problem {
         name: "encryption",
         means: "the two ends of a connection do not agree on its encryption",
-        advice: "Compare their settings: TLS on or off, http or https, and the gossip key.",
+        advice: "Usually one end uses TLS and the other does not. Compare http and https in all addresses, also in \
+            the stored list of members, which a changed setting does not update. Otherwise compare the versions and \
+            ciphers of TLS.",
         phrases: "first record does not look like a tls handshake|server gave http response to https client|\
-            tls: oversized record received|no installed keys could decrypt|remote state is not encrypted|\
-            remote state is encrypted and encryption is not configured|tls: protocol version not supported|\
-            tls: no cipher suite supported|client sent an http request to an https server|malformed http response|\
-            non-tls connection attempted|server not configured for tls|encryption is configured but|\
-            packet with unacceptable label",
+            tls: oversized record received|tls: protocol version not supported|tls: no cipher suite supported|\
+            client sent an http request to an https server|malformed http response|non-tls connection attempted|\
+            server not configured for tls|packet with unacceptable label",
         ..OUTSIDE
     },
 ];

@@ -1,8 +1,18 @@
 //! The settings of a server: its name, its addresses and its list of members.
 
-use super::{OUTSIDE, Problem};
+use super::LineContext::{Near, Without};
+use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "only-voter-moved",
+        means: "the only voter of a cluster has a new address",
+        advice: "Raft has stored the old one, and cannot replace its only voter. Usually DHCP, a VPN or a new \
+            container has changed the IP address. Advertise the old address again, and keep it fixed.",
+        last_resort: Some(LastResort::Recover),
+        phrases: "duplicate id*need at least one voter",
+        ..TROUBLE
+    },
     Problem {
         name: "changed-address",
         means: "the address of a server is not the one in its settings or in the list of members",
@@ -14,16 +24,24 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "name-still-member",
+        means: "a server joins under a name or address that is still in the list of members",
+        advice: "Usually it was installed again or has lost its data, or an earlier join has failed halfway. Remove \
+            the old member first: kubectl delete node in k3s, member remove in etcd. Otherwise two machines have the \
+            same hostname.",
+        phrases: "duplicate node name found|peer urls already exists|peerurl exists",
+        ..OUTSIDE
+    },
+    Problem {
         name: "same-name",
         means: "two servers have the same name, id or address",
         advice: "Each server needs its own, also on a copied machine or data directory, and in clusters that a gateway \
             connects. If this server replaces another one, has a new address or has lost its data, its old entry is \
             probably still in the list of members: remove it there first.",
-        phrases: "has conflicting node id|node name*is reserved by node|duplicate node name found|\
-            remote server has a duplicate name|found duplicate id in configuration|\
-            found duplicate address in configuration|peer urls already exists|member id already exist|\
+        phrases: "has conflicting node id|node name*is reserved by node|remote server has a duplicate name|\
+            found duplicate id in configuration|found duplicate address in configuration|member id already exist|\
             has duplicate url|names must be unique|name conflict for|two member with same name|duplicate server name|\
-            peerurl exists|node password rejected|server with duplicate address|unable to verify hash for node|\
+            node password rejected|server with duplicate address|unable to verify hash for node|\
             error while renaming node id|would require removal of too many servers",
         ..OUTSIDE
     },
@@ -45,6 +63,14 @@ pub(super) const ROWS: &[Problem] = &[
             has*but missing from --initial|initial-cluster has*but missing from|couldn't find local name|\
             advertise urls of*do not match|initial-cluster must include|peerurls: no match found|\
             forgot to set --initial|cannot find local etcd member",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "not-clustered",
+        means: "two servers of NATS Streaming use the same cluster id without forming one cluster",
+        advice: "At least one runs without clustering, or each has bootstrapped itself. Start all with -clustered and \
+            a file or SQL store, and only one with -cluster_bootstrap.",
+        phrases: "discovered another streaming server|was also started with -cluster_bootstrap",
         ..OUTSIDE
     },
     Problem {
@@ -72,7 +98,33 @@ pub(super) const ROWS: &[Problem] = &[
             It cannot be 0.0.0.0.",
         phrases: "multiple private ipv4 addresses found|no private ip*address found|address is not advertisable|\
             cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
-            advertise address cannot be|failed to get*advertise address|empty address in configuration",
+            advertise address cannot be|failed to get*advertise address|empty address in configuration|\
+            cluster_addr config not set|multiple private ips found",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "reset-flag",
+        means: "k3s refuses to reset its cluster",
+        advice: "A reset runs once, on one server, and without --server in its flags or config.yaml. After it, start \
+            k3s without --cluster-reset.",
+        phrases: "cannot perform cluster-reset while|membership was previously reset|\
+            cluster-reset was successfully performed",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "jetstream-settings",
+        means: "JetStream lacks a setting that a cluster needs",
+        advice: "Replicas need a cluster. Each server needs its own server_name, the same cluster name, and routes to \
+            the others, also the first server.",
+        phrases: "jetstream cluster requires|not supported in non-clustered mode",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "reload-stops-jetstream",
+        means: "JetStream stops when the settings are reloaded",
+        advice: "It was switched on by a flag, and the file has no jetstream block. Add this block.",
+        anchor: "jetstream-stops",
+        context: &[Near("reloads"), Without("told-to-stop|server-stops")],
         ..OUTSIDE
     },
     Problem {
@@ -82,12 +134,13 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "flag provided but not defined|error verifying flags|failed to verify flags|\
             error loading configuration from|conflicting environment variable|expected ip in url for binding|\
             should be at least as 5 times as|cannot be larger than heartbeat timeout|\
-            must be equal or greater than heartbeat timeout|jetstream cluster requires|\
-            error setting up initial cluster|advertise-client-urls is required|url scheme must be|\
-            url address does not have the form|is too long, and should be set less|\
-            multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|etcd on unsupported platform|\
-            invalid retry_join|error in retry_join|bootstrap_expect > 0' requires|bootstrap_expect > 0' and|\
-            bootstrap requires server mode|not supported in non-clustered mode|solicited routes require cluster",
+            must be equal or greater than heartbeat timeout|error setting up initial cluster|\
+            advertise-client-urls is required|url scheme must be|url address does not have the form|\
+            is too long, and should be set less|multiple discovery or bootstrap flags|is not a valid flag|\
+            invalid flag use|invalid retry_join|error in retry_join|bootstrap_expect > 0' requires|\
+            bootstrap_expect > 0' and|bootstrap requires server mode|solicited routes require cluster|\
+            unknown or unsupported field retry_join|cannot have separate ha storage|raft storage is not in use|\
+            failed to parse retry_join|both member and proxy directories",
         ..OUTSIDE
     },
     Problem {

@@ -9,9 +9,9 @@ fn each_phrase_names_its_own_problem() {
     for problem in all() {
         assert_eq!(all().filter(|other| other.name == problem.name).count(), 1, "{}", problem.name);
         assert!(problem.overrides.is_none_or(|name| all().any(|other| other.name == name)), "{}", problem.name);
-        for phrase in problem.phrases.split('|') {
+        for phrase in problem.phrases.split_terminator('|') {
             let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase());
-            let found = phrases.of_line(&line).map(|found| found.name);
+            let found = phrases.of_line(&line).first().map(|found| found.name);
             wrong.extend((found != Some(problem.name)).then_some((phrase, found)));
         }
     }
@@ -39,10 +39,10 @@ fn the_line_that_explains_most_comes_first() {
         ("failed to create fsm: open /data/vault.db: permission denied", &["permissions"]),
         ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["no-connection"]),
         ("failed to heartbeat to: read tcp 192.0.2.7:8300: i/o timeout", &["no-reply"]),
-        ("error removing server with duplicate ID 1a: need at least one voter", &["changed-address"]),
+        ("error removing server with duplicate ID 1a: need at least one voter", &["only-voter-moved"]),
         ("Name conflict for 's1'\nConflicting address for s1", &["changed-address", "same-name"]),
         ("Failed to re-join any previously known node\nNo cluster leader", &["no-leader", "no-rejoin"]),
-        ("panic: runtime error\nbbolt.(*DB).loadFreelist(0x1)", &["damaged-files", "crashed"]),
+        ("panic: runtime error\nbbolt.(*DB).loadFreelist(0x1)", &["damaged-files", "crash-in-store", "crashed"]),
         ("failed to load any existing snapshots\nunrecognized msg type 9", &["version", "unreadable-snapshot"]),
         ("https://s1:6443/v1-k3s/server-bootstrap: 401 Unauthorized", &["no-etcd"]),
         ("health check for peer a1 could not connect: Forbidden", &["proxy"]),
@@ -56,7 +56,7 @@ fn the_line_that_explains_most_comes_first() {
             &["slow-requests", "store-not-ready"],
         ),
     ] {
-        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|problem| problem.name).collect();
+        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|(problem, _)| problem.name).collect();
         assert_eq!(names, expected, "{lines}");
     }
 }
@@ -69,11 +69,11 @@ fn a_harmless_line_is_called_normal_unless_other_lines_may_say_more() {
         ("stream 'a > b' is no longer falling behind", &["harmless"]),
         ("Cluster-Http-Server http: TLS handshake error from 10.0.0.7:4711: tls: bad certificate", &["harmless"]),
         ("Route connection created\nRouter connection closed: Duplicate Route", &["duplicate-route"]),
-        ("Router connection closed: Duplicate Route\nstream 'a' has NO quorum", &["no-majority"]),
+        ("Router connection closed: Duplicate Route\nstream 'a' has NO quorum", &["stream-without-majority"]),
         ("Router connection closed: Duplicate Route\n[ERR] something new", &[]),
         ("Router connection closed: Duplicate Route\none\ntwo\nthree", &[]),
     ] {
-        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|problem| problem.name).collect();
+        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|(problem, _)| problem.name).collect();
         assert_eq!(names, expected, "{lines}");
     }
 }
@@ -88,7 +88,7 @@ fn a_line_of_a_healthy_server_or_of_another_program_names_no_problem() {
         "1 error occurred: permission denied",
         "the showroom killed it",
     ] {
-        assert_eq!(phrases.of_lines(line.lines()), [] as [&Problem; 0], "{line}");
+        assert_eq!(phrases.of_lines(line.lines()), [], "{line}");
     }
 }
 
@@ -105,4 +105,51 @@ fn advice_that_destroys_data_is_a_last_resort_with_its_condition_and_a_warning()
         let advice = Problem { advice: "Look.", last_resort: Some(last_resort), ..TROUBLE }.advice();
         assert!(advice.starts_with("Look. Only if") && advice.ends_with(warning), "{advice}");
     }
+}
+
+/// Returns the logs of `combinations.txt`, each with the name of its first problem.
+fn combinations() -> impl Iterator<Item = (&'static str, &'static str)> {
+    include_str!("combinations.txt").split("\n\n").skip(1).map(|case| case.split_once('\n').expect("a name and a log"))
+}
+
+/// Returns the first problem that the check of some files reports, with its line.
+fn first_sighting(files: &[&str]) -> Option<(&'static str, u64)> {
+    let files = files.iter().map(|log| ("a.log".into(), alloc::format!("{log}\netcd\n"))).collect();
+    let mut reading = crate::Reading::of_files(files, None).expect("a log");
+    while reading.go_on(u64::MAX) == Ok(false) {}
+    reading.sightings().first().map(|seen| (seen.problem.name, seen.line))
+}
+
+#[test]
+fn the_search_and_the_check_of_a_log_draw_the_same_conclusion_from_several_lines() {
+    let phrases = Phrases::default();
+    for (expected, log) in combinations() {
+        let first = phrases.of_lines(log.lines()).into_iter().find(|(problem, _)| problem.is_trouble());
+        let first = first.map(|(problem, line)| (problem.name, line));
+        assert_eq!(first.map_or("nothing", |(name, _)| name), expected, "{log}");
+        assert_eq!(first_sighting(&[log]), first, "{log}");
+    }
+}
+
+#[test]
+fn each_combination_has_an_example_and_names_only_known_lines() {
+    let is_known = |name: &str| {
+        all().any(|row| row.name == name && !row.phrases.is_empty())
+            || include_str!("clues.rs").contains(&alloc::format!("\"{name}\""))
+    };
+    for problem in all().filter(|problem| problem.phrases.is_empty()) {
+        assert!(combinations().any(|(name, _)| name == problem.name), "{}", problem.name);
+        for LineContext::Near(names) | LineContext::Then(names) | LineContext::Without(names) in problem.context {
+            assert!(names.split('|').chain(problem.anchor.split('|')).all(is_known), "{}: {names}", problem.name);
+        }
+    }
+}
+
+#[test]
+fn lines_that_are_far_apart_or_in_two_files_show_nothing_together() {
+    let (joins, waits) = ("successfully joined the raft cluster", "security barrier not initialized");
+    let apart = |lines: u64| [joins, &"\n".repeat(lines as usize), waits].concat();
+    assert_eq!(first_sighting(&[&apart(evidence::NEAR)]), Some(("no-way-back", 1)));
+    assert_eq!(first_sighting(&[&apart(evidence::NEAR + 1)]), Some(("not-initialised", evidence::NEAR + 2)));
+    assert_eq!(first_sighting(&[joins, waits]), Some(("not-initialised", 1)));
 }

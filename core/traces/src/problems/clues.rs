@@ -1,0 +1,106 @@
+//! Lines and values that are no problem on their own, and show a cause together with others.
+
+use alloc::string::String;
+
+use super::{Kind, Problem, TROUBLE};
+use crate::quantities::micros;
+use crate::tidy::leading_digits;
+
+/// The bytes of a large reply to a read.
+const LARGE_READ: u64 = 5_000_000;
+/// The bytes of a large snapshot.
+const LARGE_SNAPSHOT: u64 = 1_000_000_000;
+/// The microseconds of a long compaction or defragmentation.
+const LONG: i64 = 5_000_000;
+
+pub(super) const ROWS: &[Problem] = &[
+    clue("member-list", "initial configuration*suffrage:"),
+    clue("own-address", "node at "),
+    clue("asks-for-vote", "sent msgvote request to |sent msgprevote request to |sent vote request to "),
+    clue("first-entries-only", "logterm: 1, index*] sent "),
+    clue("campaigns", "is starting a new election|entering candidate state"),
+    clue("vote-refused", "rejection from|rejected msgvote|rejected msgprevote|rejected vote from"),
+    clue("vote-request-fails", "failed to make requestvote"),
+    clue(
+        "has-leader",
+        "became leader at|elected leader|entering leader state|election won|new leader elected|\
+        leadership acquired|since we have a leader",
+    ),
+    clue("late-contact", "failed to contact: |failed to contact * in "),
+    clue(
+        "bootstraps-alone",
+        "bootstrap mode enabled|bootstrap = true|bootstrapexpect is set to 1|bootstrapexpect mode is specified as 1",
+    ),
+    clue("adds-voter", "updating configuration*addvoter|updating configuration*addstaging"),
+    clue("unsealed", "vault is unsealed"),
+    clue("joins-etcd", "adding * to etcd cluster"),
+    clue("joined-vault", "successfully joined the raft cluster"),
+    clue(
+        "listens-locally",
+        "listening for peers on http://localhost|listening for peers on http://127.|listener_address=127.",
+    ),
+    clue("known-locally", "node at 127.0.0.1|address:127.0.0.1|voter 127.0.0.1"),
+    clue("known-by-nat", "node at 10.0.2.15:|node at 172.17.0.1:|addr: 10.0.2.15:|addr: 172.17.0.1:|10.0.2.15:2380"),
+    clue("reads-range", "range_response_count:"),
+    clue("restores-snapshot", "size-in-bytes"),
+    clue("installs-snapshot", "installed remote snapshot"),
+    clue("compacts", "finished scheduled compaction"),
+    clue("defragments", "finished defragmenting"),
+    clue("in-store", "bbolt.(|bolt.("),
+    clue("in-state-machine", "nomadfsm).|fsm).apply|fsm).restore|runfsm"),
+    clue("in-scheduler", "nomad/scheduler"),
+    clue("recovers-peers", "found peers.json|raft recovery initiated"),
+    clue("reloads", "reloaded: jetstream|trapped \"hangup|reloaded server configuration"),
+    clue("jetstream-stops", "initiating jetstream shutdown"),
+    clue("server-stops", "server exiting"),
+    clue("removes-self", "removed ourself"),
+];
+
+const fn clue(name: &'static str, phrases: &'static str) -> Problem {
+    Problem { name, phrases, kind: Kind::Clue, ..TROUBLE }
+}
+
+/// The reader of the clues in addresses and numbers.
+#[derive(Default)]
+pub(super) struct ClueReader {
+    /// The line with the stored members of a server that starts, until this server names its own address.
+    members: Option<String>,
+    /// The receiver of the last vote request.
+    asked: Option<String>,
+}
+
+impl ClueReader {
+    /// Returns the further clue in the values of a line that has a clue of the table.
+    pub(super) fn read(&mut self, clue: &str, line: &str) -> Option<&'static str> {
+        let after = |label: &str| Some(line.split_once(label)?.1.trim_start_matches([' ', '"', ':', '=']));
+        let word = |label: &str| after(label)?.split(' ').next();
+        let number = |label: &str| leading_digits(after(label)?).parse::<u64>().ok();
+        match clue {
+            // A line that is cut off has only some members.
+            "member-list" if line.contains("}]") => {
+                self.members = Some(line.into());
+                (line.matches("Suffrage:Voter").count() == 2).then_some("two-voters")
+            }
+            "own-address" => {
+                let (members, own) = (self.members.take()?, word("Node at")?);
+                // A name can stand for any address.
+                let is_other = |member: &str| member.split('}').next().is_some_and(|it| is_numeric(it) && it != own);
+                (is_numeric(own) && members.split("Address:").skip(1).all(is_other)).then_some("unlisted-address")
+            }
+            // A candidate asks all other voters in turn.
+            "asks-for-vote" => {
+                let asked = word("request to")?;
+                Some(if self.asked.replace(asked.into())? == asked { "two-voters" } else { "more-voters" })
+            }
+            "reads-range" => (number(" size")? >= LARGE_READ).then_some("large-reply"),
+            "restores-snapshot" => (number("size-in-bytes")? >= LARGE_SNAPSHOT).then_some("large-snapshot"),
+            "compacts" | "defragments" => (micros(after("took")?)? >= LONG).then_some("long-maintenance"),
+            _ => None,
+        }
+    }
+}
+
+/// Returns true for the IPv4 address and port of one interface.
+fn is_numeric(address: &str) -> bool {
+    address.contains(':') && !address.starts_with('0') && address.bytes().all(|byte| b"0123456789.:".contains(&byte))
+}

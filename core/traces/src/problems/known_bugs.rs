@@ -1,0 +1,58 @@
+//! Bugs and limits of certain versions, whose lines look like another problem.
+
+use super::{LastResort, OUTSIDE, Problem, TROUBLE};
+
+pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "learners-after-upgrade",
+        means: "etcd finds too many learners in its list of members",
+        advice: "If this stops an upgrade to 3.6, it is a bug of 3.5.1 to 3.5.19, which did not store the promotion \
+            of a learner. Upgrade all members to 3.5.26 or later first.",
+        phrases: "membership: too many learner member",
+        ..TROUBLE
+    },
+    Problem {
+        name: "member-stores-differ",
+        means: "the stored list of members of etcd contradicts itself",
+        advice: "etcd keeps its members in a v2 store and a v3 store, and bugs let these differ: after an upgrade to \
+            3.5.0 or 3.6, a restore, or a reset to one member. Use the newest patch release.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "nodetomember should never fail|failed to nodetomember|unexpected removal of unknown remote peer|\
+            failed to update; member unknown",
+        ..TROUBLE
+    },
+    Problem {
+        name: "windows-sync",
+        means: "a server tries to sync a directory, which Windows does not allow",
+        advice: "This is a bug on Windows, in the snapshots of Consul 0.9.2 and in the WAL log store. Upgrade, or use \
+            BoltDB as the log store. Failed snapshots can fill the disk.",
+        phrases: "sync *: the handle is invalid|sync *: access is denied",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "32-bits",
+        means: "a server meets a limit of its processor architecture",
+        advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
+            an unaligned atomic operation. Use a supported 64-bit system and build.",
+        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture|atomic_arm.go|\
+            asm_386.s",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-pre-vote",
+        means: "a server receives a request of Raft that its version does not know",
+        advice: "During an upgrade, newer servers send PreVote requests, which older ones reject. This ends when all \
+            servers have the new version.",
+        phrases: "unknown rpc type 4|does not support pre-vote",
+        ..TROUBLE
+    },
+    Problem {
+        name: "consumer-gone",
+        means: "the health check of JetStream asks for a consumer that does not exist",
+        advice: "Once, this is a race with the creation or deletion of a consumer, and does no harm. If it stays so, \
+            the metadata has a consumer that this server could not create. Newer patch releases repair bugs of both \
+            kinds.",
+        phrases: "is not current: consumer not found",
+        ..TROUBLE
+    },
+];
