@@ -64,20 +64,22 @@ impl World {
     pub(crate) fn force_new_cluster(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
         self.stop(id, trace)?;
+        // After `lose`, the log can end before the snapshot, where a configuration would have no effect.
+        self.on_disk(id, |disk| {
+            if disk.log.last_index() < disk.snapshot.last.index {
+                disk.log.compact(disk.snapshot.last);
+            }
+        });
         let disk = self.server(id).map(Server::disk).ok_or(ActError::NoServer(id))?;
         let (term, previous) = (disk.state.term.next(), disk.log.last());
         let payload = Payload::Membership(Arc::new(Membership::with_learners([id], [])));
         let at = Position { term, index: previous.index.next() };
-        // After `lose`, the log can end before the snapshot. A configuration there has no effect.
-        let takes_effect = at.index > disk.snapshot.last.index;
         self.checker.stored(self.now, id, at, previous.term, &payload);
         self.on_disk(id, |disk| {
             disk.state = HardState { term, voted_for: Some(id) };
             disk.log.append(Entry { term, payload });
         });
-        if takes_effect {
-            self.write(&mut trace.pages, || What::IsOnlyMember(id));
-        }
+        self.write(&mut trace.pages, || What::IsOnlyMember(id));
         self.restart(Who::Server(id), trace)
     }
 
