@@ -626,6 +626,24 @@ fn the_picture_in_the_readme_is_what_its_command_draws() {
 }
 
 #[test]
+fn find_names_the_cause_that_two_lines_show_and_quotes_the_first() {
+    let log = "starting\nBootstrap mode enabled\x07!\nfailed to make requestVote RPC: no route to host";
+    let out = raftlab(&["find", "--limit", "1", log], "").out;
+    assert!(out.starts_with("The log says: a server that should lead alone asks other members for votes."), "{out}");
+    assert!(out.ends_with("This can lose committed writes.\n  line 2: Bootstrap mode enabled !\n"), "{out}");
+}
+
+#[test]
+fn a_new_cluster_is_forced_also_after_the_loss_of_entries_that_a_snapshot_has() {
+    let scenario = "raft 1\nservers 3\nset snapshot-margin 5\nat 0ms timeout S1\nat 200ms write x=1\n\
+        at 400ms write x=2\nat 600ms snapshot S1\nat 700ms crash S2\nat 700ms crash S3\nat 800ms lose S1 last 2\n\
+        at 900ms force-new-cluster S1\nat 1500ms write x=3\n";
+    let Answer { code, out, .. } = raftlab(&["run", "-", "--until", "2s"], scenario);
+    assert_eq!(code, 0, "{out}");
+    assert!(out.contains("S1 is the only member") && out.contains("x=3 succeeded"), "{out}");
+}
+
+#[test]
 fn trace_finds_what_is_wrong_at_its_line() {
     let right = raftlab(&["export", &file("leader-crash"), "--as", "trace"], "").out;
     let answer = raftlab(&["trace", "-"], &right);

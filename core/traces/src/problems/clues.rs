@@ -12,6 +12,8 @@ const LARGE_READ: u64 = 5_000_000;
 const LARGE_SNAPSHOT: u64 = 1_000_000_000;
 /// The microseconds of a long compaction or defragmentation.
 const LONG: i64 = 5_000_000;
+/// The microseconds of an hour.
+const HOUR: i64 = 3_600_000_000;
 
 pub(super) const ROWS: &[Problem] = &[
     clue("member-list", "initial configuration*suffrage:"),
@@ -23,7 +25,7 @@ pub(super) const ROWS: &[Problem] = &[
     clue("vote-request-fails", "failed to make requestvote"),
     clue(
         "has-leader",
-        "became leader at|elected leader|entering leader state|election won|new leader elected|\
+        "became leader|elected leader|entering leader state|election won|new leader elected|\
         leadership acquired|since we have a leader",
     ),
     clue("late-contact", "failed to contact: |failed to contact * in "),
@@ -54,6 +56,13 @@ pub(super) const ROWS: &[Problem] = &[
     clue("jetstream-stops", "initiating jetstream shutdown"),
     clue("server-stops", "server exiting"),
     clue("removes-self", "removed ourself"),
+    clue("stack-trace", "goroutine * [running]"),
+    clue("panics", "panic: "),
+    clue("steps-down", "cluster leadership lost|leadership lost, stopping|server lost leadership"),
+    clue("drains", "to drain rpc traffic"),
+    clue("replication-fails", "failed to heartbeat to|failed to appendentries to"),
+    clue("receives-snapshot", "snapshot network transfer progress"),
+    clue("etcd-ready", "etcd data store connection ok|starting etcd to join|starting an etcd server"),
 ];
 
 const fn clue(name: &'static str, phrases: &'static str) -> Problem {
@@ -92,6 +101,7 @@ impl ClueReader {
                 let asked = word("request to")?;
                 Some(if self.asked.replace(asked.into())? == asked { "two-voters" } else { "more-voters" })
             }
+            "late-contact" => (micros(after("time=").or(after(" in "))?)? >= HOUR).then_some("long-silence"),
             "reads-range" => (number(" size")? >= LARGE_READ).then_some("large-reply"),
             "restores-snapshot" => (number("size-in-bytes")? >= LARGE_SNAPSHOT).then_some("large-snapshot"),
             "compacts" | "defragments" => (micros(after("took")?)? >= LONG).then_some("long-maintenance"),

@@ -133,8 +133,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "crash-in-store",
         means: "a server crashes while it uses its BoltDB file",
-        advice: "Usually the file is damaged, by a power failure, a faulty disk or a copy of a running server. Check \
-            it with bbolt check. If no healthy server is left, you need a backup.",
+        advice: "Usually the file is damaged, by a power failure, a faulty disk or a copy of a running server. If \
+            bbolt check finds no damage, it is a bug of this version.",
         last_resort: Some(LastResort::Replace),
         anchor: "crashed",
         context: &[Then("in-store")],
@@ -180,13 +180,23 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "log-behind-snapshot",
+        means: "the log and the snapshot of a member of etcd do not fit each other",
+        advice: "The end of its WAL is lost or older than its snapshot, usually after a crash or a power failure \
+            while it saved a snapshot. Old versions wrote the two in an unsafe order.",
+        last_resort: Some(LastResort::Replace),
+        phrases: "state.commit*out of range",
+        ..TROUBLE
+    },
+    Problem {
         name: "lost-entries",
         means: "a server lost entries that it had stored, for example with its data directory",
         answer: Some("empty-disk"),
-        advice: "Usually it started with an empty or older data directory, while the cluster still knows it. Check \
-            that its volume is persistent, and do not start it again under its old name.",
+        advice: "Usually it started with an empty or older data directory, or was restored alone from a backup, while \
+            the cluster still knows it. If only a few entries are missing, its disk has lost writes in a crash. Check \
+            that its volume is persistent.",
         last_resort: Some(LastResort::Replace),
-        phrases: "tocommit*out of range|state.commit*out of range",
+        phrases: "tocommit*out of range",
         ..TROUBLE
     },
     Problem {

@@ -114,6 +114,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "large-state",
+        means: "the snapshot of a server has more than a gigabyte",
+        advice: "Each start and each new follower must load all of it, which needs time and memory, and can exceed \
+            timeouts. Find out what fills the store, such as dead jobs, leases or keys that nobody removes.",
+        anchor: "large-snapshot",
+        context: &[],
+        ..TROUBLE
+    },
+    Problem {
         name: "applies-late",
         means: "a server of Nomad has not yet applied the entries that its work needs",
         advice: "After a start, it still restores its snapshot and catches up. Otherwise its disk or processor is too \
@@ -139,7 +148,16 @@ pub(super) const ROWS: &[Problem] = &[
             failed to copy snapshot|failed to restore snapshot|snapshotting taking too long|\
             failed to save incoming database snapshot|failed to send merged snapshot|\
             database snapshot*failed to be sent out|snapshotting is taking more than|\
-            error sending snapshot to follower|raft error when restoring snapshot",
+            error sending snapshot to follower|raft error when restoring snapshot|\
+            failed to decode raft message*i/o timeout",
+        ..TROUBLE
+    },
+    Problem {
+        name: "expired-messages",
+        means: "a replica of a stream and the snapshot of its leader begin at different messages",
+        advice: "Usually messages have expired while the server was down. Early releases of NATS 2.9 and older ones \
+            then reset the replica and copy all of it again. Upgrade.",
+        phrases: "first sequence mismatch",
         ..TROUBLE
     },
     Problem {
@@ -147,15 +165,15 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a replica of a stream does not match its leader, or does not catch up",
         advice: "This often follows a hard stop, a lost volume or a broken route, and many versions of NATS had bugs \
             here. Upgrade to the newest patch release, and stop servers gracefully, one at a time.",
-        phrases: "last sequence mismatch|first sequence mismatch|resetting stream cluster state|\
-            detected bad stream state|cluster node skew|catchup for stream*stalled|catchup for stream*errored|\
-            expected first catchup entry|wrong index, ae is|got an error loading * index|resetting wal state|\
-            critical write error|error storing entry to wal|error applying*entries to|stream state outdated|\
-            stream state encountered internal inconsistency|detected another leader with higher term|\
-            appendentry did not match|jetstream failed to store a msg|error recreating stream|\
-            consumer create failed, could not locate stream|error on store update from snapshot|\
-            cluster detected*remapping|detected duplicate assignment|error loading message for catchup|\
-            catchup for stream*resetting first|stream state detected prior state|jetstream cluster could not decode",
+        phrases: "last sequence mismatch|resetting stream cluster state|detected bad stream state|cluster node skew|\
+            catchup for stream*stalled|catchup for stream*errored|expected first catchup entry|wrong index, ae is|\
+            got an error loading * index|resetting wal state|critical write error|error storing entry to wal|\
+            error applying*entries to|stream state outdated|stream state encountered internal inconsistency|\
+            detected another leader with higher term|appendentry did not match|jetstream failed to store a msg|\
+            error recreating stream|consumer create failed, could not locate stream|\
+            error on store update from snapshot|cluster detected*remapping|detected duplicate assignment|\
+            error loading message for catchup|catchup for stream*resetting first|stream state detected prior state|\
+            jetstream cluster could not decode|catchup may be stalled",
         ..TROUBLE
     },
     Problem {
@@ -188,16 +206,34 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "no-route",
+        means: "a server of NATS Streaming gets no reply of Raft from a member",
+        advice: "Its messages travel over NATS. Either the routes do not connect all servers (name each one, and no \
+            load balancer), or that member is down, or it is an old node id that still counts for the majority. Give \
+            each server a fixed cluster_node_id.",
+        sign: Sign::Unreachable,
+        phrases: "raft: failed to*nats: timeout|raft: failed to*nats: no responders|natslog: read timeout",
+        ..TROUBLE
+    },
+    Problem {
+        name: "late-votes",
+        means: "votes arrive only after the next election has begun",
+        advice: "A slow disk, a busy machine or the network delays them by more than the election timeout. Remove \
+            this delay, or raise the timeout.",
+        phrases: "ignored a msgvoteresp message with lower term",
+        ..TROUBLE
+    },
+    Problem {
         name: "no-reply",
         means: "a server does not answer in time",
         advice: "It hangs or is overloaded, often by a slow disk, or the network is cut or loses packets, for example \
             with a wrong MTU. Look at its log and its load at the same time.",
         sign: Sign::Unreachable,
         phrases: "tcp streaming connection*i/o timeout|read tcp*i/o timeout|write tcp*i/o timeout|\
-            appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|i/o deadline reached|\
-            yamux: keepalive failed|router connection closed: stale connection|\
+            appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|\
+            i/o deadline reached|yamux: keepalive failed|router connection closed: stale connection|\
             error getting server health*deadline exceeded|failed retrieving server health|\
-            last request still outstanding|failed to decode raft message*i/o timeout",
+            last request still outstanding",
         ..TROUBLE
     },
     Problem {
@@ -240,6 +276,16 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "has failed, no acks received|as failed, suspect timeout reached|refuting a suspect message|\
             refuting a dead message|failed fallback*ping|failed tcp fallback ping|memberlist: failed ping|\
             memberlist: failed udp ping",
+        ..TROUBLE
+    },
+    Problem {
+        name: "late-follower",
+        means: "a follower does not answer the leader in time",
+        advice: "If this comes and goes, its disk or processor is overloaded, or the latency of the network is too \
+            high for the timeouts: give it more resources, or raise raft_multiplier. If the time in the lines keeps \
+            growing, it is down or cut off.",
+        anchor: "late-contact",
+        context: &[Without("replication-fails")],
         ..TROUBLE
     },
     Problem {
@@ -333,6 +379,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "no-routes",
+        means: "a server of JetStream has no route to another server",
+        advice: "This is normal for some seconds after a start. One server alone elects nobody. Check the names and \
+            the port of its routes, and that the others run: Kubernetes must start the pods in parallel, and publish \
+            their names before they are ready.",
+        phrases: "waiting for routing to be established",
+        ..TROUBLE
+    },
+    Problem {
         name: "no-meta-leader",
         means: "a server of JetStream knows no leader for its metadata",
         answer: Some("majority-of-all"),
@@ -341,15 +396,24 @@ pub(super) const ROWS: &[Problem] = &[
             with JetStream, and that their routes connect all of them. One server alone elects nobody, so Kubernetes \
             must start the pods in parallel.",
         phrases: "no metadata leader|has not established contact with a meta leader|\
-            jetstream system temporarily unavailable|waiting for routing to be established|\
-            no cluster meta leader found|waiting for meta leader",
+            jetstream system temporarily unavailable|no cluster meta leader found|waiting for meta leader",
+        ..TROUBLE
+    },
+    Problem {
+        name: "consumer-gone",
+        means: "the health check of JetStream asks for a consumer that does not exist",
+        advice: "Once, this is a race with the creation or deletion of a consumer, and does no harm. If it stays so, \
+            the metadata has a consumer that this server could not create. Newer patch releases repair bugs of both \
+            kinds.",
+        phrases: "is not current: consumer not found",
         ..TROUBLE
     },
     Problem {
         name: "not-current",
         means: "a server of JetStream is behind its leader",
-        advice: "This is normal while it catches up after a start, so give its health check enough time. If it stays \
-            so, look for a slow disk, a broken route or a bug of this version.",
+        advice: "It has committed entries that it has not applied yet. After a start, this takes long with many \
+            streams or consumers or a slow disk, so give its health check enough time. If the applied index does not \
+            grow, suspect a bug of this version.",
         phrases: "falling behind in health check|jetstream*is not current|still recovering meta layer",
         ..TROUBLE
     },
@@ -376,12 +440,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "flapping",
+        means: "leaders are elected, and lose their leadership again and again",
+        advice: "Usually their heartbeats come too late, because heavy traffic, a slow disk, a busy processor or the \
+            latency of the network delays them. Reduce the load, or raise the timeouts of Raft.",
+        anchor: "steps-down",
+        context: &[Then("steps-down"), Then("has-leader")],
+        ..TROUBLE
+    },
+    Problem {
         name: "no-leader",
         means: "a server knows no leader",
         answer: Some("no-leader"),
-        advice: "If this lasts, too many members are down, cut off, or still in the list with an old address or id, or \
-            they all left the cluster when they stopped, or a new cluster has fewer servers than it expects. If it \
-            comes and goes, look for a slow disk, processor or network.",
+        advice: "These lines show only the effect: the cause is in the lines of Raft on the servers. A new cluster \
+            waits until bootstrap_expect servers with the same value have joined. An old one has usually lost its \
+            majority: members are down, have left, or have new addresses. If the leader comes and goes, look for a \
+            slow disk, processor or network.",
         phrases: "etcdserver: no leader|no cluster leader|no known leader|no leader at term|health false; no leader|\
             health error; no leader|active cluster node not found|node not active but active node not found|\
             etcd member * has no leader|no available dqlite leader|lost contact with nomad quorum|\
@@ -407,7 +481,15 @@ pub(super) const ROWS: &[Problem] = &[
             timeouts.",
         phrases: "heartbeat timeout reached, starting election|heartbeat timeout from |etcdserver: leader changed|\
             cluster leadership lost|leadership lost, stopping|leadership lost while committing|node is not the leader|\
-            failed to wait for barrier|possibly due to previous leader failure",
+            failed to wait for barrier|possibly due to previous leader failure|server lost leadership",
+        ..TROUBLE
+    },
+    Problem {
+        name: "leader-queue",
+        means: "the leader takes no further writes, because its queue is full",
+        advice: "Usually its disk has stalled or is too slow for the writes. It can still send heartbeats, so no \
+            other server takes over. Look at the latency of its disk, and at the number and size of writes.",
+        phrases: "timed out enqueuing operation",
         ..TROUBLE
     },
     Problem {
@@ -416,7 +498,7 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("no-answer"),
         advice: "Usually a disk is too slow or the servers are overloaded. Otherwise the cluster had no leader or no \
             majority. The logs of the servers say which.",
-        phrases: "etcdserver: request timed out|timed out enqueuing operation|raft proposal dropped",
+        phrases: "etcdserver: request timed out|raft proposal dropped",
         ..TROUBLE
     },
     Problem {
@@ -437,14 +519,23 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "etcd-not-listening",
+        means: "etcd does not listen on this machine",
+        advice: "This is only an effect: etcd has not started, or listens at another address. Its own earlier lines \
+            say why. In k3s, it usually cannot join the other servers at ports 2379 and 2380, or was given an \
+            external address that the machine does not have.",
+        overrides: Some("refused"),
+        phrases: "127.0.0.1:2379: connect: connection refused|127.0.0.1:2379: getsockopt: connection refused",
+        ..TROUBLE
+    },
+    Problem {
         name: "store-not-ready",
         means: "etcd does not answer its client",
-        advice: "If the client is etcdctl, first check its endpoint, https and its certificates. Otherwise etcd has \
-            not started, or waits for a majority of its members, or its disk is too slow. Look at the earlier lines of \
-            etcd, and check its addresses, that the other servers are up, and that ports 2379 and 2380 are open.",
-        overrides: Some("refused"),
-        phrases: "dial tcp 127.0.0.1:2379: connect: connection refused|failed to test data store connection|\
-            failed to test etcd connection|failed to check local etcd status|waiting for etcd server to become|\
+        advice: "Usually etcd waits for a majority of its members: check that the other servers are up (one of two is \
+            not enough), and that ports 2379 and 2380 are open. Otherwise its disk is too slow. If the client is \
+            etcdctl, first check its endpoint, https and its certificates.",
+        phrases: "failed to test data store connection|failed to test etcd connection|\
+            failed to check local etcd status|waiting for etcd server to become|\
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
             retrying of unary invoker failed*deadlineexceeded*connection closed|\
             authentication handshake failed: context deadline|failed to get etcd status",

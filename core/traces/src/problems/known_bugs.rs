@@ -34,8 +34,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server meets a limit of its processor architecture",
         advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
             an unaligned atomic operation. Use a supported 64-bit system and build.",
-        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture|atomic_arm.go|\
-            asm_386.s",
+        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture",
         ..OUTSIDE
     },
     Problem {
@@ -47,12 +46,11 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
-        name: "consumer-gone",
-        means: "the health check of JetStream asks for a consumer that does not exist",
-        advice: "Once, this is a race with the creation or deletion of a consumer, and does no harm. If it stays so, \
-            the metadata has a consumer that this server could not create. Newer patch releases repair bugs of both \
-            kinds.",
-        phrases: "is not current: consumer not found",
+        name: "other-region",
+        means: "autopilot of Nomad asks a server whose certificate is for another region",
+        advice: "If that server is in another region, the certificates are right: this is a bug of the first releases \
+            of Nomad 1.4, so upgrade. Otherwise its certificate needs the name server.REGION.nomad.",
+        phrases: "stats_fetcher*valid for server.*not server.*.nomad",
         ..TROUBLE
     },
 ];

@@ -81,15 +81,6 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
-        name: "large-state",
-        means: "the snapshot of a server has more than a gigabyte",
-        advice: "Each start and each new follower must load all of it, which needs time and memory, and can exceed \
-            timeouts. Find out what fills the store, such as dead jobs, leases or keys that nobody removes.",
-        anchor: "large-snapshot",
-        context: &[Near("no-leader|lost-leader|snapshot-fails|follower-behind|applies-late|killed|no-reply")],
-        ..TROUBLE
-    },
-    Problem {
         name: "connection-limit",
         means: "a server rejects connections, because it has too many",
         advice: "Find the client that opens them, or raise the limit, such as rpc_max_conns_per_client. Clients \

@@ -22,7 +22,7 @@ pub(super) const ROWS: &[Problem] = &[
         last_resort: Some(LastResort::Recover),
         anchor: "two-voters",
         context: &[
-            Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|campaigns"),
+            Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|asks-for-vote"),
             Without("more-voters|has-leader"),
         ],
         ..TROUBLE
@@ -45,22 +45,38 @@ pub(super) const ROWS: &[Problem] = &[
             one server at a time.",
         last_resort: Some(LastResort::Recover),
         anchor: "unknown-member",
-        context: &[Near("no-winner|vote-request-fails"), Without("has-leader")],
+        context: &[Near("no-winner|vote-request-fails"), Without("has-leader|leaves")],
         ..TROUBLE
     },
     Problem {
         name: "majority-down",
         means: "a server has no majority, because other members do not accept its connections",
         answer: Some("majority-of-all"),
-        advice: "Too many members are stopped or sealed, or its stored list has old addresses of servers that were \
-            replaced or got a new IP address. They count until a leader removes them. Start the servers at these \
-            addresses. If they run there, open the port of Raft in the firewall.",
+        advice: "Too many members are stopped or sealed, or were added and never started, and one of two is no \
+            majority. Old addresses of replaced servers count, too, until a leader removes them. Start the servers at \
+            these addresses. If they run, check their listen address and the firewall.",
         last_resort: Some(LastResort::Recover),
-        anchor: "refused|no-connection",
+        anchor: "refused",
         context: &[
             Near("unreachable"),
-            Near("no-winner|no-majority|no-leader|campaigns|not-started"),
-            Without("has-leader|leaves|unknown-name"),
+            Near("no-winner|no-majority|campaigns|not-started"),
+            Without("has-leader|leaves|unknown-name|old-candidate|snapshot-fails"),
+        ],
+        ..TROUBLE
+    },
+    Problem {
+        name: "majority-cut-off",
+        means: "a server has no majority, because the addresses of other members do not answer",
+        answer: Some("majority-of-all"),
+        advice: "If servers run at these addresses, a firewall or a partition blocks the port of Raft. If not, they \
+            are down, or its data directory has an old list of members: servers were replaced without a removal, or \
+            got new IP addresses.",
+        last_resort: Some(LastResort::Recover),
+        anchor: "no-connection",
+        context: &[
+            Near("unreachable"),
+            Near("no-winner|no-majority|campaigns|not-started"),
+            Without("has-leader|leaves|unknown-name|old-candidate|snapshot-fails"),
         ],
         ..TROUBLE
     },
@@ -79,6 +95,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "leaver-campaigns",
+        means: "a server that leaves the cluster starts an election before it exits",
+        advice: "It gets no heartbeats after its removal, and raises its term. In old versions, this unseats the \
+            leader, at once or when it returns. Upgrade, or restart servers without leaving.",
+        anchor: "drains",
+        context: &[Then("campaigns"), Without("no-peers|member-list")],
+        ..TROUBLE
+    },
+    Problem {
         name: "disruptive-server",
         means: "a server that has missed heartbeats unseats a working leader with its higher term",
         advice: "It has restarted, or was cut off or too slow for a moment, and has raised its term in elections. \
@@ -86,6 +111,24 @@ pub(super) const ROWS: &[Problem] = &[
             raise the timeouts.",
         anchor: "higher-term",
         context: &[Near("leader-not-heard|late-contact")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "returns-behind",
+        means: "a server that was cut off returns with an old log, and the leader steps down",
+        advice: "While it was alone, it has raised its term in elections. It cannot win, but its term makes the \
+            others elect again. Versions with PreVote prevent this. Find out why its connection fails.",
+        anchor: "old-candidate",
+        context: &[Near("steps-down"), Near("no-connection|no-reply")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "long-gone",
+        means: "the list of members has a server that has not answered for more than an hour",
+        advice: "Usually it was shut down or replaced without a removal. It still counts for the majority. If it is \
+            gone for good, remove it with raft remove-peer while there is a leader.",
+        anchor: "long-silence",
+        context: &[],
         ..TROUBLE
     },
 ];

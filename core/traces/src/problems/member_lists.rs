@@ -12,20 +12,22 @@ pub(super) const ROWS: &[Problem] = &[
             addresses, and advertise addresses that stay.",
         last_resort: Some(LastResort::Recover),
         anchor: "unlisted-address",
-        context: &[Near(
-            "no-leader|no-winner|vote-request-fails|no-majority|not-started|not-in-own-list|votes-for-itself",
-        )],
+        context: &[
+            Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|not-in-own-list"),
+            Without("has-leader"),
+        ],
         ..TROUBLE
     },
     Problem {
         name: "nat-address",
-        means: "a server advertises the address of a local NAT interface",
+        means: "a server advertises an address that usually belongs to a local NAT interface",
         advice: "Each machine of VirtualBox has 10.0.2.15, and each host of Docker has 172.17.0.1, so the others \
             cannot reach it there. Set the address of the shared network: advertise, bind_addr or --node-ip.",
         anchor: "known-by-nat",
-        context: &[Near(
-            "no-leader|no-winner|vote-request-fails|no-majority|not-started|no-peers|join-fails|store-not-ready|gossip",
-        )],
+        context: &[
+            Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|no-peers|join-fails|store-not-ready"),
+            Without("has-leader"),
+        ],
         ..OUTSIDE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! Membership changes, and servers that stop.
 
-use super::LineContext::Then;
+use super::LineContext::{Then, Without};
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -65,7 +65,16 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "panic: runtime error|fatal error: concurrent map|segmentation violation|unexpected fault address|\
             fatal error: stack overflow|all goroutines are asleep|panic: close of|panic: send on closed|\
             fatal error: sync:|panic: interface conversion|panic: assignment to entry|panic: unexpected|\
-            warning: data race|goroutine * [running]|nil pointer dereference",
+            warning: data race|nil pointer dereference|panic: non-positive|panic: sync:|panic: reflect",
+        ..TROUBLE
+    },
+    Problem {
+        name: "panic",
+        means: "a program stops itself with a panic",
+        advice: "The line names the check that failed. Usually this is a bug of this version: keep the log and the \
+            files, and look for these words in the notes of newer versions.",
+        anchor: "panics",
+        context: &[Then("stack-trace"), Without("crashed|lease-lost|timed-out|slow-disk")],
         ..TROUBLE
     },
     Problem {

@@ -1,9 +1,19 @@
 //! Servers that cannot be reached, and why.
 
-use super::LineContext::{Then, Without};
+use super::LineContext::{Near, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "long-join",
+        means: "a server of Vault that joins is still receiving the snapshot of its leader",
+        advice: "It calls itself not initialised until the transfer ends, so do not initialise it. A large snapshot \
+            can take longer than autopilot waits: raise server_stabilization_time and \
+            dead_server_last_contact_threshold.",
+        anchor: "receives-snapshot",
+        context: &[Near("not-initialised")],
+        ..TROUBLE
+    },
     Problem {
         name: "no-way-back",
         means: "a server of Vault has joined, but gets no data from its leader",
@@ -20,8 +30,20 @@ pub(super) const ROWS: &[Problem] = &[
             Usually a firewall closes these, or etcd has chosen the wrong interface, or a private address behind NAT: \
             set --node-ip.",
         anchor: "joins-etcd",
-        context: &[Then("store-not-ready|join-fails"), Without("learner-behind|second-learner|has-leader")],
+        context: &[
+            Then("store-not-ready|etcd-not-listening|join-fails|api-not-ready"),
+            Without("learner-behind|second-learner|has-leader|etcd-ready"),
+        ],
         ..OUTSIDE
+    },
+    Problem {
+        name: "snapshot-timeout",
+        means: "the transfer of a snapshot runs into a timeout",
+        advice: "The snapshot is too large for the network or for the disk of its receiver, so the follower never \
+            catches up. Make the store smaller, or the link faster. If a small one hangs too, check the MTU.",
+        anchor: "snapshot-fails",
+        context: &[Near("no-reply"), Without("no-connection")],
+        ..TROUBLE
     },
     Problem {
         name: "killed",
@@ -35,9 +57,11 @@ pub(super) const ROWS: &[Problem] = &[
         name: "leaves",
         means: "a server leaves the list of members",
         answer: Some("restart-order"),
-        advice: "With leave_on_terminate or a leave command, a server that stops also leaves. If several leave at \
-            once or return at other addresses, the rest can lack a majority. Restart one at a time.",
-        phrases: "server starting leave|failed to remove ourself as raft peer|failed to leave raft configuration",
+        advice: "With leave_on_terminate, a leave command, or Ctrl-C in old versions, a server that stops also \
+            leaves. If several or all do so, no majority is left after their restart, and they do not bootstrap \
+            again. Restart one at a time, without leaving.",
+        phrases: "server starting leave|failed to remove ourself as raft peer|failed to leave raft configuration|\
+            ignoring previous leave in snapshot",
         ..TROUBLE
     },
     Problem {
@@ -64,8 +88,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "unknown-name",
         means: "the name of a server cannot be resolved",
-        advice: "Check the name and the DNS. In Kubernetes, a pod that is not ready has no name, unless its headless \
-            service has publishNotReadyAddresses. The name may also be that of a server that no longer exists.",
+        advice: "Compare the name in the settings with the real one, with its service, namespace and domain, and \
+            check the DNS. In Kubernetes, a pod that restarts or is not ready has no name, unless its headless \
+            service has publishNotReadyAddresses. The server may also no longer exist.",
         sign: Sign::Unreachable,
         phrases: "no such host|server misbehaving|temporary failure in name resolution|dial tcp: lookup|\
             lookup * on *:53|name does not resolve|failed to resolve*to match --initial",
@@ -106,6 +131,16 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Unreachable,
         phrases: "udp probes failed|other probes failed, network may be misconfigured",
         ..OUTSIDE
+    },
+    Problem {
+        name: "follower-gone",
+        means: "the leader sends to a member at an address where no server answers",
+        advice: "That server is down or cut off, or it was replaced or came back with a new IP address, and its old \
+            entry is still in the list of members. Compare this list with the servers that run, and remove old \
+            entries while there is a leader. For a new member, check its advertised address and the firewall.",
+        anchor: "replication-fails",
+        context: &[Near("no-connection")],
+        ..TROUBLE
     },
     Problem {
         name: "refused",

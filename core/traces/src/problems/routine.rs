@@ -63,6 +63,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..ROUTINE
     },
     Problem {
+        name: "leads-alone",
+        means: "a server elects itself as the only voter of its cluster",
+        advice: "This is normal for a single server, and for the first one. If it should have joined others, it was \
+            initialised or bootstrapped on its own, and such clusters do not merge.",
+        phrases: "election won*tally=1|election won. tally: 1",
+        ..ROUTINE
+    },
+    Problem {
         name: "transfer",
         means: "the leader transfers its leadership on purpose",
         answer: Some("preferred-leader"),
@@ -75,9 +83,9 @@ pub(super) const ROWS: &[Problem] = &[
         name: "election",
         means: "the servers hold an election",
         answer: Some("how-elected"),
-        advice: "One election is normal, and these lines name no cause. If elections repeat and nobody wins, the \
-            server reaches no majority: members are down or behind a firewall, or one was added and never started, \
-            which stops a cluster of one. If the leader changes often, look for a slow disk or network.",
+        advice: "These lines name no cause. One election is normal: a follower has missed heartbeats, because the \
+            leader stopped, or its disk or the network stalled. If the leader changes often, look at the durations of \
+            fsync and at the timeouts. If nobody wins, too many members are down or cut off.",
         phrases: "is starting a new election at term|became candidate at term|entering candidate state|\
             message with higher term from|lost leader * at term|became pre-candidate at term",
         ..ROUTINE

@@ -35,14 +35,14 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "same-name",
         means: "two servers have the same name, id or address",
-        advice: "Each server needs its own, also on a copied machine or data directory, and in clusters that a gateway \
-            connects. If this server replaces another one, has a new address or has lost its data, its old entry is \
-            probably still in the list of members: remove it there first.",
+        advice: "Each server needs its own. A copied machine or data directory, or an id that is derived from a \
+            shared host, repeats it, and so can two clusters that a gateway connects. If this server replaces another \
+            one, or has a new address or id, remove its old entry from the list of members first.",
         phrases: "has conflicting node id|node name*is reserved by node|remote server has a duplicate name|\
             found duplicate id in configuration|found duplicate address in configuration|member id already exist|\
             has duplicate url|names must be unique|name conflict for|two member with same name|duplicate server name|\
             node password rejected|server with duplicate address|unable to verify hash for node|\
-            error while renaming node id|would require removal of too many servers",
+            error while renaming node id|would require removal of too many servers|aliases existing node",
         ..OUTSIDE
     },
     Problem {
@@ -99,7 +99,7 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "multiple private ipv4 addresses found|no private ip*address found|address is not advertisable|\
             cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
             advertise address cannot be|failed to get*advertise address|empty address in configuration|\
-            cluster_addr config not set|multiple private ips found",
+            cluster_addr config not set|multiple private ips found|missing api address",
         ..OUTSIDE
     },
     Problem {

@@ -37,7 +37,7 @@ fn the_line_that_explains_most_comes_first() {
         ),
         ("no TLS config found for ALPN\ndial tcp 192.0.2.7:8201: no route to host", &["no-connection", "cluster-port"]),
         ("failed to create fsm: open /data/vault.db: permission denied", &["permissions"]),
-        ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["no-connection"]),
+        ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["follower-gone", "no-connection"]),
         ("failed to heartbeat to: read tcp 192.0.2.7:8300: i/o timeout", &["no-reply"]),
         ("error removing server with duplicate ID 1a: need at least one voter", &["only-voter-moved"]),
         ("Name conflict for 's1'\nConflicting address for s1", &["changed-address", "same-name"]),
@@ -53,7 +53,7 @@ fn the_line_that_explains_most_comes_first() {
         // A client that misses its own etcd shows an effect, and no closed port between servers.
         (
             "dial tcp 127.0.0.1:2379: connect: connection refused\ntook too long (3s)",
-            &["slow-requests", "store-not-ready"],
+            &["slow-requests", "etcd-not-listening"],
         ),
     ] {
         let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|(problem, _)| problem.name).collect();
