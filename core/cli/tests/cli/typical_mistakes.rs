@@ -51,39 +51,36 @@ fn check_problem(failure: &Value, says: &str) {
     assert!(problem.contains(says), "{problem}");
 }
 
-/// A fixed scenario runs with any seeds, so one seed is enough.
+/// The fixed scenarios run with any seeds.
 #[test]
-#[ignore = "long: five stages, each with a failure to shorten"]
-fn the_stages_find_mistakes_that_random_faults_miss() {
-    for (mistake, stage, title, says) in RARE {
-        let Some(failure) = failure(mistake, &["--stage", stage, "--seeds", "1..2"], "", title) else { return };
+fn fixed_scenarios_find_mistakes_that_random_faults_miss() {
+    for (mistake, title, says) in [
+        ("wins with half of the votes", "two votes of four are no majority", "2 of 3 necessary votes"),
+        ("commits with half of the copies", "two copies of four are no majority", "2 of 3 necessary servers"),
+        (
+            "leaves removed entries on its disk",
+            "removed entries do not return after a crash",
+            "removes all entries after it, also from its disk",
+        ),
+        ("votes for no shorter log", "a shorter log with a later last term gets the vote", "S1 does not vote for S"),
+        (
+            "stays a candidate under a leader",
+            "a candidate follows the leader of its term",
+            "S3 stays a candidate after the message \"append\" from S1, the leader of term 1",
+        ),
+    ] {
+        let Some(failure) = replayed(mistake, title) else { return };
         check_problem(&failure, says);
     }
 }
 
-/// Each mistake with the stage and the test that find it, and words of the problem.
-const RARE: [(&str, &str, &str, &str); 5] = [
-    ("wins with half of the votes", "election", "two votes of four are no majority", "2 of 3 necessary votes"),
-    ("commits with half of the copies", "failures", "two copies of four are no majority", "2 of 3 necessary servers"),
-    (
-        "leaves removed entries on its disk",
-        "persistence",
-        "removed entries do not return after a crash",
-        "removes all entries after it, also from its disk",
-    ),
-    (
-        "votes for no shorter log",
-        "failures",
-        "a shorter log with a later last term gets the vote",
-        "S1 does not vote for S",
-    ),
-    (
-        "stays a candidate under a leader",
-        "election",
-        "a candidate follows the leader of its term",
-        "S3 stays a candidate after the message \"append\" from S1, the leader of term 1",
-    ),
-];
+#[test]
+fn a_stage_with_the_default_seeds_keeps_the_four_servers_that_its_failure_needs() {
+    let title = "two votes of four are no majority";
+    let Some(failure) = failure("wins with half of the votes", &["--stage", "election"], "", title) else { return };
+    check_problem(&failure, "2 of 3 necessary votes");
+    assert!(failure["scenario"].as_str().is_some_and(|text| text.contains("servers 4")), "{failure}");
+}
 
 #[test]
 fn a_failure_names_its_cause() {
