@@ -103,6 +103,26 @@ fn servers_that_apply_different_commands_are_a_problem() {
     assert!(matches!(run.problem, Some(Problem::AppliedDifferently { server: ServerId(2), .. })), "{:?}", run.problem);
 }
 
+/// S1 stands with an empty log. S2 has an entry when it votes for S1, which is right only if S1 has it by then.
+#[test]
+fn a_vote_is_judged_by_the_latest_log_of_the_candidate() {
+    for (entries_of_candidate, problem) in [(1, None), (0, Some("vote for an older log"))] {
+        let steps = "at 0ms write x=1 to S1\nafter 1s write x=2 to S2\nafter 1s expect safe";
+        let run = played(steps, |id, count, _| {
+            let entries = match (id.0, count) {
+                (1, 1) => 0,
+                (1, _) => entries_of_candidate,
+                (2, 2) => 1,
+                _ => return Answer::default(),
+            };
+            let log = Some(super::Terms { first: Index(1), terms: alloc::vec![Term(1); entries] });
+            let report = Report { role: None, term: Some(Term(1)), vote: Some(Some(ServerId(1))), log };
+            Answer { report, ..Answer::default() }
+        });
+        assert_eq!(run.problem.as_ref().map(Problem::kind), problem);
+    }
+}
+
 #[test]
 fn every_scenario_of_the_suite_has_a_meaning_here() {
     for stage in super::stages::STAGES {

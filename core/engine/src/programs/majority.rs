@@ -20,7 +20,7 @@ pub(crate) struct Majority {
     /// The servers that report their vote, and those that report their log.
     tell_vote: BTreeSet<ServerId>,
     tell_log: BTreeSet<ServerId>,
-    /// The end of each candidate's log.
+    /// The latest end of each candidate's log in its term.
     candidates: BTreeMap<(Term, ServerId), Position>,
     /// The voters of each candidate.
     votes: BTreeMap<(Term, ServerId), BTreeSet<ServerId>>,
@@ -59,6 +59,10 @@ impl Majority {
         if let Some(log) = &state.log {
             self.tell_log.insert(server);
             self.store(server, term, log);
+            // A program with threads can build a vote request late, after it has won and appended entries.
+            if let Some((known, end)) = self.candidates.get_mut(&(term, server)).zip(log.end()) {
+                *known = end.max(*known);
+            }
         }
         if let Some(vote) = report.vote {
             self.tell_vote.insert(server);
