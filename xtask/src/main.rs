@@ -38,6 +38,7 @@ mod etcd;
 mod explore;
 mod files;
 mod format;
+mod go;
 mod licences;
 mod native;
 mod node;

@@ -4,14 +4,17 @@ use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::etcd;
-use crate::run::{Outcome, cargo, run, target_dir, with_path};
+use crate::run::{Outcome, beside, cargo, run, target_dir, with_path};
+use crate::{etcd, go};
 
 /// The profile for long simulations: see Cargo.toml.
 pub const CHECKED: &str = "checked";
 
 /// The module of the tests that need etcd.
 const REAL_ETCD: &str = "real_etcd::";
+
+/// The module of the tests that need Go.
+const LAB: &str = "lab::";
 
 /// Runs the tests of the workspace.
 pub fn tests() -> Outcome {
@@ -20,7 +23,7 @@ pub fn tests() -> Outcome {
 
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
 pub fn long_tests() -> Outcome {
-    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD]))
+    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
 }
 
 /// Runs the tests that need etcd.
@@ -31,6 +34,25 @@ pub fn etcd_tests() -> Outcome {
     let mut tests = workspace_tests();
     with_path(&mut tests, &[etcd::install()?]);
     run(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
+}
+
+/// Runs the tests that need Go, with both versions side by side.
+pub fn lab_tests() -> Outcome {
+    if go::missing().is_some() {
+        return Ok(());
+    }
+    let [oldest, newest] = go::VERSIONS.map(|version| -> Outcome<Command> {
+        let mut tests = workspace_tests();
+        with_path(&mut tests, &[go::install(version)?]);
+        tests.env_remove("GOROOT").env("LAB_FOLDER", format!("labs-{version}"));
+        // With more threads, each of the first tests would compile Go's library.
+        tests.args(["--test", "cli", "--", "--ignored", "--test-threads=1", LAB]);
+        Ok(tests)
+    });
+    let (mut oldest, mut newest) = (oldest?, newest?);
+    // Vet analyses the whole library first, and one version is enough for it.
+    newest.args(["--skip", "vetted"]);
+    beside(|| run(&mut oldest), || run(&mut newest)).map(drop)
 }
 
 /// Builds the `raftlab` of these tests and returns its path, so that other tests need no build of their own.

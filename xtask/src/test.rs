@@ -8,7 +8,7 @@ use crate::engines::{FIREFOX, WEBKIT};
 use crate::native::CHECKED;
 use crate::run::{Outcome, beside, cargo, output_of, run};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
-use crate::{browser, compat, dist, etcd, format, native, node, packages, tools, workspaces};
+use crate::{browser, compat, dist, etcd, format, go, native, node, packages, tools, workspaces};
 
 /// A group of tests that can run alone.
 struct Part {
@@ -24,7 +24,7 @@ struct Part {
 }
 
 /// The quick ones first, and among them those that find most mistakes per second.
-const PARTS: [Part; 16] = [
+const PARTS: [Part; 17] = [
     part("format", "the format of the code", format::check),
     part("lint", "warnings of clippy", lint),
     part("packages", "the crates can be packed", packages::pack),
@@ -55,6 +55,15 @@ const PARTS: [Part; 16] = [
         "builds raft-rs, and only a change of the core can break it",
         workspaces::peer_tests,
     ),
+    Part {
+        left_out: go::missing,
+        ..long(
+            "lab",
+            "`raftlab test --lab` with the oldest and the newest Go, `gofmt` and `go vet`",
+            "installs two versions of Go, and compiles their libraries",
+            native::lab_tests,
+        )
+    },
     long(DIST, "the release folder builds", "optimises the page for its size, which takes many minutes", dist::dist),
     Part {
         left_out: etcd::missing,

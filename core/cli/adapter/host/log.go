@@ -118,6 +118,10 @@ func (l *logView) look() {
 		}
 	}
 	if l.scratch = terms; !slices.Equal(terms, l.terms) {
+		// The simulator judges a vote by the log beside it.
+		if state.hasUnreportedVote() {
+			closeAnswer()
+		}
 		l.terms, l.scratch, l.isUnreported = terms, l.terms, true
 		l.changes++
 	}

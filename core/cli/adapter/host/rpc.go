@@ -120,7 +120,7 @@ func serve(from int, message packet) {
 	watch(wait{function: message.Method, isHandler: true}, func() { handler.Call([]reflect.Value{args.Elem(), reply}) })
 	// A delayed handler can return a vote when term or log have moved on. A report of the vote beside this later state
 	// would accuse the server wrongly, so the network loses the reply.
-	if request.isVote && (state.term > max(term, request.term) || raftLog.changes != logChanges) {
+	if request.isVote && (state.term > max(term, request.term) || state.vote == 0 && raftLog.changes != logChanges) {
 		return
 	}
 	state.replies(from, request, summarize(message.Method, reply.Interface()))

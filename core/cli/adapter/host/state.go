@@ -77,7 +77,7 @@ func (s *serverState) says(term int, isLeader bool) {
 	if isLeader && term == s.term {
 		s.votes(start.Server)
 		s.role = leader
-	} else if s.role == leader || term > s.term {
+	} else if s.role == leader || s.term < term && term <= s.heard {
 		s.role = follower
 	}
 }
@@ -94,10 +94,14 @@ func (s *serverState) enter(term int) {
 }
 
 func (s *serverState) votes(server int) {
-	if s.vote != server && s.vote != 0 && s.standing != s.reported {
+	if s.vote != server && s.hasUnreportedVote() {
 		closeAnswer()
 	}
 	s.vote = server
+}
+
+func (s *serverState) hasUnreportedVote() bool {
+	return s.vote != 0 && (s.vote != s.reported.vote || s.term != s.reported.term)
 }
 
 func (s *serverState) hears(message summary) {

@@ -14,6 +14,11 @@ var raftlab struct {
 	nextTimer int64
 }
 
+// Each call and each handler would grow a small stack several times, which costs a tenth of the time.
+func init() {
+	startingStackSize, debug.adaptivestackstart = 16<<10, 0
+}
+
 //go:linkname nanotime
 //go:nosplit
 func nanotime() int64 {

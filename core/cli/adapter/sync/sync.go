@@ -38,20 +38,20 @@ func count(isTaken bool) bool {
 	return isTaken
 }
 
-type Mutex struct{ real sync.Mutex }
+type Mutex struct{ sync.Mutex }
 
-func (m *Mutex) Lock()         { delay(); m.real.Lock(); held++ }
-func (m *Mutex) TryLock() bool { return count(m.real.TryLock()) }
-func (m *Mutex) Unlock()       { held--; m.real.Unlock() }
+func (m *Mutex) Lock()         { delay(); m.Mutex.Lock(); held++ }
+func (m *Mutex) TryLock() bool { return count(m.Mutex.TryLock()) }
+func (m *Mutex) Unlock()       { held--; m.Mutex.Unlock() }
 
-type RWMutex struct{ real sync.RWMutex }
+type RWMutex struct{ sync.RWMutex }
 
-func (m *RWMutex) Lock()           { delay(); m.real.Lock(); held++ }
-func (m *RWMutex) TryLock() bool   { return count(m.real.TryLock()) }
-func (m *RWMutex) Unlock()         { held--; m.real.Unlock() }
-func (m *RWMutex) RLock()          { delay(); m.real.RLock(); held++ }
-func (m *RWMutex) TryRLock() bool  { return count(m.real.TryRLock()) }
-func (m *RWMutex) RUnlock()        { held--; m.real.RUnlock() }
+func (m *RWMutex) Lock()           { delay(); m.RWMutex.Lock(); held++ }
+func (m *RWMutex) TryLock() bool   { return count(m.RWMutex.TryLock()) }
+func (m *RWMutex) Unlock()         { held--; m.RWMutex.Unlock() }
+func (m *RWMutex) RLock()          { delay(); m.RWMutex.RLock(); held++ }
+func (m *RWMutex) TryRLock() bool  { return count(m.RWMutex.TryRLock()) }
+func (m *RWMutex) RUnlock()        { held--; m.RWMutex.RUnlock() }
 func (m *RWMutex) RLocker() Locker { return reader{m} }
 
 type reader struct{ of *RWMutex }

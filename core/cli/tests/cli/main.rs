@@ -6,6 +6,8 @@ mod command_lines;
 mod exams;
 mod json;
 mod kv_store;
+#[cfg(unix)]
+mod lab;
 mod logs;
 mod seeds;
 mod slides;

@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use super::{file, raftlab};
 
 /// A running `raftlab open`. It ends with the test.
-struct Server(Child);
+pub struct Server(Child);
 
 impl Drop for Server {
     fn drop(&mut self) {
@@ -24,13 +24,18 @@ fn serve(arguments: &[&str]) -> (Server, String) {
 }
 
 fn serve_with(command: &str, arguments: &[&str]) -> (Server, String) {
+    let mut raftlab = Command::new(env!("CARGO_BIN_EXE_raftlab"));
+    raftlab.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
+    serve_from(raftlab, command, arguments)
+}
+
+pub fn serve_from(mut raftlab: Command, command: &str, arguments: &[&str]) -> (Server, String) {
     let page = std::env::temp_dir().join(format!("raftlab page {}.html", std::process::id()));
     std::fs::write(&page, PAGE).expect("a temporary file");
-    let mut child = Command::new(env!("CARGO_BIN_EXE_raftlab"))
+    let mut child = raftlab
         .args([command, "--no-browser", "--port", "0", "--page"])
         .arg(page)
         .args(arguments)
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
         .spawn()
@@ -40,12 +45,12 @@ fn serve_with(command: &str, arguments: &[&str]) -> (Server, String) {
     (Server(child), address.trim().to_owned())
 }
 
-fn get(address: &str, path: &str) -> String {
+pub fn get(address: &str, path: &str) -> String {
     ask(address, &format!("GET {path}"), "")
 }
 
 /// Sends a request with these additional lines.
-fn ask(address: &str, what: &str, lines: &str) -> String {
+pub fn ask(address: &str, what: &str, lines: &str) -> String {
     let host = address.trim_start_matches("http://").split('/').next().expect("a host");
     let mut connection = TcpStream::connect(host).expect("the server listens");
     let host = if lines.contains("Host:") { String::new() } else { format!("Host: {host}\r\n") };

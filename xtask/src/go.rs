@@ -1,0 +1,36 @@
+//! The oldest and the newest Go, for the tests of `raftlab test --lab`.
+
+use std::path::PathBuf;
+
+use crate::run::{Outcome, find, target_dir};
+use crate::tools;
+
+/// The versions that the docs name.
+pub const VERSIONS: [&str; 2] = ["1.22", "1.26"];
+
+/// Returns the reason why these versions cannot be tested.
+pub fn missing() -> Option<String> {
+    let is_possible = cfg!(unix) && find("micromamba").is_some();
+    (!is_possible).then(|| "two versions of Go for Linux or macOS are needed: install micromamba".into())
+}
+
+/// Returns the folder of the programs. Installs them from conda-forge into `target/tools` if they are missing.
+pub fn install(version: &str) -> Outcome<PathBuf> {
+    let folder = target_dir().join("tools").join(format!("go-{version}"));
+    match folder.join("bin/go").is_file() || tools::conda(&format!("go-nocgo={version}"), &folder) {
+        true => Ok(folder.join("bin")),
+        false => Err(format!("micromamba cannot install Go {version}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::run::root;
+
+    #[test]
+    fn the_docs_name_the_tested_versions() {
+        let page = std::fs::read_to_string(root().join("docs/own-raft.md")).expect("a page");
+        assert!(page.contains(&format!("tested with Go {}", VERSIONS.join(" and Go "))));
+    }
+}
