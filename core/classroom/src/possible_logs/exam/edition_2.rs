@@ -24,8 +24,13 @@ use super::{
 pub const RULES: &str = concat!(
     "If answers have letters, one is right. If they are servers, tick all that are right. In the questions with logs, \
      each row",
-    assumptions!()
+    assumptions!(),
+    "only a question without logs can be about snapshots or membership changes."
 );
+
+/// The assumptions of a sheet that has only changed rules.
+pub const RULES_WITHOUT_LOGS: &str = "Each question has one right answer. Servers can crash and restart, and messages can \
+                                      be late, lost or duplicated. No disk loses data that it has written.";
 
 /// The number of logs that are drawn for one aim. Then another aim gets its turn.
 const TRIES: usize = 10_000;

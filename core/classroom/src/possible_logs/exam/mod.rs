@@ -14,13 +14,13 @@
 //! assert_eq!(exam.grade(&sheet.link()).expect("a sheet of this exam").points, 1);
 //! ```
 
-/// The assumptions that all editions share, after the words "each row".
+/// The assumptions that all editions share, after the words "each row" and up to the words about snapshots.
 macro_rules! assumptions {
     () => {
         " is the log of a server, and each box is an entry with its term. The rows show all servers of the cluster. They \
          started in term 0 with empty logs, and follow Figure 2 of the Raft paper: a new leader appends no no-op entry. A \
          leader can send its entries one by one. Servers can crash and restart, and messages can be late or lost. No disk \
-         loses data, and there are no snapshots and no membership changes."
+         loses data, and "
     };
 }
 
@@ -59,7 +59,11 @@ use super::Logs;
 pub use raft_sim_engine::share_link::exam::{EXAM_LINK, MOST_OWN_QUESTIONS, MOST_QUESTIONS, MOST_STUDENTS, SHEET_LINK};
 
 /// The assumptions of all questions of edition 1.
-pub const RULES: &str = concat!("Each question has one right answer. Each row", assumptions!());
+pub const RULES: &str = concat!(
+    "Each question has one right answer. Each row",
+    assumptions!(),
+    "there are no snapshots and no membership changes."
+);
 
 /// The number of logs that are drawn for a misconception. Then another one gets its turn.
 const TRIES: usize = 3_000;

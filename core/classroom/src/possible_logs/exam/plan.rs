@@ -149,7 +149,11 @@ impl AnswerSheet {
 
     /// Returns the assumptions of its questions.
     pub fn rules(&self) -> &'static str {
-        if self.edition() == Edition::First { RULES } else { edition_2::RULES }
+        match self.edition() {
+            Edition::First => RULES,
+            _ if self.plan.kind == QuestionKind::Rule && self.plan.own.is_empty() => edition_2::RULES_WITHOUT_LOGS,
+            _ => edition_2::RULES,
+        }
     }
 
     /// Returns the name that a sheet shares with its key.

@@ -162,3 +162,12 @@ fn a_link_that_is_cut_or_of_another_exam_gets_no_points() {
         assert!(ExamPlan::read(link).is_err_and(|why| why.starts_with(error)), "{link}");
     }
 }
+
+#[test]
+fn the_introduction_of_a_sheet_does_not_deny_the_subject_of_a_question() {
+    let [mixed, rules] =
+        [QuestionKind::Mixed, QuestionKind::Rule].map(|it| ExamPlan::new(it, Level::Hard, 12, 1).sheet(0));
+    assert!(rules.questions().iter().any(|question| question.text.contains("snapshot")));
+    assert!(!rules.rules().contains("snapshot") && !rules.rules().contains("row"));
+    assert!(mixed.rules().ends_with("only a question without logs can be about snapshots or membership changes."));
+}
