@@ -5,15 +5,16 @@ use std::io::Write;
 use clap::Args;
 use raft_core::{ServerId, Term};
 use raft_sim_classroom::possible_logs::{
-    Candidate, Committed, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, ServerLog,
+    Candidate, Committed, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, PastedQuestion, ServerLog,
 };
 use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::parse;
 use raft_sim_scenario::text::Text;
 use serde_json::{Value, json};
 
 use crate::outcome::{Outcome, verdict};
-use crate::output::Output;
+use crate::output::{Output, note};
 
 /// Say whether some logs can exist, who can win, and which entries can be lost
 #[derive(Args)]
@@ -50,7 +51,12 @@ Forms of a log:
 impl Logs {
     /// Prints the answer. Exit code 1 means that no run has these logs.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let mut table = LogTable::read(self.logs.iter().map(String::as_str)).map_err(|error| error.to_string())?;
+        let texts: Vec<&str> = self.logs.iter().map(String::as_str).collect();
+        let question = PastedQuestion::read(&texts).map_err(|error| error.to_string())?;
+        if let Some(warning) = question.warning() {
+            note(question.unread.iter().fold(warning.to_string(), |all, line| format!("{all}\n  {}", shown(line))));
+        }
+        let mut table = question.table;
         table.logs.no_op = self.no_op;
         for entry in &self.confirmed {
             let entry = table.logs.read_entry(entry).map_err(|error| format!("--confirmed {entry}: {error}"))?;
@@ -110,6 +116,7 @@ fn print_answer(table: &LogTable, answer: &LogAnswer, out: &mut Output) -> std::
         let (index, term, committed) = (at.index.0, at.term.0, committed.name());
         writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {risk:width$}  {}", servers.join(" "))?;
     }
+    answer.missing_fact.iter().try_for_each(|sentence| writeln!(out, "{}", table.with_names(sentence)))?;
     print_all("The shortest run:", &answer.history, out)?;
     table.names_in_runs().iter().try_for_each(|sentence| writeln!(out, "  {sentence}"))?;
     let link = parse(&answer.origin.scenario).map(|parsed| encode(&parsed.scenario, &View::default()));

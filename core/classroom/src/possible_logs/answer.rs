@@ -26,6 +26,8 @@ pub struct LogAnswer {
     pub candidates: Vec<Text>,
     /// The risk of each entry of the outlook.
     pub risks: Vec<EntryRisk>,
+    /// The fact with which the entries that are perhaps committed are certainly so; `None` without such entries.
+    pub missing_fact: Option<Text>,
 }
 
 /// The answer to "Can this entry be lost?"
@@ -63,7 +65,28 @@ impl LogTable {
             history: elections.iter().map(|election| logs.victory(election)).collect(),
             candidates: outlook.candidates.iter().map(|candidate| self.chance(candidate)).collect(),
             risks: outlook.entries.iter().map(|fate| self.risk(fate, &outlook, &winners, &after_restarts)).collect(),
+            missing_fact: self.missing_fact(&outlook),
             outlook,
+        })
+    }
+
+    /// Names the last leader if a search confirms that this fact is enough, and else a commit index.
+    fn missing_fact(&self, outlook: &Outlook) -> Option<Text> {
+        let open = outlook.entries.iter().rfind(|it| it.committed == Committed::Maybe && it.at.index >= self.first)?.at;
+        let newest = self.logs.servers.iter().rev().max_by_key(|row| end(&row.log))?;
+        let (led, index) = (LogTable { leader: Some(newest.server), ..self.clone() }, open.index);
+        let decides = || led.search().is_ok_and(|(view, ..)| led.logs.committed(&view, open) == Committed::Yes);
+        Some(match led.leader().filter(|_| self.leader.is_none() && decides()) {
+            Some((server, term)) => text!(
+                "Entry {index} and those before it are committed if {server} led term {term} and no later term had a leader. If so, write \"leader\" for {server}.",
+                index,
+                server,
+                term
+            ),
+            None => text!(
+                "The logs do not show in which term entry {index} reached a majority. If a server knows that it is committed, write \"commit {index}\" for this server.",
+                index
+            ),
         })
     }
 
@@ -174,7 +197,7 @@ impl LogTable {
             Some(server) if !has_it(&server) => text!("yes, the leader {server} lacks it", server),
             Some(_) if !winners.is_empty() => "unknown".into(),
             _ if is_open && !after_restarts.iter().all(has_it) => "no, unless a server returns".into(),
-            _ => outlook.loss(fate),
+            _ => outlook.loss_to(&winners.iter().copied().filter(|server| !has_it(server)).collect::<Vec<_>>()),
         };
         EntryRisk { text, is_doomed }
     }

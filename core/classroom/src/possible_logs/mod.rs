@@ -4,6 +4,7 @@
 //! and no membership changes.
 //!
 //! - [`table`]: the logs of a question, with its names and roles. [`read`], [`row`] and [`link`] read them from text.
+//! - [`read_question`]: such a table inside the text of a question.
 //! - [`answer`]: the whole answer for such a table.
 //! - [`backwards`]: the elections that lead to the logs.
 //! - [`contradiction`]: the reason why no run has these logs.
@@ -38,6 +39,7 @@ pub use self::contradiction::{Cell, Contradiction};
 pub use self::link::QUESTION;
 pub use self::outlook::{Candidate, Committed, Fate, Outlook};
 pub use self::read::ReadError;
+pub use self::read_question::PastedQuestion;
 pub use self::table::LogTable;
 
 mod answer;
@@ -45,6 +47,7 @@ mod contradiction;
 pub mod exam;
 mod link;
 mod outlook;
+mod read_question;
 mod read;
 mod row;
 mod run;
@@ -242,6 +245,9 @@ impl SearchInput {
         chosen: Commitments,
         must_stay_open: Option<Position>,
     ) -> Option<(Commitments, Vec<Election>)> {
+        if must_stay_open.is_some_and(|entry| chosen.committed.iter().any(|commit| self.holds(*commit, entry))) {
+            return None;
+        }
         let Some(((server, entry), rest)) = open.split_first() else {
             let elections = self.search(&chosen, must_stay_open, &[]).run()?;
             return Some((chosen, elections));

@@ -130,7 +130,7 @@ impl Logs {
         Candidate { server, can_win: voters.len() > self.servers.len() / 2, voters }
     }
 
-    fn committed(&self, view: &SearchInput, entry: Position) -> Committed {
+    pub(super) fn committed(&self, view: &SearchInput, entry: Position) -> Committed {
         if view.commits_of(entry).is_empty() || self.find(view, Some(entry), None).is_none() {
             return Committed::No;
         }
@@ -144,10 +144,20 @@ impl Logs {
 impl Outlook {
     /// Says whether an entry can be lost, and what has to happen for it.
     pub fn loss(&self, fate: &Fate) -> Text {
-        match self.candidates.iter().find(|candidate| Some(candidate.server) == fate.lost_if_wins) {
-            Some(Candidate { server, can_win: true, .. }) => text!("yes, if {server} wins", server),
-            Some(Candidate { server, .. }) => text!("yes, if {server} wins a later election", server),
-            None => "no".into(),
+        self.loss_to(fate.lost_if_wins.as_slice())
+    }
+
+    /// Says that an entry is lost if one of these servers wins.
+    pub(super) fn loss_to(&self, rivals: &[ServerId]) -> Text {
+        let any = |wins_next: bool| {
+            let chosen = self.candidates.iter().filter(|it| it.can_win == wins_next && rivals.contains(&it.server));
+            chosen.map(|it| Text::from(it.server)).reduce(|list, s| text!("{list} or {s}", list, s))
+        };
+        match (any(true), any(false)) {
+            (Some(server), None) => text!("yes, if {server} wins", server),
+            (Some(server), Some(other)) => text!("yes, if {server} wins, or later {other}", server, other),
+            (None, Some(server)) => text!("yes, if {server} wins a later election", server),
+            (None, None) => "no".into(),
         }
     }
 }

@@ -32,12 +32,16 @@ impl fmt::Display for ReadError {
 
 impl core::error::Error for ReadError {}
 
-fn error(place: usize, word: &str, text: String) -> ReadError {
+pub(super) fn error(place: usize, word: &str, text: String) -> ReadError {
     ReadError { place, word: word.into(), text }
 }
 
+/// The error for a text without a table.
+pub(super) const NO_LOG: &str = "the text has no log: write \"S1: 1 1 2\"";
+
 /// The first words of a line with indexes.
-const HEADS: [&str; 7] = ["index", "idx", "log index", "entry", "slot", "server", "#"];
+const HEADS: [&str; 10] =
+    ["index", "indexes", "indices", "position", "idx", "log index", "entry", "slot", "server", "#"];
 
 impl Logs {
     /// Reads logs as [`LogTable::read`] does, but refuses a leader and a server that is down.
@@ -77,7 +81,7 @@ impl LogTable {
             return Err(error(MOST_SERVERS, "", format!("at most {MOST_SERVERS} servers are possible")));
         }
         if lines.is_empty() && !texts.is_empty() {
-            return Err(error(0, "", "the text has no log: write \"S1: 1 1 2\"".into()));
+            return Err(error(0, "", NO_LOG.into()));
         }
         let mut rows = Vec::new();
         for (place, line) in lines.iter().enumerate() {
@@ -114,19 +118,36 @@ fn is_rule(line: &str, place: usize) -> bool {
         && (!is_empty_log || place == 1 && line.contains('|'))
 }
 
+fn names_indexes(label: &str) -> bool {
+    HEADS.contains(&label.to_ascii_lowercase().as_str())
+}
+
+/// Splits a line as [`label_and_cells`] does, but leaves out the word "log" before a label such as "index".
+fn label_and_indexes(line: &str) -> (&str, Vec<&str>) {
+    let rest = line.trim_start().split_once(' ').filter(|(first, _)| first.eq_ignore_ascii_case("log"));
+    let short = rest.map(|(_, rest)| label_and_cells(rest)).filter(|(label, _)| names_indexes(label));
+    short.unwrap_or_else(|| label_and_cells(line))
+}
+
+/// Returns true for a line with only numbers after a label such as "index".
+pub(super) fn is_head(line: &str) -> bool {
+    let (label, cells) = label_and_indexes(line);
+    let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
+    names_indexes(label) && !indexes.is_empty() && indexes.iter().all(|word| units::number(word).is_some())
+}
+
 /// Removes the line with the indexes, if there is one, and returns the first index. In a table whose logs have names,
 /// this line needs no name.
 fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Index, Mistake> {
     let Some((head, logs)) = lines.split_first() else { return Ok(Index(1)) };
-    let head = head.trim_start().strip_prefix("log ").filter(|rest| rest.starts_with("index")).unwrap_or(head);
-    let (label, cells) = label_and_cells(head);
+    let (label, cells) = label_and_indexes(head);
     let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
     let first = indexes.first().and_then(|word| units::number(word)).unwrap_or_default();
     let follows = |(place, word): &(usize, &&str)| units::number(word) == first.checked_add(*place as u64);
     let wrong = indexes.iter().enumerate().find(|index| !follows(index)).map(|(_, word)| *word);
     let is_unnamed_head = is_table && label.is_empty() && indexes.len() > 1 && wrong.is_none() && !logs.is_empty();
     let all_have_names = || logs.iter().all(|line| !label_and_cells(line).0.is_empty());
-    if !(HEADS.contains(&label.to_ascii_lowercase().as_str()) || is_unnamed_head && all_have_names()) {
+    if !(names_indexes(label) || is_unnamed_head && all_have_names()) {
         return Ok(Index(1));
     }
     if let Some(word) =
@@ -155,7 +176,7 @@ fn check_quotes(lines: &[&str]) -> Result<(), ReadError> {
 /// Compares a row with the rows before it.
 fn check_against(row: &PrintedRow, earlier: &[PrintedRow], first: Index) -> Result<(), ReadError> {
     let (place, name) = (earlier.len(), row.name_at(earlier.len()));
-    if HEADS.contains(&name.to_ascii_lowercase().as_str()) {
+    if names_indexes(&name) {
         return Err(error(
             place,
             &name,

@@ -90,6 +90,11 @@ pub(super) fn is_role(word: &str) -> bool {
     PrintedRow::default().read_role(word)
 }
 
+/// Returns true if a word has a meaning in a row.
+pub(super) fn is_keyword(word: &str) -> bool {
+    is_role(word) || GAPS.contains(&word) || FACTS.contains(&word)
+}
+
 fn number(word: &str) -> Option<u64> {
     units::number(word).filter(|number| *number <= MOST_TERMS)
 }
@@ -137,7 +142,7 @@ impl PrintedRow {
     }
 
     /// Reads a name such as `S1`, `Server 1` or `S1 (leader)`. The word `leader` alone is a name, too.
-    fn read_label(&mut self, label: &str) -> Result<(), Mistake> {
+    pub fn read_label(&mut self, label: &str) -> Result<(), Mistake> {
         let name: Vec<&str> = words(label).into_iter().filter(|word| !self.read_role(word)).collect();
         self.name = if name.is_empty() && self.leads { LEADS[0].into() } else { name.join(" ") };
         if let Some(number) = number(&self.name) {
@@ -184,7 +189,7 @@ impl PrintedRow {
     }
 
     /// Reads a term, a term with its command such as `(2,x=3)`, or a term with its index such as `2.5`.
-    fn read_entry(&mut self, word: &str, index: u64) -> Result<(), Mistake> {
+    pub fn read_entry(&mut self, word: &str, index: u64) -> Result<(), Mistake> {
         let (term, command) = match word.strip_prefix('(').and_then(|word| word.strip_suffix(')')) {
             Some(inner) => {
                 let (term, command) = inner.split_once(',').unwrap_or((inner, ""));

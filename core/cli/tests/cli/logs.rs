@@ -32,3 +32,11 @@ fn a_log_without_quotation_marks_is_refused() {
     let Answer { code, err, .. } = raftlab(&["logs", "S1:", "2", "2", "4"], "");
     assert!(code == 2 && err.contains("with quotation marks"), "{err}");
 }
+
+#[test]
+fn a_whole_question_gets_the_answer_of_its_table_and_a_list_of_the_other_lines() {
+    let Answer { code, out, err, .. } = raftlab(&["logs", "S1 has crashed.\nS1 1 2\nS2 1 2\nS3 1\nWho can win?"], "");
+    assert_eq!((code, &out), (0, &raftlab(&["logs", "1 2 | 1 2 | 1"], "").out));
+    assert!(out.contains("write \"leader\" for S1"), "{out}");
+    assert!(err.contains("Only the table was read") && err.ends_with("  S1 has crashed.\n  Who can win?\n"), "{err}");
+}

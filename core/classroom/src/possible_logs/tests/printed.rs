@@ -3,7 +3,7 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 
-use crate::possible_logs::{LogTable, Logs, MOST_ENTRIES};
+use crate::possible_logs::{LogTable, Logs, MOST_ENTRIES, PastedQuestion};
 
 /// Returns the link of a table without its start, or the mistake.
 fn read(texts: &[&str]) -> String {
@@ -36,6 +36,7 @@ fn each_printed_form_is_read() {
         (&["(1,x=3) (2, y ← 1)", "(x = 3, 1)", "1.1 2.2"], "1.2_1_1.2"),
         (&["leader 1 1", "(a) 1", "(b)"], "leader:1.1.leader_(a):1_(b):none"),
         (&["S0 (leader): 1", "S1: 1 (crashed)", "S2: term 1 vote S0"], "S0:1.leader_S1:1.down_S2:none.term.1.vote.S0"),
+        (&["Log Index 1 2\nS1 1 1", "S2 1"], "1.1_1"),
         (&["log index 3 4", "2 2 commit 3", "none"], "1.1.2.2.commit.3_1.1"),
     ] {
         assert_eq!(read(texts), expected, "{texts:?}");
@@ -78,6 +79,9 @@ fn no_short_text_stops_the_reader() {
     for n in 0..pieces.len().pow(4) {
         let text: String = (0..4).map(|place| pieces[n / pieces.len().pow(place) % pieces.len()]).collect();
         read(&[&text]);
+        if n % 7 == 0 {
+            pasted(&format!("Look here.\n{text}"));
+        }
     }
 }
 
@@ -101,4 +105,49 @@ fn the_longest_logs_have_a_run() {
     let table = LogTable::read([&*format!("index {}\n3 4 leader\n3\nnone down", MOST_ENTRIES - 1)]).expect("logs");
     super::check_run(&table.answer().expect("possible logs").origin.scenario);
     super::check_run(&table.start());
+}
+
+/// Returns the link of a question's table with the number of its unread lines, or the mistake.
+fn pasted(text: &str) -> String {
+    match PastedQuestion::read(&[text]) {
+        Ok(question) => format!("{} +{}", question.table.link().replace("#logs=", ""), question.unread.len()),
+        Err(error) => error.to_string(),
+    }
+}
+
+#[test]
+fn the_table_is_found_between_the_sentences_of_a_question() {
+    for (text, expected) in [
+        ("S1: 1 2\nS2: 1", "1.2_1 +0"),
+        ("left: 1\nright:", "left:1_right:none +0"),
+        ("Question 3\nS1 1 2\nS2 1\nPage 4", "1.2_1 +2"),
+        ("S1 led term 2; it has\ncrashed.\nLog index 1 2\nS1 1 2\nS2 1\nS3\nS2 is down.\n7", "1.2_1_0 +4"),
+        ("3 servers have logs\nas follows:\n(a) 1 2\n(b) 1\n(a) [4 points] Who wins\n(b) Why?", "(a):1.2_(b):1 +4"),
+        ("Look here:\n\n| | 1 | 2 |\n|---|---|---|\n| S1 | 1 | 3 |\n| S2 | 1 | |\n\nWho wins?", "1.3_1 +2"),
+        ("Look here.\r\nS1: none\r\nS2: (1,put x) (1,put y) down\r\nCS 45 Final Exam", "0_1.1.down +2"),
+        ("Entry 2 is new.\n1\n1 2\nnone\n谁能当选？", "1_1.2_0 +2"),
+        ("Who wins?\nSpring 2025\nindex 2\na 2\nb 2", "a:1.2_b:1.2 +2"),
+    ] {
+        assert_eq!(pasted(text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_broken_row_of_a_question_is_an_error_in_each_place() {
+    for broken in ["S7 1 x 2", "S7 l 1 2", "S7 1 - 2", "S7 1 2.", "S7 100", "S7 1 (has a slow disk)", "S7 one", "S7 ?"]
+    {
+        for place in 0..3 {
+            let mut rows = ["S1 1 2", "S2 1"].to_vec();
+            rows.insert(place, broken);
+            let found = pasted(&format!("Look at these logs.\n{}\nWho wins?", rows.join("\n")));
+            assert!(found.starts_with(&format!("log {}: ", place + 1)), "{broken}: {found}");
+        }
+    }
+    for (text, expected) in [
+        ("S1 1 2\nAnd some time later:\nS1 1 2 2", "log 2: \"And some time later:\" stands between two logs"),
+        ("Who wins?\nS1 1 2\nS2 1\n4", "log 3: \"4\" has no name"),
+        ("Who wins?\nSay why.", "log 1: the text has no log"),
+    ] {
+        assert!(pasted(text).starts_with(expected), "{text}: {}", pasted(text));
+    }
 }

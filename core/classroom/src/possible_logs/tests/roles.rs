@@ -124,3 +124,25 @@ fn the_run_commits_each_entry_that_is_certainly_committed() {
     }
     assert!(count > 10, "{count}");
 }
+
+#[test]
+fn a_risk_names_each_server_whose_victory_loses_the_entry() {
+    for (logs, place, risk) in [
+        ("1 1 1 | 1 1 | 1 | none | none", 2, "yes, if S2 or S3 wins"),
+        ("1 2 4 | 1 2 2 5 | 1 2 2 5 | 1 3 | 1", 3, "yes, if S1 wins, or later S4"),
+    ] {
+        assert_eq!(LogTable::read([logs]).expect("logs").answer().expect("possible logs").risks[place].text, risk);
+    }
+}
+
+#[test]
+fn the_missing_fact_leaves_no_entry_perhaps_committed() {
+    for (log, others, fact) in [("1 2 2", "1 2 | 1", "leader"), ("1 1 2", "1 1 3 | 1", "commit 2")] {
+        let answer =
+            |fact| LogTable::read([&*[log, fact, "|", others].join(" ")]).expect("logs").answer().expect("a run");
+        let advice = answer("").missing_fact.expect("an open entry");
+        assert!(advice.contains(&["write \"", fact, "\""].concat()), "{advice}");
+        let decided = answer(fact);
+        assert_eq!((decided.missing_fact, decided.outlook.entries[1].committed.name()), (None, "yes"));
+    }
+}
