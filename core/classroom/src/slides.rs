@@ -20,6 +20,7 @@ mod of_run;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_core::Note;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{Weight, line_at};
 use raft_sim_scenario::text::Text;
@@ -58,7 +59,7 @@ impl Deck {
 
     /// Adds a slide without a picture, such as a cover.
     pub fn add_text(&mut self, heading: Text, paragraphs: Vec<Text>, notes: Vec<Text>, link: String) {
-        let mut slide = Slide { heading: self.say(heading), link: self.link(link), ..Slide::default() };
+        let mut slide = Slide::new(String::new(), self.say(heading), self.link(link));
         paragraphs.into_iter().for_each(|words| slide.add(self.say(words), false));
         slide.notes = notes.into_iter().map(self.translate).collect();
         self.slides.push(slide);
@@ -75,7 +76,7 @@ impl Deck {
     /// Returns a slide with the first sentence of a text as its heading. Without a text, the question is the heading.
     fn slide(&self, label: String, said: &str, question: Option<&Quiz>, link: String) -> Slide {
         let (heading, rest) = heading_and_rest(said);
-        let mut slide = Slide { label, heading: heading.into(), link: self.link(link), ..Slide::default() };
+        let mut slide = Slide::new(label, heading.into(), self.link(link));
         slide.add(rest.into(), false);
         if let Some(quiz) = question {
             let (question, choices) = (self.say(quiz.question.clone()), self.choices(quiz));
@@ -112,22 +113,38 @@ impl Deck {
 
     /// Returns the last lines of the story of some records, each with its reason and its section of the paper.
     fn reasons(&self, records: &[Record]) -> Vec<String> {
-        let lines: Vec<_> = story(records).collect();
+        let mut lines: Vec<_> = story(records).collect();
+        let is_cut = lines.len() > MOST_NOTES;
+        lines.retain(|(place, _)| !(is_cut && is_routine(&records[*place].what)));
         let with_reason = |(_, line): &(usize, raft_sim_explain::narration::Line)| {
             let said = self.say(Text::sentences([line.text.clone(), line.why.clone().unwrap_or_default()]));
             line.section.map_or(said.clone(), |section| [&said, " (", section, ")"].concat())
         };
         let left_out = lines.len().saturating_sub(MOST_NOTES);
-        let more = (left_out > 0).then(|| self.say(text!("Earlier lines of the story: {n}.", n = left_out)));
-        more.into_iter().chain(lines[left_out..].iter().map(with_reason)).collect()
+        let more = is_cut
+            .then(|| self.say(text!("These notes leave out some steps. The link on the slide opens the whole run.")));
+        lines[left_out..].iter().map(with_reason).chain(more).collect()
     }
 }
 
 /// Returns the lines of the story that the scenario's author did not write, each with the place of its record.
 fn story(records: &[Record]) -> impl Iterator<Item = (usize, raft_sim_explain::narration::Line)> {
     let is_told = |place: &usize| !is_authors(&records[*place].what) && !matches!(records[*place].what, What::Holds(_));
-    let lines = (0..records.len()).filter(is_told).filter_map(|place| Some((place, line_at(records, place)?)));
+    let places = (0..records.len()).filter(is_told).filter(|place| !is_undone(&records[*place..]));
+    let lines = places.filter_map(|place| Some((place, line_at(records, place)?)));
     lines.filter(|(_, line)| line.weight == Weight::Story)
+}
+
+/// Returns true if the first record heals all links, and its own event cuts some again: no picture shows them healed.
+fn is_undone(records: &[Record]) -> bool {
+    let mut same_event = records.iter().take_while(|record| record.event == records[0].event);
+    matches!(&records[0].what, What::Healed(links) if links.is_empty())
+        && same_event.any(|record| matches!(record.what, What::Partitioned(_) | What::Cut(_)))
+}
+
+/// Returns true for the lines that long notes leave out first.
+fn is_routine(what: &What) -> bool {
+    matches!(what, What::Lost(..) | What::Decided(_, Note::Follows { .. }))
 }
 
 /// Returns true for a text, a question or a mark of the scenario.

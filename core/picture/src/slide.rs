@@ -39,6 +39,7 @@ const FONTS: &str = "Arial, Helvetica, 'Liberation Sans', sans-serif";
 
 /// One slide, in the reader's language. Its fields are for the crate that chooses the slides, and can change.
 #[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
 pub struct Slide {
     /// The name of its run or chapter.
     #[doc(hidden)]
@@ -220,6 +221,12 @@ fn wrapped(mut text: &str, font: Font, width: f64) -> Vec<&str> {
 }
 
 impl Slide {
+    /// Creates a slide with only a label, a heading, and the words and the address of its link.
+    #[doc(hidden)]
+    pub fn new(label: String, heading: String, link: (String, String)) -> Slide {
+        Slide { label, heading, link, ..Slide::default() }
+    }
+
     /// Returns its first sentence.
     pub fn heading(&self) -> &str {
         &self.heading

@@ -153,6 +153,7 @@ pub(crate) fn standing(standing: Standing, copies: Counted, parts: ShownParts) -
         Standing::Few if copies.old.is_some() => "needs both majorities".into(),
         Standing::Few if copies.voters.need == 1 => "needs 1 copy".into(),
         Standing::Few => text!("needs {n} copies", n = copies.voters.need),
+        Standing::FewOfOldTerm => "of an old term".into(),
         Standing::Enough => "enough copies".into(),
         Standing::Replaceable => "not committed".into(),
         Standing::OnMajority => "on a majority".into(),

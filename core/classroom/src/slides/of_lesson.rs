@@ -8,6 +8,7 @@ use raft_sim_engine::world::event_log::{Record, Trace};
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::moment::RaftPart;
 use raft_sim_picture::slide::SlidePicture;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::{Deck, Slide};
@@ -39,17 +40,21 @@ impl Deck {
                 if stop.run.parts().has(RaftPart::Terms) {
                     slide.notes.extend(self.reasons(&records[shown..]));
                 }
-                self.add_button(&mut slide, stop);
+                self.add_button(&mut slide, stop, script.stops().get(place + 1));
                 self.slides.push(slide);
                 place += 1;
             }
         }
     }
 
-    fn add_button(&self, slide: &mut Slide, stop: &LessonStop) {
+    fn add_button(&self, slide: &mut Slide, stop: &LessonStop, next: Option<&LessonStop>) {
         match &stop.button {
-            Some(Button::Deed(deed)) => slide.next = self.say(text!("Next: {deed}", deed = deed.clone())),
-            Some(Button::Switch(rule)) => slide.add(self.say(text!("New rule: {rule}", rule = rule.clone())), true),
+            Some(Button::Switch(rule)) if !next.is_some_and(|next| has_same_rules(stop, next)) => {
+                slide.add(self.say(text!("New rule: {rule}", rule = rule.clone())), true)
+            }
+            Some(Button::Deed(deed) | Button::Switch(deed)) => {
+                slide.next = self.say(text!("Next: {deed}", deed = deed.clone()))
+            }
             None => {}
         }
     }
@@ -62,4 +67,11 @@ impl Deck {
         }
         self.slides.last_mut().into_iter().for_each(|slide| slide.add(rule.clone(), true));
     }
+}
+
+/// Returns true if the runs of two stops show all of Raft, and differ only in their steps. A lesson that hides parts can
+/// play a rule by its steps.
+fn has_same_rules(one: &LessonStop, other: &LessonStop) -> bool {
+    let setup = |stop: &LessonStop| Scenario { steps: Vec::new(), ..stop.run.scenario().clone() };
+    one.run.parts() == Default::default() && setup(one) == setup(other)
 }

@@ -101,3 +101,28 @@ fn a_long_text_shrinks_and_stays_text() {
         assert!(size(&long).0 < short);
     }
 }
+
+#[test]
+fn a_slide_does_not_call_links_healed_that_its_picture_shows_cut() {
+    let deck = slides("at 0ms isolate S1\nat 5ms heal\npartition S1 S2 | S3\nat 7ms heal\nisolate S2\nat 9ms heal\n");
+    let is_healed = |slide: &Slide| slide.svg().contains("All links are healed");
+    assert_eq!(deck.slides().iter().map(is_healed).collect::<Vec<_>>(), [false, false, false, true]);
+}
+
+#[test]
+fn long_notes_start_with_a_step_and_say_at_their_end_that_they_are_cut() {
+    let deck =
+        slides("at 0ms timeout S1\nat 100ms timeout S2\nat 200ms timeout S3\nat 300ms timeout S1\nat 400ms mark a\n");
+    let notes = deck.slides()[0].notes();
+    assert!(notes[0].starts_with('S') && notes[MOST_NOTES].starts_with("These notes leave out"), "{notes:?}");
+}
+
+#[test]
+fn only_an_entry_whose_term_still_has_its_leader_needs_copies() {
+    let deck = slides(
+        "set network manual\nat 0ms timeout S1\nat 5ms deliver S1->S2 vote\nat 10ms deliver S2->S1 vote-reply\n\
+         at 15ms mark leads\nat 20ms crash S1\ntimeout S2\nmark gone\n",
+    );
+    let [leads, gone] = deck.slides() else { panic!("two slides") };
+    assert!(leads.svg().contains(">needs 2 copies<") && gone.svg().contains(">of an old term<"));
+}

@@ -63,3 +63,16 @@ fn each_shipped_scenario_has_slides_with_a_heading_and_large_type() {
         }
     }
 }
+
+#[test]
+fn the_lecture_of_figure_8_has_the_five_panels_of_the_paper() {
+    let folder = folder("panels");
+    // The command checks the file's claims, which are the logs of each panel.
+    let lines = slides("www/course/slides/figure-8.raft", &folder);
+    let panels: Vec<&str> = lines.iter().filter_map(|line| line.split_once(".svg  ")?.1.get(..3)).collect();
+    assert_eq!(panels, ["(a)", "(b)", "(c)", "(d)", "(e)"]);
+    let has = |words| lines.iter().any(|line| line.contains(words));
+    assert!(has("S5 becomes the leader of term 3") && !has("is dropped"), "long notes keep the decisions: {lines:#?}");
+    assert!(fs::read_to_string(folder.join("004.svg")).expect("a slide").contains("Next: Go back to (c)"));
+    fs::remove_dir_all(folder).expect("it was made here");
+}

@@ -4,13 +4,15 @@ use raft_core::{Entry, Index, Membership, Position, RuleSet, ServerId, Tally, Te
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::rule::RuleTable;
 
-use super::{Moment, ServerState};
+use super::{Moment, RaftPart, ServerState};
 
 /// The state of an entry in the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Standing {
     /// Too few voters store it.
     Few,
+    /// Too few voters store it, and its term is over, so more copies alone do not commit it (§5.4.2).
+    FewOfOldTerm,
     /// Enough voters store it, but a server without it can still win an election, as in Figure 8 (c).
     Replaceable,
     /// Enough voters store it, and no server has committed it yet. The logs do not show whether it is committed in the
@@ -87,12 +89,20 @@ impl Moment<'_> {
         let copies = Counted::of(members, self.rules.unwrap_or(&RuleTable::PAPER), &stores);
         let standing = match () {
             () if is_committed => Standing::Committed,
+            () if !copies.agreed && self.parts.has(RaftPart::Commits) && self.is_over(entry.term) => {
+                Standing::FewOfOldTerm
+            }
             () if !copies.agreed => Standing::Few,
             () if !is_majority(&stores) => Standing::Enough,
             () if self.protocol == Protocol::Raft && self.servers.iter().any(can_win) => Standing::Replaceable,
             () => Standing::OnMajority,
         };
         (copies, standing)
+    }
+
+    /// Returns true if a later term has begun, and no server leads this one any more.
+    fn is_over(&self, term: Term) -> bool {
+        self.servers.iter().any(|it| it.term > term) && !self.servers.iter().any(|it| it.term == term && it.leads())
     }
 
     /// Returns true if the logs surely have the property Log Matching, and so terms that never decrease.

@@ -132,6 +132,7 @@ fn is_true(case: &Case<'_>, word: &str, (index, entry): (Index, &Entry), members
     match word {
         _ if case.is_committed(index, entry) => word == "committed",
         "not committed" => case.world.protocol() == Protocol::Raft && case.world.servers().iter().any(can_win),
+        "of an old term" => !sets.iter().all(is_enough) && case.world.servers().iter().any(|it| it.term() > entry.term),
         "on a majority" => sets.iter().all(is_majority),
         "enough copies" => sets.last().is_some_and(is_enough),
         "needs both majorities" => sets.len() == 2 && !sets.iter().all(is_enough),
