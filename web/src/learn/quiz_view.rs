@@ -32,7 +32,8 @@ pub fn QuizCard() -> impl IntoView {
             Some(Halt::Violated) | None => String::new(),
         })
     };
-    let has_traceback = move || said().contains('\n') && page.scenario().programs.are_needed();
+    // Only the error of a program has several lines.
+    let has_traceback = move || said().contains('\n');
     let open = move || asked.with_some(|asked| !asked.given);
     let verdict = Memo::new(move |_| asked.with_some(Asked::verdict));
     let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
