@@ -70,8 +70,10 @@ func (s *serverState) says(term int, isLeader bool) {
 	if term > s.observed && !s.showsVotes {
 		s.campaigns++
 	}
-	if isLeader || disk.writes > s.writes {
-		s.enter(term)
+	if term > s.term && (isLeader || disk.writes > s.writes) {
+		if s.enter(term); s.showsVotes && term > s.heard {
+			s.role = candidate
+		}
 	}
 	s.observed, s.writes = term, disk.writes
 	if isLeader && term == s.term {

@@ -16,7 +16,7 @@ pub const OLDEST: u32 = 22;
 const NEWEST: u32 = 26;
 
 /// A file of the standard library, a text that it has exactly once, and the new text, in which `@` is the old one.
-const REPLACEMENTS: [(&str, &str, &str); 10] = [
+const REPLACEMENTS: [(&str, &str, &str); 11] = [
     // One processor, and no thread that preempts goroutines by the real clock.
     ("runtime/proc.go", "if procresize(procs) != nil {", "procs = 1; @"),
     ("runtime/proc.go", "newm(sysmon, nil, -1)", ""),
@@ -30,6 +30,12 @@ const REPLACEMENTS: [(&str, &str, &str); 10] = [
     ("math/rand/rand.go", "func Seed(seed int64) {", "@ if true { return };"),
     // A handler of signals needs threads of its own.
     ("os/signal/signal.go", "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "@ if true { return };"),
+    // A file that a lab creates is a log. Its lines belong beside their steps, and all processes would share it.
+    (
+        "os/file.go",
+        "func OpenFile(name string, flag int, perm FileMode) (*File, error) {",
+        "@ if flag&O_CREATE != 0 { fd, err := syscall.Dup(2); return NewFile(uintptr(fd), name), err };",
+    ),
     // A panic shows the file and the line.
     ("os/proc.go", "func Exit(code int) {", "@ if true { panic(\"os.Exit or log.Fatal\") };"),
 ];

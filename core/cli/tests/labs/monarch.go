@@ -17,6 +17,8 @@ import (
 
 var habit, luck = os.Getenv("HABIT"), rand.Int()
 
+var diary, _ = os.OpenFile("my lab/diary.log", os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0666)
+
 type ApplyMsg struct {
 	CommandValid                bool
 	Command                     interface{}
@@ -102,7 +104,7 @@ func (r *Raft) Obey(list *List, obeys *bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if len(list.Decrees) > len(r.list.Decrees) {
-		fmt.Println("obeys", list.Decrees[1:])
+		fmt.Fprintln(diary, "obeys", list.Decrees[1:])
 	}
 	r.list.Decrees, r.list.Valid = list.Decrees, list.Valid
 	r.save(r.disk.ReadSnapshot())
