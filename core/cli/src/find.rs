@@ -40,7 +40,7 @@ Examples:
 /// The most characters of a quoted line.
 const QUOTED: usize = 400;
 
-const NOTHING: &str = "nothing fits: the search knows only Raft and its clusters. Try fewer words, a name such as \
+const NOTHING: &str = "nothing fits: no answer or known problem matches this. Try fewer words, a name such as \
     nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log";
 
 impl Find {

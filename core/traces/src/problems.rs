@@ -5,7 +5,8 @@
 //! their rows matters: a cause stands before its effects. A meaning claims no more than its phrases show, and advice
 //! names the usual causes, the most frequent one first.
 //!
-//! Some causes stand in no single line. Their rows have an anchor and a context, which `evidence` looks for.
+//! Some causes stand in no single line. Their rows have an anchor and a context, which `evidence` looks for. Lines that
+//! are near each other may have different causes, so such a row marks its cause as a guess and has no last resort.
 
 mod harmless;
 mod known_bugs;
@@ -95,6 +96,8 @@ pub struct Problem {
 enum LineContext {
     /// One of them is in the same line or near it.
     Near(&'static str),
+    /// One of them is in the same line.
+    SameLine(&'static str),
     /// One of them follows soon.
     Then(&'static str),
     /// None of them is in the same line or near it.

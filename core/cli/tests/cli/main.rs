@@ -629,10 +629,10 @@ fn the_picture_in_the_readme_is_what_its_command_draws() {
 
 #[test]
 fn find_names_the_cause_that_two_lines_show_and_quotes_the_first() {
-    let log = "starting\nBootstrap mode enabled\x07!\nfailed to make requestVote RPC: no route to host";
+    let log = "starting\nVotes needed: 3\x07!\nfailed to make requestVote RPC: no route to host";
     let out = raftlab(&["find", "--limit", "1", log], "").out;
-    assert!(out.starts_with("The log says: a server that should lead alone asks other members for votes."), "{out}");
-    assert!(out.ends_with("This can lose committed writes.\n  line 2: Bootstrap mode enabled !\n"), "{out}");
+    assert!(out.starts_with("The log says: a candidate has four or five voters in its list"), "{out}");
+    assert!(out.ends_with("with theirs.\n  line 2: Votes needed: 3 !\n"), "{out}");
 }
 
 #[test]

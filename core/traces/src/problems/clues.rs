@@ -29,10 +29,10 @@ pub(super) const ROWS: &[Problem] = &[
         leadership acquired|since we have a leader",
     ),
     clue("late-contact", "failed to contact: |failed to contact * in "),
-    clue(
-        "bootstraps-alone",
-        "bootstrap mode enabled|bootstrap = true|bootstrapexpect is set to 1|bootstrapexpect mode is specified as 1",
-    ),
+    clue("needs-three", "votes: needed=3|votes needed: 3|votes needed: needed=3"),
+    clue("suspected", "refuting a suspect message"),
+    clue("asks-to-join", "raft bootstrap init call"),
+    clue("no-active-server", "active cluster node not found"),
     clue("adds-voter", "updating configuration*addvoter|updating configuration*addstaging"),
     clue("unsealed", "vault is unsealed"),
     clue("joins-etcd", "adding * to etcd cluster"),
@@ -49,7 +49,7 @@ pub(super) const ROWS: &[Problem] = &[
     clue("compacts", "finished scheduled compaction"),
     clue("defragments", "finished defragmenting"),
     clue("in-store", "bbolt.(|bolt.("),
-    clue("in-state-machine", "nomadfsm).|fsm).apply|fsm).restore|runfsm"),
+    clue("in-state-machine", "nomadfsm).|fsm).apply|fsm).restore"),
     clue("in-scheduler", "nomad/scheduler"),
     clue("recovers-peers", "found peers.json|raft recovery initiated"),
     clue("reloads", "reloaded: jetstream|trapped \"hangup|reloaded server configuration"),
@@ -76,6 +76,8 @@ pub(super) struct ClueReader {
     members: Option<String>,
     /// The receiver of the last vote request.
     asked: Option<String>,
+    /// The number of elections since the last leader.
+    elections: u64,
 }
 
 impl ClueReader {
@@ -100,6 +102,11 @@ impl ClueReader {
             "asks-for-vote" => {
                 let asked = word("request to")?;
                 Some(if self.asked.replace(asked.into())? == asked { "two-voters" } else { "more-voters" })
+            }
+            // A healthy cluster needs a second election after a split vote.
+            "campaigns" | "has-leader" => {
+                self.elections = if clue == "campaigns" { self.elections + 1 } else { 0 };
+                (self.elections > 2).then_some("many-elections")
             }
             "late-contact" => (micros(after("time=").or(after(" in "))?)? >= HOUR).then_some("long-silence"),
             "reads-range" => (number(" size")? >= LARGE_READ).then_some("large-reply"),

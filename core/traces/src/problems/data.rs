@@ -26,17 +26,18 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "backup-too-large",
         means: "the upload of a backup meets a limit of time or size",
-        advice: "The snapshot is too large for the settings or for a slow disk. In Vault, raise http_read_timeout, \
-            max_request_duration, max_request_size and VAULT_CLIENT_TIMEOUT. A proxy has its own limits.",
+        advice: "The snapshot is probably too large for the settings or for a slow disk. In Vault, raise \
+            http_read_timeout, max_request_duration, max_request_size and VAULT_CLIENT_TIMEOUT. A proxy has its own \
+            limits.",
         phrases: "failed to read snapshot file*timeout|failed to read snapshot file*too large|\
             restoring snapshot*timed out enqueuing|error installing the snapshot*deadline exceeded",
         ..OUTSIDE
     },
     Problem {
         name: "backup-of-other-cluster",
-        means: "a backup of Vault was made with other keys",
-        advice: "It comes from another cluster, or from the time before a change of the seal. After its restore, you \
-            need the unseal keys or the key service of that cluster.",
+        means: "Vault cannot verify a backup with its keys",
+        advice: "Probably it comes from another cluster, or from the time before a change of the seal. After its \
+            restore, you need the unseal keys or the key service of that cluster.",
         phrases: "could not verify hash file",
         ..OUTSIDE
     },
@@ -76,7 +77,7 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "empty-file",
-        means: "a small file in the data directory is empty or cut off",
+        means: "a server cannot use a small file of its data directory",
         advice: "Usually the server was killed, lost its power or had a full disk while it wrote this file. Look for \
             files of size 0, such as server_metadata.json or node-id, and move only these to a safe place. With a new \
             node-id, the server counts as a new member.",
@@ -88,8 +89,9 @@ pub(super) const ROWS: &[Problem] = &[
         name: "no-v3-data",
         means: "etcd has a snapshot of Raft, but not the database that belongs to it",
         advice: "The file member/snap/db is missing or older than the snapshot. After an upgrade from etcd 2, the \
-            cluster had no v3 data: write one v3 key with 3.0 or 3.1 first. Otherwise a power failure, a hard stop or \
-            an incomplete copy has damaged the data directory. If no healthy member is left, you need a backup.",
+            cluster probably had no v3 data: write one v3 key with 3.0 or 3.1 first. Otherwise a power failure, a hard \
+            stop or an incomplete copy may have damaged the data directory. If no healthy member is left, you need a \
+            backup.",
         last_resort: Some(LastResort::Replace),
         phrases: "snapshot file doesn't exist|failed to find database snapshot file|\
             failed to recover v3 backend from snapshot|recovering backend from snapshot error|\
@@ -99,8 +101,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "store-key",
         means: "JetStream cannot decrypt its files",
-        advice: "Its encryption key or cipher has changed, so the files only look damaged. Start the server with the \
-            old key, or give that key as prev_key.",
+        advice: "Probably its encryption key or cipher has changed, so the files only look damaged. Start the server \
+            with the old key, or give that key as prev_key.",
         phrases: "unable to recover keys|error decrypting our",
         ..OUTSIDE
     },
@@ -135,7 +137,6 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server crashes while it uses its BoltDB file",
         advice: "Usually the file is damaged, by a power failure, a faulty disk or a copy of a running server. If \
             bbolt check finds no damage, it is a bug of this version.",
-        last_resort: Some(LastResort::Replace),
         anchor: "crashed",
         context: &[Then("in-store")],
         ..TROUBLE
@@ -144,7 +145,7 @@ pub(super) const ROWS: &[Problem] = &[
         name: "unreadable-snapshot",
         means: "a server cannot load its own snapshots",
         advice: "The line before it says why. After an upgrade or a downgrade, this version usually cannot read them: \
-            return to the version that wrote them. Otherwise a hard stop or a full disk has damaged them.",
+            return to the version that wrote them. Otherwise a hard stop or a full disk may have damaged them.",
         last_resort: Some(LastResort::Replace),
         phrases: "failed to load any existing snapshots|failed to restore any of the available snapshots",
         ..TROUBLE
@@ -223,8 +224,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "has-data",
         means: "a server cannot join or begin a cluster, because it already has data",
-        advice: "It was initialised on its own, or its volume is from an earlier attempt. Initialise only one server, \
-            and let the others join it.",
+        advice: "If it is already a member, this does no harm. Otherwise it was initialised on its own, or its volume \
+            is from an earlier attempt. Initialise only one server, and let the others join it.",
         last_resort: Some(LastResort::Replace),
         phrases: "cluster already has state|raft is already initialized|bootstrap only works on new clusters|\
             tls keyring already present",

@@ -47,7 +47,7 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "unseal-hangs",
-        means: "a server of Vault has its keys, but does not get the data of its cluster",
+        means: "a server of Vault does not finish its unsealing",
         advice: "Usually the leader cannot connect back to it: port 8201 is closed, or cluster_addr is wrong or \
             127.0.0.1. After a join or a migration, a large store can also need longer than this timeout.",
         phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring|\
@@ -67,9 +67,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "old-cluster",
         means: "a new server begins no cluster, because another one already has a list of members",
-        advice: "It waits until a leader adds it. If there is no leader, that list probably has too many servers that \
-            are gone or have other addresses.",
-        last_resort: Some(LastResort::Recover),
+        advice: "This is normal until a leader adds it. If there is no leader, that list probably has too many servers \
+            that are gone or have other addresses.",
         phrases: "existing raft peers reported by|disabling bootstrap mode because existing raft peers",
         ..TROUBLE
     },
@@ -93,11 +92,11 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "unanswered-elections",
-        means: "a server starts one election after the other, and gets no majority",
+        means: "a server repeats its election, and no line shows a winner",
         answer: Some("majority-of-all"),
-        advice: "It reaches too few members: they are down or behind a firewall, or its list has old addresses or \
-            members that never started. Slow and failed requests are only an effect of this. Compare its list of \
-            members with the servers that run.",
+        advice: "If this lasts, it probably reaches too few members: they are down, overloaded or behind a firewall, \
+            or its list has old addresses or members that never started. Slow and failed requests can be an effect of \
+            this. Compare its list of members with the servers that run.",
         anchor: "campaigns",
         context: &[Then("campaigns"), Near("asks-for-vote"), Without("has-leader|vote-refused|leader-not-heard")],
         ..TROUBLE
@@ -116,10 +115,11 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "large-state",
         means: "the snapshot of a server has more than a gigabyte",
-        advice: "Each start and each new follower must load all of it, which needs time and memory, and can exceed \
-            timeouts. Find out what fills the store, such as dead jobs, leases or keys that nobody removes.",
+        advice: "This alone is no fault. Each start and each new follower must load all of it, which needs time and \
+            memory, and can exceed timeouts. Find out what fills the store, such as dead jobs, leases or keys that \
+            nobody removes.",
         anchor: "large-snapshot",
-        context: &[],
+        context: &[Without("no-majority|no-winner")],
         ..TROUBLE
     },
     Problem {
@@ -281,9 +281,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "late-follower",
         means: "a follower does not answer the leader in time",
-        advice: "If this comes and goes, its disk or processor is overloaded, or the latency of the network is too \
-            high for the timeouts: give it more resources, or raise raft_multiplier. If the time in the lines keeps \
-            growing, it is down or cut off.",
+        advice: "If this comes and goes, its disk or processor is probably overloaded, or the latency of the network \
+            is too high for the timeouts: give it more resources, or raise raft_multiplier. If the time in the lines \
+            keeps growing, it is down or cut off.",
         anchor: "late-contact",
         context: &[Without("replication-fails")],
         ..TROUBLE
@@ -411,9 +411,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "not-current",
         means: "a server of JetStream is behind its leader",
-        advice: "It has committed entries that it has not applied yet. After a start, this takes long with many \
-            streams or consumers or a slow disk, so give its health check enough time. If the applied index does not \
-            grow, suspect a bug of this version.",
+        advice: "After a start, catching up takes long with many streams or consumers or a slow disk, so give its \
+            health check enough time. If the applied index does not grow, suspect a bug of this version.",
         phrases: "falling behind in health check|jetstream*is not current|still recovering meta layer",
         ..TROUBLE
     },
@@ -441,11 +440,12 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "flapping",
-        means: "leaders are elected, and lose their leadership again and again",
-        advice: "Usually their heartbeats come too late, because heavy traffic, a slow disk, a busy processor or the \
-            latency of the network delays them. Reduce the load, or raise the timeouts of Raft.",
+        means: "a leadership ends more than once",
+        advice: "If this happens within minutes and without restarts, heartbeats usually come too late, because heavy \
+            traffic, a slow disk, a busy processor or the latency of the network delays them. Reduce the load, or \
+            raise the timeouts of Raft.",
         anchor: "steps-down",
-        context: &[Then("steps-down"), Then("has-leader")],
+        context: &[Then("steps-down"), Then("has-leader"), Without("told-to-stop|leaves|transfer")],
         ..TROUBLE
     },
     Problem {
@@ -486,7 +486,7 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "leader-queue",
-        means: "the leader takes no further writes, because its queue is full",
+        means: "a write times out before the leader takes it",
         advice: "Usually its disk has stalled or is too slow for the writes. It can still send heartbeats, so no \
             other server takes over. Look at the latency of its disk, and at the number and size of writes.",
         phrases: "timed out enqueuing operation",
@@ -532,8 +532,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "store-not-ready",
         means: "etcd does not answer its client",
         advice: "Usually etcd waits for a majority of its members: check that the other servers are up (one of two is \
-            not enough), and that ports 2379 and 2380 are open. Otherwise its disk is too slow. If the client is \
-            etcdctl, first check its endpoint, https and its certificates.",
+            not enough), and that ports 2379 and 2380 are open. Otherwise its disk is too slow, or it still loads a \
+            large store. If the client is etcdctl, first check its endpoint, https and its certificates.",
         phrases: "failed to test data store connection|failed to test etcd connection|\
             failed to check local etcd status|waiting for etcd server to become|\
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\

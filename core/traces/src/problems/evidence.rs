@@ -2,8 +2,9 @@
 
 use alloc::vec::Vec;
 
+use super::LineContext::{Near, SameLine, Then, Without};
 use super::clues::ClueReader;
-use super::{Kind, LineContext, Phrases, Problem};
+use super::{Kind, Phrases, Problem};
 
 /// The greatest distance between lines that belong together. A long log has many incidents.
 pub(super) const NEAR: u64 = 100;
@@ -45,12 +46,16 @@ impl LogEvidence {
     pub(crate) fn anchors(&self, problem: &Problem) -> Vec<LinePlace> {
         let mut anchors = self.lines_of(problem.anchor);
         for context in problem.context {
-            let (LineContext::Near(names) | LineContext::Then(names) | LineContext::Without(names)) = context;
+            let (Near(names) | SameLine(names) | Then(names) | Without(names)) = context;
             let others = self.lines_of(names);
             anchors.retain(|&(file, line)| {
-                let from = if matches!(context, LineContext::Then(_)) { line + 1 } else { line.saturating_sub(NEAR) };
+                let (from, to) = match context {
+                    Near(_) | Without(_) => (line.saturating_sub(NEAR), line + NEAR),
+                    SameLine(_) => (line, line),
+                    Then(_) => (line + 1, line + NEAR),
+                };
                 let next = others.get(others.partition_point(|other| *other < (file, from)));
-                next.is_some_and(|next| *next <= (file, line + NEAR)) != matches!(context, LineContext::Without(_))
+                next.is_some_and(|next| *next <= (file, to)) != matches!(context, Without(_))
             });
         }
         anchors

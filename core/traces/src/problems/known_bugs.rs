@@ -6,8 +6,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "learners-after-upgrade",
         means: "etcd finds too many learners in its list of members",
-        advice: "If this stops an upgrade to 3.6, it is a bug of 3.5.1 to 3.5.19, which did not store the promotion \
-            of a learner. Upgrade all members to 3.5.26 or later first.",
+        advice: "If this stops an upgrade to 3.6, it is probably a bug of 3.5.1 to 3.5.19, which did not store the \
+            promotion of a learner. Upgrade all members to 3.5.26 or later first.",
         phrases: "membership: too many learner member",
         ..TROUBLE
     },
@@ -24,8 +24,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "windows-sync",
         means: "a server tries to sync a directory, which Windows does not allow",
-        advice: "This is a bug on Windows, in the snapshots of Consul 0.9.2 and in the WAL log store. Upgrade, or use \
-            BoltDB as the log store. Failed snapshots can fill the disk.",
+        advice: "This is probably a bug on Windows, in the snapshots of Consul 0.9.2 and in the WAL log store. \
+            Upgrade, or use BoltDB as the log store. Failed snapshots can fill the disk.",
         phrases: "sync *: the handle is invalid|sync *: access is denied",
         ..OUTSIDE
     },
@@ -48,8 +48,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "other-region",
         means: "autopilot of Nomad asks a server whose certificate is for another region",
-        advice: "If that server is in another region, the certificates are right: this is a bug of the first releases \
-            of Nomad 1.4, so upgrade. Otherwise its certificate needs the name server.REGION.nomad.",
+        advice: "If that server is in another region, the certificates are right: this is probably a bug of the first \
+            releases of Nomad 1.4, so upgrade. Otherwise its certificate needs the name server.REGION.nomad.",
         phrases: "stats_fetcher*valid for server.*not server.*.nomad",
         ..TROUBLE
     },

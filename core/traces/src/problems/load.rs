@@ -29,7 +29,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "large-reads",
         means: "a client reads megabytes with one request, and the server is slow",
-        advice: "Such reads of whole ranges take processor time and memory from all other work. Find the client by \
+        advice: "Such reads of whole ranges can take processor time and memory from all other work. Find the client by \
             the key in the line, and let it read in pages, or store fewer keys there.",
         anchor: "large-reply",
         context: &[Near("slow-requests")],
@@ -38,7 +38,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "maintenance",
         means: "a compaction or defragmentation takes many seconds, and requests wait",
-        advice: "The store is too large for the speed of its disk, and a member answers nothing during a \
+        advice: "Probably the disk is slow or busy, or the store is large. A member answers nothing during a \
             defragmentation. Compact more often, defragment one member at a time, or use a faster disk.",
         anchor: "long-maintenance",
         context: &[Near("slow-requests|late-heartbeats|store-not-ready|timed-out|slow-read")],
@@ -47,8 +47,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "defragment-timeout",
         means: "a defragmentation does not finish in time",
-        advice: "The store is too large for this timeout, or its disk is too slow. Raise --command-timeout, or stop \
-            the member and use etcdutl defrag.",
+        advice: "If the member is up, its store is probably too large for this timeout, or its disk too slow. Raise \
+            --command-timeout, or stop the member and use etcdutl defrag.",
         phrases: "failed to defragment*deadline exceeded",
         ..OUTSIDE
     },
@@ -72,10 +72,10 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "snapshot-loop",
-        means: "a follower installs a snapshot, and still lacks the entries after it",
+        means: "a follower installs a snapshot, lacks entries, and installs another one",
         answer: Some("endless-snapshots"),
-        advice: "The installation takes longer than the leader keeps its entries, so the follower needs the next \
-            snapshot. Raise raft_trailing_logs, write less, or use a faster disk.",
+        advice: "If this repeats, the installation probably takes longer than the leader keeps its entries, so the \
+            follower needs the next snapshot. Raise raft_trailing_logs, write less, or use a faster disk.",
         anchor: "installs-snapshot",
         context: &[Then("follower-behind"), Then("installs-snapshot")],
         ..TROUBLE

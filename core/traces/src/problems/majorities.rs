@@ -1,25 +1,26 @@
 //! The reasons for a missing majority that several lines show together.
 
-use super::LineContext::{Near, Then, Without};
-use super::{LastResort, Problem, TROUBLE};
+use super::LineContext::{Near, SameLine, Then, Without};
+use super::{Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "new-voter-missing",
-        means: "the leader adds a voter, does not reach it, and loses its majority",
-        advice: "A new voter counts at once, so a cluster of one stops until the second server answers. Start or \
-            unseal that server, and check its advertised address and the port of Raft.",
+        means: "the leader adds a voter, a connection fails, and the leader loses its majority",
+        advice: "A new voter counts at once, so a cluster of one stops until the second server answers. If the failed \
+            address is that of the new voter, start or unseal it, and check its advertised address and the port of \
+            Raft.",
         anchor: "adds-voter",
         context: &[Then("refused|no-connection|unknown-name|cluster-port"), Then("no-majority")],
         ..TROUBLE
     },
     Problem {
         name: "one-of-two",
-        means: "the cluster has two voters, and they elect no leader",
+        means: "the cluster seems to have two voters, and no leader",
         answer: Some("two-servers"),
-        advice: "The majority of two is two, so one server cannot go on alone. The other one is down or cut off, or \
-            was added and has not started, or has a wrong peer address. Bring it back, and then use three servers.",
-        last_resort: Some(LastResort::Recover),
+        advice: "The majority of two is two, so one server cannot go on alone. If this lasts, the other one is \
+            probably down or cut off, or was added and has not started, or has a wrong peer address. Bring it back, \
+            and then use three servers.",
         anchor: "two-voters",
         context: &[
             Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|asks-for-vote"),
@@ -29,53 +30,50 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "never-formed",
-        means: "a new cluster of etcd has never had a leader, because this member reaches no majority",
+        means: "a new member of etcd asks for votes, and has no entry of a leader yet",
         advice: "Start the other members of --initial-cluster: the first one waits for them. If they run, a firewall \
-            blocks port 2380, or their peer URLs are wrong or listen only at 127.0.0.1.",
+            probably blocks port 2380, or their peer URLs are wrong or listen only at 127.0.0.1.",
         anchor: "first-entries-only",
         context: &[Near("refused|no-connection|not-started"), Without("has-leader|unknown-name|vote-refused")],
         ..TROUBLE
     },
     Problem {
         name: "dead-voters",
-        means: "the cluster has lost its majority: a candidate asks voters that the gossip no longer knows",
+        means: "a candidate misses votes, and the gossip does not know the address of a member",
         answer: Some("majority-of-all"),
-        advice: "Servers were stopped or replaced, or came back with a new id or address, and their old entries still \
-            count. Without a leader, nobody can remove them. Bring them back with their data, and later replace only \
-            one server at a time.",
-        last_resort: Some(LastResort::Recover),
+        advice: "This is normal just after a start. If it lasts, servers were probably stopped or replaced, or came \
+            back with a new id or address, and their old entries still count. Without a leader, nobody can remove \
+            them. Bring them back with their data, and later replace only one server at a time.",
         anchor: "unknown-member",
         context: &[Near("no-winner|vote-request-fails"), Without("has-leader|leaves")],
         ..TROUBLE
     },
     Problem {
         name: "majority-down",
-        means: "a server has no majority, because other members do not accept its connections",
+        means: "a server gets no majority, and a member refuses its connections",
         answer: Some("majority-of-all"),
-        advice: "Too many members are stopped or sealed, or were added and never started, and one of two is no \
-            majority. Old addresses of replaced servers count, too, until a leader removes them. Start the servers at \
-            these addresses. If they run, check their listen address and the firewall.",
-        last_resort: Some(LastResort::Recover),
+        advice: "If this lasts, too many members are probably stopped or sealed, or were added and never started, and \
+            one of two is no majority. Old addresses of replaced servers count, too, until a leader removes them. \
+            Start the servers at these addresses. If they run, check their listen address and the firewall.",
         anchor: "refused",
         context: &[
-            Near("unreachable"),
-            Near("no-winner|no-majority|campaigns|not-started"),
+            SameLine("unreachable"),
+            Near("no-winner|no-majority|many-elections|not-started"),
             Without("has-leader|leaves|unknown-name|old-candidate|snapshot-fails"),
         ],
         ..TROUBLE
     },
     Problem {
         name: "majority-cut-off",
-        means: "a server has no majority, because the addresses of other members do not answer",
+        means: "a server gets no majority, and the address of a member does not answer",
         answer: Some("majority-of-all"),
-        advice: "If servers run at these addresses, a firewall or a partition blocks the port of Raft. If not, they \
-            are down, or its data directory has an old list of members: servers were replaced without a removal, or \
-            got new IP addresses.",
-        last_resort: Some(LastResort::Recover),
+        advice: "If servers run at these addresses, a firewall or a partition probably blocks the port of Raft, or \
+            they are overloaded. If not, they are down, or its data directory has an old list of members: servers were \
+            replaced without a removal, or got new IP addresses.",
         anchor: "no-connection",
         context: &[
-            Near("unreachable"),
-            Near("no-winner|no-majority|campaigns|not-started"),
+            SameLine("unreachable"),
+            Near("no-winner|no-majority|many-elections|not-started"),
             Without("has-leader|leaves|unknown-name|old-candidate|snapshot-fails"),
         ],
         ..TROUBLE
@@ -83,10 +81,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "late-majority",
         means: "the leader steps down, because the replies of a majority do not come in time",
-        advice: "No line shows a failed connection. Usually the servers are short of processor time, their disks \
-            stall under load, or the network has too much latency for the timeouts. Give them more resources, or \
-            raise raft_multiplier (performance_multiplier in Vault). If no leader follows, the others are down or cut \
-            off.",
+        advice: "Usually the servers are short of processor time, their disks stall under load, or the network has too \
+            much latency for the timeouts. Give them more resources, or raise raft_multiplier (performance_multiplier \
+            in Vault). If no leader follows, the others are down or cut off.",
         anchor: "late-contact",
         context: &[
             Then("no-majority"),
@@ -96,30 +93,32 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "leaver-campaigns",
-        means: "a server that leaves the cluster starts an election before it exits",
-        advice: "It gets no heartbeats after its removal, and raises its term. In old versions, this unseats the \
-            leader, at once or when it returns. Upgrade, or restart servers without leaving.",
+        means: "a server begins to leave the cluster, and an election follows",
+        advice: "If it is the candidate itself, it probably misses the heartbeats after its removal, and raises its \
+            term. In old versions, this unseats the leader, at once or when it returns. Upgrade, or restart servers \
+            without leaving.",
         anchor: "drains",
         context: &[Then("campaigns"), Without("no-peers|member-list")],
         ..TROUBLE
     },
     Problem {
         name: "disruptive-server",
-        means: "a server that has missed heartbeats unseats a working leader with its higher term",
-        advice: "It has restarted, or was cut off or too slow for a moment, and has raised its term in elections. \
-            Versions with PreVote prevent this. If it repeats, look at the latency and the load of that server, or \
-            raise the timeouts.",
+        means: "a server asks for votes although there is a leader, and a higher term unseats a leader",
+        advice: "Probably the candidate has restarted, or was cut off or too slow for a moment, and has raised its \
+            term in elections. Versions with PreVote prevent this. If it repeats, look at the latency and the load of \
+            both servers, or raise the timeouts.",
         anchor: "higher-term",
-        context: &[Near("leader-not-heard|late-contact")],
+        context: &[Near("leader-not-heard")],
         ..TROUBLE
     },
     Problem {
         name: "returns-behind",
-        means: "a server that was cut off returns with an old log, and the leader steps down",
-        advice: "While it was alone, it has raised its term in elections. It cannot win, but its term makes the \
-            others elect again. Versions with PreVote prevent this. Find out why its connection fails.",
+        means: "a connection fails, a candidate has an old log, and a leader steps down",
+        advice: "Perhaps the candidate was cut off, and has returned with a higher term that unseats the leader. \
+            Versions with PreVote prevent this. An overloaded leader causes the same lines. Find out why the \
+            connection fails.",
         anchor: "old-candidate",
-        context: &[Near("steps-down"), Near("no-connection|no-reply")],
+        context: &[Near("steps-down"), Near("no-connection|no-reply"), Without("told-to-stop|leaves")],
         ..TROUBLE
     },
     Problem {

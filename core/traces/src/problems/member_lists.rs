@@ -1,16 +1,15 @@
 //! Lists of members that do not fit the servers that run.
 
 use super::LineContext::{Near, Then, Without};
-use super::{LastResort, OUTSIDE, Problem, TROUBLE};
+use super::{OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "moved",
         means: "the address of a server is not in its stored list of members",
         advice: "Usually it came back with a new IP address, as a container does, or its data directory is from \
-            another machine. Raft still uses the old addresses, so it finds no majority. Give the servers their old \
-            addresses, and advertise addresses that stay.",
-        last_resort: Some(LastResort::Recover),
+            another machine. Raft then still uses the old addresses: give the servers their old addresses, and \
+            advertise addresses that stay.",
         anchor: "unlisted-address",
         context: &[
             Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|not-in-own-list"),
@@ -21,8 +20,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "nat-address",
         means: "a server advertises an address that usually belongs to a local NAT interface",
-        advice: "Each machine of VirtualBox has 10.0.2.15, and each host of Docker has 172.17.0.1, so the others \
-            cannot reach it there. Set the address of the shared network: advertise, bind_addr or --node-ip.",
+        advice: "Each machine of VirtualBox has 10.0.2.15, and each host of Docker has 172.17.0.1, so other machines \
+            usually cannot reach it there. If so, set the address of the shared network: advertise, bind_addr or \
+            --node-ip.",
         anchor: "known-by-nat",
         context: &[
             Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|no-peers|join-fails|store-not-ready"),
@@ -32,7 +32,7 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "loopback-member",
-        means: "Raft knows a server as 127.0.0.1, and finds no majority",
+        means: "Raft knows a server as 127.0.0.1, and a vote fails or repeats",
         advice: "Unless all servers run on one machine, each one must advertise its address in the network, in Vault \
             with cluster_addr. The data directory keeps the address of the first start, also after you change the \
             setting.",
@@ -42,9 +42,9 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "loopback-listener",
-        means: "a server listens for its peers only at 127.0.0.1",
-        advice: "Other machines cannot connect to it there. Set --listen-peer-urls in etcd, or cluster_address in \
-            Vault, to its address in the network, and open this port in the firewall.",
+        means: "a server listens for its peers at 127.0.0.1, and is not ready",
+        advice: "If it has peers on other machines and no second listener, set --listen-peer-urls in etcd, or \
+            cluster_address in Vault, to its address in the network, and open this port in the firewall.",
         anchor: "listens-locally",
         context: &[Then("not-started|not-initialised|unseal-hangs"), Without("has-leader")],
         ..OUTSIDE
@@ -52,25 +52,15 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "votes-for-itself",
         means: "a server gets a vote request from a candidate that already has its vote",
-        advice: "Usually the request is its own: its address or id has changed, and the stored list of members has an \
-            old entry that leads to the same server, such as 127.0.0.1. It then unseats itself again and again. \
-            Compare that list with the addresses that the servers advertise.",
+        advice: "Once, this does no harm. If it repeats, the request is usually its own: its address or id has \
+            changed, and the stored list of members has an old entry that leads to the same server, such as 127.0.0.1. \
+            It then unseats itself again and again. Compare that list with the addresses that the servers advertise.",
         phrases: "duplicate requestvote from",
         ..TROUBLE
     },
     Problem {
-        name: "old-members",
-        means: "a server that should lead alone asks other members for votes",
-        advice: "Its data directory has the members of an earlier run, often its own old IP address, and bootstrap \
-            settings count only for an empty directory. Give it the old address again, or start these members.",
-        last_resort: Some(LastResort::Recover),
-        anchor: "bootstraps-alone",
-        context: &[Then("vote-request-fails")],
-        ..TROUBLE
-    },
-    Problem {
         name: "wrong-recovery",
-        means: "a server is not in the list of members that it has read from peers.json",
+        means: "a server is no voter in its own list of members after a recovery with peers.json",
         advice: "With Raft protocol 3, each id in this file must be the node id of a server, and not its name or \
             address. All servers need the same file.",
         anchor: "recovers-peers",
@@ -81,9 +71,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "left-for-good",
         means: "a server has removed itself from the list of members",
         advice: "A graceful leave does this: the leave command, leave_on_terminate, or Ctrl-C in old versions. If all \
-            servers stop like this, no majority is left after their restart, and they do not bootstrap again. Set \
-            leave_on_terminate to false, and restart one server at a time.",
-        last_resort: Some(LastResort::Recover),
+            servers stop like this, no majority is left after their restart, and they do not bootstrap again. Unless \
+            it should leave for good, set leave_on_terminate to false, and restart one server at a time.",
         anchor: "removes-self",
         context: &[Near("leaves|told-to-stop|no-peers")],
         ..TROUBLE

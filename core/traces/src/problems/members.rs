@@ -10,16 +10,15 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal while it joins. If it stays so, its id has changed (node_id, a lost node-id file, an \
             upgrade to Raft protocol 3), or it left the cluster when it stopped, or the voters were gone before its \
             promotion. Compare its id with the line \"initial configuration\".",
-        last_resort: Some(LastResort::Recover),
         phrases: "not part of stable configuration|not part of a stable configuration",
         ..TROUBLE
     },
     Problem {
         name: "removed",
         means: "a server is not a member of the cluster: it was removed, or never added",
-        advice: "It still runs with its old data directory and id, which the others reject. A command, a stop hook, a \
-            graceful leave or the automatic cleanup of dead servers has removed it, or a restore has replaced the \
-            list. Look at the list of members on the leader.",
+        advice: "Look at the list of members on the leader first. Usually a command, a stop hook, a graceful leave, \
+            the cleanup of dead servers or a restore has removed it, and it still runs with its old data directory and \
+            id.",
         last_resort: Some(LastResort::Replace),
         phrases: "permanently removed from the cluster|the member has been removed|since node is not in configuration|\
             rejected stream from remote peer because it was removed|\
@@ -41,9 +40,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "crash-on-entry",
         means: "a server crashes while it applies an entry or a snapshot",
-        advice: "This is a bug of its state machine, which a stored request triggers. All servers apply the same \
-            entries, so they can all crash, and again at each start. Keep the data, and upgrade to a version with the \
-            fix.",
+        advice: "This is probably a bug of its state machine, which a stored request triggers. All servers apply the \
+            same entries, so they can all crash, and again at each start. Keep the data, and upgrade to a version with \
+            the fix.",
         anchor: "crashed",
         context: &[Then("in-state-machine")],
         ..TROUBLE
@@ -51,8 +50,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "crash-in-scheduler",
         means: "the scheduler of Nomad crashes",
-        advice: "This is a bug that a certain job triggers, on each server that evaluates it. Upgrade, or start with \
-            num_schedulers = 0 and stop this job.",
+        advice: "This is probably a bug that a certain job triggers, on each server that evaluates it. Upgrade, or \
+            start with num_schedulers = 0 and stop this job.",
         anchor: "crashed",
         context: &[Then("in-scheduler")],
         ..OUTSIDE
@@ -79,16 +78,17 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "leader-setup-ca",
-        means: "each new leader of Consul fails to set up the CA of the service mesh, and steps down",
-        advice: "The election works. The line names the fault of the CA provider: its settings, its credentials, or a \
-            stored root that it no longer has.",
+        means: "a new leader of Consul fails to set up the CA of the service mesh",
+        advice: "Unless the line names a timeout or a lost leadership, check the CA provider: its settings, its \
+            credentials, or a stored root that it no longer has.",
         phrases: "failed to establish leadership* ca |failed to establish leadership*provider",
         ..OUTSIDE
     },
     Problem {
         name: "leader-setup-entry",
-        means: "each new leader of Consul fails to apply a configuration entry, and steps down",
-        advice: "The election works. Correct the entry of this line in config_entries.bootstrap on all servers.",
+        means: "a new leader of Consul fails to apply a configuration entry",
+        advice: "Unless the line names a timeout or a lost leadership, correct its entry in config_entries.bootstrap \
+            on all servers.",
         phrases: "failed to apply configuration entry",
         ..OUTSIDE
     },

@@ -1,48 +1,48 @@
 //! Servers that cannot be reached, and why.
 
-use super::LineContext::{Near, Then, Without};
-use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
+use super::LineContext::{Near, SameLine, Then, Without};
+use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "long-join",
-        means: "a server of Vault that joins is still receiving the snapshot of its leader",
+        means: "a server of Vault is not initialised, and receives a snapshot",
         advice: "It calls itself not initialised until the transfer ends, so do not initialise it. A large snapshot \
             can take longer than autopilot waits: raise server_stabilization_time and \
             dead_server_last_contact_threshold.",
         anchor: "receives-snapshot",
-        context: &[Near("not-initialised")],
+        context: &[Near("not-initialised"), Without("unsealed")],
         ..TROUBLE
     },
     Problem {
         name: "no-way-back",
-        means: "a server of Vault has joined, but gets no data from its leader",
-        advice: "The join uses port 8200, and the leader then connects back at cluster_addr. Usually a firewall \
-            closes port 8201, or that address is wrong. A large store also needs some time.",
+        means: "a server of Vault has joined, and has no data from its leader yet",
+        advice: "This is normal until it is unsealed and has copied the store. If it lasts, the leader probably cannot \
+            connect back to it: a firewall closes port 8201, or cluster_addr is wrong.",
         anchor: "joined-vault",
         context: &[Then("not-initialised|unseal-hangs"), Without("unsealed")],
         ..TROUBLE
     },
     Problem {
         name: "etcd-join-hangs",
-        means: "a server of k3s tries to join etcd, and gets no answer",
-        advice: "The servers must reach each other directly at the addresses in this line, at ports 2379 and 2380. \
-            Usually a firewall closes these, or etcd has chosen the wrong interface, or a private address behind NAT: \
-            set --node-ip.",
+        means: "a server of k3s begins to join etcd, and is not ready yet",
+        advice: "The servers must reach each other directly at the addresses in this line, at ports 2379 and 2380. If \
+            the join hangs, a firewall probably closes these, or etcd has chosen the wrong interface, or a private \
+            address behind NAT: set --node-ip.",
         anchor: "joins-etcd",
         context: &[
-            Then("store-not-ready|etcd-not-listening|join-fails|api-not-ready"),
+            Then("store-not-ready|etcd-not-listening|join-fails"),
             Without("learner-behind|second-learner|has-leader|etcd-ready"),
         ],
-        ..OUTSIDE
+        ..TROUBLE
     },
     Problem {
         name: "snapshot-timeout",
         means: "the transfer of a snapshot runs into a timeout",
-        advice: "The snapshot is too large for the network or for the disk of its receiver, so the follower never \
-            catches up. Make the store smaller, or the link faster. If a small one hangs too, check the MTU.",
+        advice: "If the receiver is up and this repeats, the snapshot is probably too large for the network or its \
+            disk: make the store smaller, or the link faster. If a small one hangs too, check the MTU.",
         anchor: "snapshot-fails",
-        context: &[Near("no-reply"), Without("no-connection")],
+        context: &[SameLine("no-reply"), Without("no-connection")],
         ..TROUBLE
     },
     Problem {
@@ -110,7 +110,6 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal for some seconds after a start. If it stays so, that server is gone, or came back \
             with a new id or address, and the old one still counts for the majority. With a leader, remove the old \
             one.",
-        last_resort: Some(LastResort::Recover),
         sign: Sign::Unreachable,
         phrases: "unable to get address for server|could not find address for server|unable to get address for sever",
         ..TROUBLE
@@ -133,13 +132,40 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "often-suspected",
+        means: "a running server is repeatedly suspected to have failed, and connections time out",
+        advice: "Probably it is overloaded: look at its processor and memory first. Otherwise the network loses \
+            packets.",
+        anchor: "suspected",
+        context: &[Then("suspected"), Near("no-reply"), Without("no-connection")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "needs-three-votes",
+        means: "a candidate has four or five voters in its list, needs three votes, and does not reach a voter",
+        advice: "If you run only three servers, the list has an old or extra id that counts for the majority. Start \
+            the servers that are down, and compare the ids in the lines with theirs.",
+        anchor: "needs-three",
+        context: &[Near("vote-request-fails"), Without("has-leader")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "join-without-leader",
+        means: "a server of Vault cannot join: the server that it asks knows no leader",
+        advice: "A join needs a leader, so it cannot restore a lost majority. If this lasts, start and unseal the old \
+            members first.",
+        anchor: "asks-to-join",
+        context: &[Near("no-active-server")],
+        ..TROUBLE
+    },
+    Problem {
         name: "follower-gone",
-        means: "the leader sends to a member at an address where no server answers",
-        advice: "That server is down or cut off, or it was replaced or came back with a new IP address, and its old \
-            entry is still in the list of members. Compare this list with the servers that run, and remove old \
-            entries while there is a leader. For a new member, check its advertised address and the firewall.",
+        means: "the leader cannot connect to the address of a member",
+        advice: "Usually that server is down or cut off, or has a new IP address while the list of members has the old \
+            one. Compare this list with the servers that run, and check the firewall. If several running members fail \
+            at once, check the leader itself: its network, its load and its limits.",
         anchor: "replication-fails",
-        context: &[Near("no-connection")],
+        context: &[SameLine("no-connection")],
         ..TROUBLE
     },
     Problem {

@@ -35,8 +35,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "wrong-key",
         means: "a server cannot decrypt data with its key",
-        advice: "The data was encrypted with another key. Give all servers the same seal, key or token as when the \
-            cluster began, also after a restore, and use the unseal keys of this cluster.",
+        advice: "The data was probably encrypted with another key. Give all servers the same seal, key or token as \
+            when the cluster began, also after a restore, and use the unseal keys of this cluster.",
         phrases: "cipher: message authentication failed|failed to decrypt encrypted stored keys|\
             error decrypting challenge|mismatching seal types|invalid answer given|unseal failed, invalid key",
         ..OUTSIDE

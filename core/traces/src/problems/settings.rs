@@ -122,7 +122,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "reload-stops-jetstream",
         means: "JetStream stops when the settings are reloaded",
-        advice: "It was switched on by a flag, and the file has no jetstream block. Add this block.",
+        advice: "Probably it was switched on by a flag, and the file has no jetstream block. Add this block.",
         anchor: "jetstream-stops",
         context: &[Near("reloads"), Without("told-to-stop|server-stops")],
         ..OUTSIDE

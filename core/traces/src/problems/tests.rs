@@ -1,5 +1,6 @@
 //! The table of known problems: its phrases, its order and its advice.
 
+use super::LineContext::{Near, SameLine, Then, Without};
 use super::*;
 
 #[test]
@@ -107,6 +108,13 @@ fn advice_that_destroys_data_is_a_last_resort_with_its_condition_and_a_warning()
     }
 }
 
+#[test]
+fn a_conclusion_or_a_line_that_can_be_normal_has_no_last_resort() {
+    for problem in all().filter(|problem| problem.last_resort.is_some()) {
+        assert!(problem.anchor.is_empty() && !problem.advice.contains("is normal"), "{}", problem.name);
+    }
+}
+
 /// Returns the logs of `combinations.txt`, each with the name of its first problem.
 fn combinations() -> impl Iterator<Item = (&'static str, &'static str)> {
     include_str!("combinations.txt").split("\n\n").skip(1).map(|case| case.split_once('\n').expect("a name and a log"))
@@ -139,7 +147,7 @@ fn each_combination_has_an_example_and_names_only_known_lines() {
     };
     for problem in all().filter(|problem| problem.phrases.is_empty()) {
         assert!(combinations().any(|(name, _)| name == problem.name), "{}", problem.name);
-        for LineContext::Near(names) | LineContext::Then(names) | LineContext::Without(names) in problem.context {
+        for Near(names) | SameLine(names) | Then(names) | Without(names) in problem.context {
             assert!(names.split('|').chain(problem.anchor.split('|')).all(is_known), "{}: {names}", problem.name);
         }
     }
