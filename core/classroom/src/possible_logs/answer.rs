@@ -78,7 +78,7 @@ impl LogTable {
         let decides = || led.search().is_ok_and(|(view, ..)| led.logs.committed(&view, open) == Committed::Yes);
         Some(match led.leader().filter(|_| self.leader.is_none() && decides()) {
             Some((server, term)) => text!(
-                "Entry {index} and those before it are committed if {server} led term {term} and no later term had a leader. If so, write \"leader\" for {server}.",
+                "The log of {server} is committed up to entry {index} if {server} led term {term} and no later term had a leader. If so, write \"leader\" for {server}.",
                 index,
                 server,
                 term
