@@ -8,7 +8,7 @@ import { crc32 } from "node:zlib";
 import JSZip from "jszip";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, openLink, state, until } from "./lib/play.mjs";
+import { button, openLink, raftlab, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -66,7 +66,6 @@ test("the four tasks stand on one screen with their previews, and two of them co
   assert.deepEqual(homework.match(/#.*/g), ["#level=3", "#level=4", "#level=7", "#play"]);
   assert.match(homework, /^4\. Two votes: http/m);
   await button(page, "Check the solutions of a class …").click();
-  await page.getByRole("combobox", { name: "Exercise" }).selectOption("Levels of the game");
   assert.equal(await page.getByRole("textbox", { name: "Numbers of the levels" }).inputValue(), "3-4, 7");
 });
 
@@ -80,11 +79,12 @@ test("a presentation has editable texts, the answer in the notes, and a link to 
   assert.ok(asked.some((url) => url.endsWith("slides.js")), "the library loads on demand");
   assert.deepEqual([name, zip.file(/slides\/slide\d+\.xml$/).length], ["raft-figure-8.pptx", count]);
   const read = (path) => zip.file(`ppt/${path}`).async("string");
-  const slide = await read("slides/slide6.xml");
-  assert.ok(slide.includes(`<a:t>${QUESTION}</a:t>`) && slide.includes('type="title"') && !slide.includes("The answer"));
+  for (const [place, panel] of [..."abcde"].entries()) assert.ok((await read(`slides/slide${place + 1}.xml`)).includes(`<a:t>(${panel}) `), panel);
+  const slide = await read("slides/slide3.xml");
+  assert.ok(slide.includes(`<a:t>${QUESTION}`) && slide.includes('type="title"') && !slide.includes("The answer"));
   assert.match(slide, /descr="S1, leader, term 4/);
-  assert.match(await read("notesSlides/notesSlide6.xml"), /The answer is: No\. Its term is 2/);
-  const [link] = /#demo=figure-8&amp;event=\d+/.exec(await read("slides/_rels/slide6.xml.rels"));
+  assert.match(await read("notesSlides/notesSlide3.xml"), /The answer is: No\.[^]*The entry is from term 2/);
+  const [link] = /#s2\.[^&]+&amp;event=\d+/.exec(await read("slides/_rels/slide3.xml.rels"));
   await page.keyboard.press("Escape");
   await openLink(page, link.replace("&amp;", "&"));
   await page.getByText(QUESTION).first().waitFor();
@@ -123,4 +123,51 @@ test("the share dialog has the slides of the reader's own run, and they print on
   await page.keyboard.press("Escape");
   await page.locator(".printed-slides").waitFor({ state: "detached" });
   assert.equal((await state(page)).t, 150_000);
+});
+
+test("a whole question is pasted at once, and a refused one leaves no answer", async (t) => {
+  const page = await teach(t);
+  await button(page, "Paste my question …").click();
+  await page.locator("#logs-paste:focus").waitFor();
+  const question = "Question 2\nS1 led term 2.\nLog index 1 2\nS1 1 2\nS2 1 2\nS3 1\n(a) Who can <b>win</b>?";
+  await page.keyboard.insertText(question);
+  await button(page, "Read these logs").click();
+  await page.getByText(/If so, write "leader" for S1\./).waitFor();
+  assert.deepEqual(await page.locator(".unread-lines li").allInnerTexts(), ["Question 2", "S1 led term 2.", "(a) Who can <b>win</b>?"]);
+  assert.match(await page.locator("#logs-link").inputValue(), /#logs=1\.2_1\.2_1$/);
+
+  await page.locator("#logs-paste").fill(question.replace("S3 1", "S3 1 x"));
+  await button(page, "Read these logs").click();
+  const colour = (words) => page.getByText(words).evaluate((it) => getComputedStyle(it).color);
+  assert.notEqual(await colour(/^log 3: "x" is not a term/), await colour(/^Type or click/));
+  assert.match(await page.locator("#logs-answer").innerText(), /^The pasted text cannot be read/);
+  assert.equal(await page.locator(".logs-future, .unread-lines").count(), 0);
+  await axe(page);
+  await button(page, "S3, entry 2: empty").click();
+  await page.getByText("Yes, these logs are possible.").waitFor();
+});
+
+test("a browser without the exam asks for its link, and then grades the waiting answers", async (t) => {
+  const page = await teach(t);
+  await button(page, "Grade the answers …").click();
+  const other = raftlab("exam", "--edition=2", "--seed=5", "--class=1", "--url=https://example.org/").match(/https:\S+/)[0];
+  const buffer = Buffer.from(`name,link\nAda,https://example.org/#sheet=mixed.easy.4.1.B0AA.44edaea0\nBen,${other}\n`);
+  await page.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
+  await page.getByText(/^The page needs your exam/).waitFor();
+  assert.equal(await page.getByRole("dialog").getByRole("table").count(), 0);
+  for (const [link, result] of [["4711", /"4711" is no exam/], ["#exam=mixed.easy.4.1", /^No link belongs/], ["https://example.org/#exam=mixed.easy.4.4711", /^1 of 4 right/]]) {
+    await page.getByLabel("Your link to the exam").fill(link);
+    await button(page, "Grade with this exam").click();
+    await page.getByText(result).waitFor();
+  }
+  await page.getByRole("row", { name: /^Ben ✕ another exam/ }).waitFor();
+});
+
+test("on a phone, a list has the width of its task, and the map of a homework says where its link will be", async (t) => {
+  const page = await teach(t);
+  await page.setViewportSize({ width: 390, height: 800 });
+  const [list, offer] = await Promise.all(["select", ".offer"].map((part) => task(page, "A figure for my page").locator(part).boundingBox()));
+  assert.equal(list.width, offer.width);
+  await button(page, "Choose an exercise …").click();
+  await page.getByText("The “Link with all your solutions” appears here after your first win.").waitFor();
 });

@@ -8,6 +8,7 @@ use raft_library::levels;
 use raft_sim_classroom::game::{Game, Solutions};
 use raft_sim_classroom::level::Level;
 use raft_sim_engine::share_link::SOLVED_LINK;
+use raft_sim_scenario::text;
 
 use super::share_view::SolutionsField;
 use super::{link, table, text as words};
@@ -62,11 +63,16 @@ pub fn LevelMap() -> impl IntoView {
                 </div>
             }
         });
+        let promise = (!is_linked && solutions.is_empty()).then(|| {
+            let words = text!("The “{field}” appears here after your first win.", field = words::SOLUTIONS);
+            view! { <p>{t(words)}</p> }
+        });
         view! {
             <p>{t(if is_linked { words::FROM_LINK } else { words::ABOUT })}</p>
             <div class="why-row">{first} <span class="until">{t(words::progress(won, levels::NAMES.len()))}</span></div>
             <div class="level-map">{groups.collect_view()}</div>
             {(!is_linked).then(|| view! { <SolutionsField /> })}
+            {promise}
         }
     };
     view! {

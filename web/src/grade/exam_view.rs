@@ -33,7 +33,8 @@ pub fn ExamResults() -> impl IntoView {
                     </button>
                 }
             });
-            let points = row.sheet_marks().map_or(says::result(row.word()).into(), |marks| marks.points.to_string());
+            let word = if class.has_other_exam(n) { says::OF_OTHER_EXAM } else { says::result(row.word()) };
+            let points = row.sheet_marks().map_or(word.into(), |marks| marks.points.to_string());
             view! {
                 <tr>
                     <th scope="row">{name}</th>
@@ -53,10 +54,8 @@ pub fn ExamResults() -> impl IntoView {
                 </tr>
             }
         });
-        let is_other = results.rows().iter().all(|row| row.sheet_marks().is_none());
         Some(view! {
             <div class="compare">
-                {is_other.then(|| view! { <p class="warm">{t(says::OTHER_EXAM)}</p> })}
                 <FilledTable
                     name=says::MISCONCEPTIONS
                     heads=says::COUNTS

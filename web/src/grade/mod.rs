@@ -20,7 +20,7 @@ use raft_sim_classroom::class_list::{
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
-use raft_sim_engine::share_link::exam::read_sheet;
+use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
 use raft_sim_engine::share_link::{Source, decode};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
@@ -77,6 +77,12 @@ impl Class {
     /// Returns the solution that counts for a student.
     pub fn solution(&self, row: usize) -> Option<&Solution> {
         self.submissions.get(row)?.solutions.get(self.results.rows().get(row)?.best)
+    }
+
+    /// Returns true if a student has handed in a whole sheet that got no marks.
+    pub fn has_other_exam(&self, row: usize) -> bool {
+        matches!(self.solution(row), Some(Solution::Link(link)) if read_sheet(link).is_ok())
+            && self.results.rows().get(row).is_some_and(|row| row.sheet_marks().is_none() && row.reason() != DAMAGED)
     }
 
     /// Returns the name of a student, or the number of the row.
@@ -137,6 +143,12 @@ pub fn submissions(files: &[(String, String)]) -> Vec<Submission> {
 /// Returns true if most solutions are sheets of an exam.
 pub fn are_sheets(submissions: &[Submission]) -> bool {
     are_most(submissions, |link| read_sheet(link).is_ok())
+}
+
+/// Returns true if a solution is a sheet of this exam.
+pub fn has_sheet_of(exam: &ExamPlan, submissions: &[Submission]) -> bool {
+    let mut all = submissions.iter().flat_map(|submission| &submission.solutions);
+    all.any(|(Solution::Link(link) | Solution::Text(link))| exam.grade(link).is_ok())
 }
 
 /// Returns true if most solutions are those of levels.

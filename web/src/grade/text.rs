@@ -30,7 +30,15 @@ pub const MISCONCEPTIONS: &str = "Misconceptions of the class";
 /// Its columns.
 pub const COUNTS: [&str; 5] = ["Name", "Students", "Times chosen", "Times offered", "Wrong belief"];
 /// The message for sheets of which none belongs to the chosen exam.
-pub const OTHER_EXAM: &str = "No link belongs to this exam. Open your link to the exam, or set its fields under “Exercise and solutions”, and check again.";
+pub const OTHER_EXAM: &str = "No link belongs to this exam. Paste your link to the right one, which stands on its key.";
+/// The message for sheets before the instructor has chosen an exam.
+pub const NO_EXAM: &str = "The page needs your exam, because a student's link does not contain its seed. Paste your link to the exam, which stands on its key.";
+/// The label of the field for this link.
+pub const EXAM_LINK: &str = "Your link to the exam";
+/// The button beside it.
+pub const WITH_EXAM: &str = "Grade with this exam";
+/// The result of a sheet that belongs to another exam.
+pub const OF_OTHER_EXAM: &str = "✕ another exam";
 /// The button for files.
 pub const FILES: &str = "Class list, or files";
 /// The button for a folder.

@@ -3,11 +3,12 @@
 use js_sys::Uint8Array;
 use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
-use leptos::web_sys::{Event, File, HtmlInputElement};
+use leptos::web_sys::{Event, File, HtmlInputElement, SubmitEvent};
 use raft_library::levels;
 use raft_sim_classroom::class_list::{Homework, Submission, is_mail, is_workbook};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::level::Level;
+use raft_sim_classroom::possible_logs::exam::ExamPlan;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
 use raft_sim_traces::decode::decode;
@@ -17,7 +18,7 @@ use super::exam_view::ExamResults;
 use super::homework_view::HomeworkResults;
 use super::results_view::ExerciseResults;
 use super::text as says;
-use super::{Assignment, Class, are_games, are_sheets, submissions};
+use super::{Assignment, Class, are_games, are_sheets, has_sheet_of, submissions};
 use crate::dom::dropped::{Located, MOST_FILES, entries, files};
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::When;
@@ -58,6 +59,8 @@ struct Grading {
     /// The numbers of the levels.
     levels: RwSignal<String>,
     wrong: RwSignal<Text>,
+    /// The sheets that wait for the link to their exam.
+    waiting: RwSignal<Vec<Submission>>,
 }
 
 /// Returns the numbers of the levels that the dialog checks.
@@ -81,8 +84,9 @@ pub fn GradeDialog(
     page.pause();
     let has_goal = !page.scenario().goals.is_empty();
     let here = if own_level(page).is_some() { Some(says::THIS_LEVEL) } else { has_goal.then_some(says::THIS_RUN) };
-    let &Grading { class, exercise, levels, wrong } = page.state();
-    exercise.set(if is_exam { Some(EXAM) } else { here.is_none().then_some(0) });
+    let &Grading { class, exercise, levels, wrong, waiting } = page.state();
+    exercise.set(if is_exam { Some(EXAM) } else { here.is_none().then_some(LEVELS) });
+    waiting.set(Vec::new());
     wrong.set(Text::default());
     let progress = |class: &Class| match class.assignment {
         Assignment::Exercise(_) if class.is_over() => says::solved(class.results.solved(), class.size()),
@@ -125,6 +129,9 @@ pub fn GradeDialog(
                 <p class="warm" role="alert">
                     {move || t(wrong.get())}
                 </p>
+                <When holds=move || waiting.with(|sheets| !sheets.is_empty())>
+                    <ExamLinkField />
+                </When>
                 <p role="status">{move || t(class.with_some(progress))}</p>
                 <When holds=move || class.with_some(Class::is_over)>
                     <ExamResults />
@@ -133,6 +140,31 @@ pub fn GradeDialog(
                 </When>
             </div>
         </Modal>
+    }
+}
+
+/// The field for the instructor's link to an exam, and the button that grades the waiting sheets with it.
+#[component]
+fn ExamLinkField() -> impl IntoView {
+    let (page, link) = (use_page(), RwSignal::new(String::new()));
+    let &Grading { wrong, waiting, .. } = page.state();
+    let grade = move |event: SubmitEvent| {
+        event.prevent_default();
+        match ExamPlan::read(link.get_untracked().trim()) {
+            Ok(exam) => {
+                page.state::<ChosenExam>().open(exam);
+                begin(page, waiting.get_untracked());
+            }
+            Err(why) => wrong.set(common::error(why.into())),
+        }
+    };
+    view! {
+        <form class="exam-link-field" on:submit=grade>
+            <Labelled name=says::EXAM_LINK>
+                " " <input type="text" required on:input=move |event| link.set(event_target_value(&event)) />
+            </Labelled>
+            <button class="primary">{t(says::WITH_EXAM)}</button>
+        </form>
     }
 }
 
@@ -248,7 +280,8 @@ fn assignment(page: Page, exercise: Option<usize>) -> Result<Option<Assignment>,
 }
 
 fn begin(page: Page, submissions: Vec<Submission>) {
-    let &Grading { class, exercise, wrong, .. } = page.state();
+    let &Grading { class, exercise, wrong, waiting, .. } = page.state();
+    waiting.set(Vec::new());
     JUDGE.end();
     if submissions.is_empty() || submissions.len() > MOST_SUBMISSIONS {
         class.set(None);
@@ -256,6 +289,14 @@ fn begin(page: Page, submissions: Vec<Submission>) {
     }
     if are_sheets(&submissions) {
         exercise.set(Some(EXAM));
+        let chosen = page.state::<ChosenExam>();
+        let exam = untrack(|| chosen.get());
+        if !has_sheet_of(&exam, &submissions) {
+            class.set(None);
+            waiting.set(submissions);
+            // An exam that is not stored has a random seed, which nobody has chosen.
+            return wrong.set(if chosen.stored.has(&exam.link()) { says::OTHER_EXAM } else { says::NO_EXAM }.into());
+        }
     } else if are_games(&submissions) && (exercise.get_untracked().is_some() || own_level(page).is_none()) {
         exercise.set(Some(LEVELS));
     }

@@ -21,6 +21,10 @@ pub const FACTS: &str = "Leader, crashes, terms and votes";
 pub const ABOUT_FACTS: &str = "Write what the question says about a server:";
 /// The answer while these fields have a mistake.
 pub const UNREADABLE: &str = "These logs cannot be read.";
+/// The answer after a pasted text with a mistake.
+pub const REFUSED: &str = "The pasted text cannot be read.";
+/// The sentence after it.
+pub const EARLIER_LOGS: &str = "The grid still has the earlier logs.";
 /// The label of the switch that makes the link a question.
 pub const AS_QUESTION: &str = "The link opens without the answer";
 /// The task of such a link.
@@ -55,6 +59,11 @@ pub const GO_ON: &str = "Go on from here";
 pub const LINK: &str = "Link to these logs";
 /// The button that makes the logs a question of the exam.
 pub const ON_SHEET: &str = "Put these logs on an exam sheet …";
+
+/// Returns the sentence that leads to the fields for facts.
+pub fn place_of_facts() -> Text {
+    text!("Its field is under “{title}”.", title = FACTS)
+}
 
 /// Returns the error for one question too many.
 pub fn sheet_is_full(most: usize) -> Text {

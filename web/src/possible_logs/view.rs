@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{MOST_OWN_QUESTIONS, OwnQuestion, QuestionKind};
 use raft_sim_classroom::possible_logs::{
-    Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, QUESTION, ReadError,
+    Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, PastedQuestion, QUESTION, ReadError,
 };
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario::text::Text;
@@ -26,6 +26,8 @@ struct KeptGrid {
     grid: RwSignal<Grid>,
     /// True while a link that is a question hides its answer.
     is_asked: RwSignal<bool>,
+    /// True if the next dialog opens with the focus in the field for a question.
+    starts_with_paste: std::cell::Cell<bool>,
 }
 
 /// The answer for the logs in the grid.
@@ -34,6 +36,8 @@ enum Answer {
     Possible(LogTable, Box<LogAnswer>),
     Impossible(LogTable, Contradiction),
     Unreadable(String),
+    /// A pasted text has a mistake, so the grid has other logs than the reader means.
+    Refused,
 }
 
 impl Answer {
@@ -48,6 +52,7 @@ impl Answer {
             }
             Answer::Impossible(table, reason) => (says::IMPOSSIBLE, with_reason(table, reason.text.clone())),
             Answer::Unreadable(mistake) => (says::UNREADABLE, mistake.clone()),
+            Answer::Refused => (says::REFUSED, t(says::EARLIER_LOGS)),
         }
     }
 
@@ -61,7 +66,7 @@ impl Answer {
 pub fn open_link(page: Page, link: &str) -> bool {
     let table = LogTable::from_link(link);
     if let Some(table) = &table {
-        let KeptGrid { grid, is_asked } = page.state();
+        let KeptGrid { grid, is_asked, .. } = page.state();
         grid.set(Grid::of(table));
         is_asked.set(link.trim().ends_with(QUESTION));
         page.dialog.set(Some(Dialog::PossibleLogs));
@@ -69,14 +74,31 @@ pub fn open_link(page: Page, link: &str) -> bool {
     table.is_some()
 }
 
+/// Opens the dialog with the focus in the field for a question.
+pub fn open_to_paste(page: Page) {
+    let KeptGrid { is_asked, starts_with_paste, .. } = page.state();
+    is_asked.set(false);
+    starts_with_paste.set(true);
+    scheduler::soon(move || page.dialog.set(Some(Dialog::PossibleLogs)));
+}
+
 /// The dialog with the grid and its answer. Its child is the button for exam questions.
 #[component]
 pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
     let page = use_page();
     page.pause();
-    let &KeptGrid { grid, is_asked } = page.state();
+    let &KeptGrid { grid, is_asked, .. } = page.state();
     let table = Memo::new(move |_| grid.with(Grid::table));
+    // The mistake in a pasted text hides the answer for the grid, until the reader returns to the grid.
+    let refusal = RwSignal::new(None);
+    Effect::new(move |_| {
+        grid.with(|_| ());
+        if refusal.with_untracked(Option::is_some) {
+            refusal.set(None);
+        }
+    });
     let answer = Memo::new(move |_| match table.get() {
+        _ if refusal.with(Option::is_some) => Answer::Refused,
         Ok(table) => match table.answer() {
             Ok(answer) => Answer::Possible(table, Box::new(answer)),
             Err(reason) => Answer::Impossible(table, reason),
@@ -121,7 +143,7 @@ pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
                     </When>
                 </div>
                 <div class="logs-fields">
-                    <PrintedLogsField grid />
+                    <PrintedLogsField grid refusal />
                     <ServerFacts grid />
                 </div>
                 <div class="logs-outlook">
@@ -181,25 +203,44 @@ fn SheetButton(table: Memo<Result<LogTable, ReadError>>) -> impl IntoView {
     }
 }
 
-/// The field for a printed table. The grid shows how it was read.
+/// The field for a printed table or a whole question. The grid shows how it was read, and a list the unread lines.
 #[component]
-fn PrintedLogsField(grid: RwSignal<Grid>) -> impl IntoView {
-    let mistake = RwSignal::new(String::new());
-    let take = move |text: String| match LogTable::read([text.as_str()]) {
-        Ok(mut table) => {
+fn PrintedLogsField(grid: RwSignal<Grid>, refusal: RwSignal<Option<String>>) -> impl IntoView {
+    let pasted = RwSignal::new(None);
+    let take = move |text: String| {
+        let mut question = PastedQuestion::read(&[&text]);
+        if let Ok(PastedQuestion { table, .. }) = &mut question {
             table.logs.no_op = grid.with_untracked(|grid| grid.no_op);
-            grid.set(Grid::of(&table));
-            mistake.set(String::new());
+            grid.set(Grid::of(table));
         }
-        Err(error) => mistake.set(error.to_string()),
+        refusal.set(question.as_ref().err().map(ReadError::to_string));
+        pasted.set(question.ok());
     };
+    let unread = move || {
+        let question = pasted.get()?;
+        let warning = question.warning()?;
+        let lines = question.unread.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
+        Some(view! {
+            <div class="unread-lines" role="status">
+                <b>{t(warning)}</b>
+                <ul>{lines}</ul>
+            </div>
+        })
+    };
+    if use_page().state::<KeptGrid>().starts_with_paste.take() {
+        scheduler::soon(|| {
+            browser::find("details:has(#logs-paste)").iter().for_each(|part| browser::set(part, "open", ""));
+            browser::focus("logs-paste");
+        });
+    }
     view! {
         <PasteField id="logs-paste" title=says::PASTE button=says::READ example="a: 1 1 2\nb: [1][1][3]" take />
-        <When holds=move || mistake.with(|mistake| !mistake.is_empty())>
+        <When holds=move || refusal.with(Option::is_some)>
             <p class="warm" role="alert">
-                {move || mistake.get()}
+                {move || refusal.get().unwrap_or_default()}
             </p>
         </When>
+        <Anew view=unread />
     }
 }
 
@@ -268,6 +309,8 @@ fn EntryFates(table: LogTable, answer: LogAnswer) -> impl IntoView {
     };
     let entries = answer.outlook.entries.iter().zip(&answer.risks);
     let rows = entries.filter(|(fate, _)| fate.at.index >= table.first()).map(row).collect_view();
+    let advice = |fact| table.with_names(&t(Text::sentences([fact, says::place_of_facts()])));
+    let missing_fact = answer.missing_fact.clone().map(|fact| view! { <p class="missing-fact">{advice(fact)}</p> });
     view! {
         <section>
             <h3>{t(says::ENTRIES)}</h3>
@@ -279,6 +322,7 @@ fn EntryFates(table: LogTable, answer: LogAnswer) -> impl IntoView {
                     <tbody>{rows}</tbody>
                 </table>
             </div>
+            {missing_fact}
             <p>
                 <small>{t(says::COMMITTED)}</small>
             </p>

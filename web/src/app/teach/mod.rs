@@ -10,11 +10,11 @@ use leptos::prelude::*;
 use self::figure::FigureTask;
 use self::homework::HomeworkTask;
 use self::slides::SlidesTask;
-use crate::exam;
 use crate::exam::sample_view::ExamSample;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::modal::{DialogButton, Modal};
 use crate::text::language::t;
+use crate::{exam, possible_logs};
 
 /// The dialog with the four tasks.
 #[component]
@@ -51,9 +51,10 @@ fn TaskCard(
     }
 }
 
-/// A sample question, and the ways to generated questions and to the instructor's own.
+/// A sample question, and the ways to generated questions, to the instructor's own, and to the grading.
 #[component]
 fn ExamTask() -> impl IntoView {
+    let page = use_page();
     view! {
         <TaskCard words=text::EXAM>
             <div class="offer">
@@ -62,7 +63,10 @@ fn ExamTask() -> impl IntoView {
                 </div>
                 <div class="offer-buttons">
                     <DialogButton class="primary" dialog=Dialog::Exam words=exam::text::OPEN />
-                    <DialogButton dialog=Dialog::PossibleLogs words=text::OWN_QUESTION />
+                    <button aria-haspopup="dialog" on:click=move |_| possible_logs::view::open_to_paste(page)>
+                        {t(text::OWN_QUESTION)}
+                    </button>
+                    <DialogButton dialog=Dialog::GradeExam words=text::GRADE />
                 </div>
             </div>
         </TaskCard>

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_classroom::slides::Deck;
 use raft_sim_engine::share_link::{self, View};
 
@@ -23,6 +24,9 @@ use crate::text::language::t;
 /// The values of two choices. A chapter has its number as its value, and a scenario its name.
 const COURSE: &str = "course";
 const THIS_RUN: &str = "run";
+
+/// The panels of Figure 8. Its scenario in the library is one run, which cannot have both (d) and (e).
+const FIGURE_8: &str = include_str!("../../../../www/course/slides/figure-8.raft");
 
 /// The task with the choice of a subject, and its slides.
 #[component]
@@ -66,6 +70,10 @@ fn slides(page: Page, chosen: &str) -> AnyView {
     let (mut deck, address, course) = (Deck::new(translated), browser::published(), Course::first());
     let open = page.lesson.get().filter(|_| chosen == THIS_RUN);
     let number = chosen.parse().ok().or(open.as_ref().and_then(|lesson| lesson.number));
+    let link_of_stop = |_, stop: &LessonStop| {
+        let view = View { event: Some(stop.event), ..View::default() };
+        [address.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
+    };
     let (title, name) = if let Some((number, lesson)) = number.and_then(|it| Some((it, course.lesson(it)?))) {
         lecture::add_chapter(&mut deck, number, &address);
         (lesson.title.clone(), lesson.scenario.as_str())
@@ -74,15 +82,17 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         (course.title.clone(), chosen)
     } else if let Some(scenario) = shipped_run(page, chosen) {
         let title = scenario.title.clone();
-        deck.add_run(Arc::new(scenario), Time::ZERO, &[&address, "#demo=", chosen].concat());
+        if chosen == "figure-8" {
+            let panels = LessonScript::read(FIGURE_8).expect("a test reads this lesson");
+            deck.add_lesson(title.clone().into(), &panels, &link_of_stop);
+        } else {
+            deck.add_run(Arc::new(scenario), Time::ZERO, &[&address, "#demo=", chosen].concat());
+        }
         (title, chosen)
     } else {
         let title = page.title_or(common::UNTITLED);
         match open {
-            Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &|_, stop| {
-                let view = View { event: Some(stop.event), ..View::default() };
-                [address.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
-            }),
+            Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &link_of_stop),
             None => deck.add_run(page.scenario(), page.now(), &link_to(&page.scenario(), Time::ZERO, None)),
         }
         (title, THIS_RUN)

@@ -44,6 +44,8 @@ pub const EXERCISES: &str = "Choose an exercise …";
 pub const SAMPLE: &str = "A sample question";
 /// The button that opens the check of logs.
 pub const OWN_QUESTION: &str = "Paste my question …";
+/// The button that opens the check of a class with the exam.
+pub const GRADE: &str = "Grade the answers …";
 
 /// Returns the first line of a homework.
 pub fn win(game: &'static str) -> Text {
