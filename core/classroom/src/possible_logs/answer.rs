@@ -79,8 +79,8 @@ impl LogTable {
         Some(match led.leader().filter(|_| self.leader.is_none() && decides()) {
             Some((server, term)) => text!(
                 "The log of {server} is committed up to entry {index} if {server} led term {term} and no later term had a leader. If so, write \"leader\" for {server}.",
-                index,
                 server,
+                index,
                 term
             ),
             None => text!(
