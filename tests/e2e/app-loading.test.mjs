@@ -9,7 +9,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { button, command, openLink, paste, state } from "./lib/play.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
-import { DIST, DRAFT } from "./lib/server.mjs";
+import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, shippedScenarios } from "./lib/shipped.mjs";
 
 const LATER = /_(reader|game|tools)\.wasm$|\/([\w-]+)\.json$/;
@@ -146,6 +146,17 @@ describe("the reader's part", { skip: DRAFT }, () => {
       assert.deepEqual(fetched.sort(), [...scenarios, "reader"].sort());
       await page.close();
     }
+  });
+
+  test("is all that the sandboxed figure of another site loads", async (t) => {
+    const site = await serveSite({ "/": `<script src="${openPage.server.url("embed/v1.js")}"></script><raft-playground scenario="leader-crash"></raft-playground>` });
+    t.after(site.close);
+    const fetched = [];
+    const note = (request) => fetched.push(...(LATER.exec(request.url())?.slice(1).filter(Boolean) ?? []));
+    const page = await openPage(t, { url: site.url(), wait: null, prepare: (fresh) => Promise.all([fresh.on("request", note), hurry(fresh)]) });
+    await page.locator("raft-playground").evaluate((figure) => figure.state());
+    await hurried(page.frames()[1], "playTo", endOf(shippedScenarios().get("leader-crash")), 1);
+    assert.deepEqual(fetched.sort(), ["leader-crash", "reader"]);
   });
 
   test("has no scenario but the exercises", () => {

@@ -28,15 +28,19 @@ const RARE = anyOf(
   modules("raft_web::state", "rule_failure library_texts::compiled_text lesson_files::text"),
   "raft_library::levels::source",
   modules("raft_sim_engine", "metrics::(seeds|csv) timeline::(compare|go_to)"),
-  // Recordings of programs, repairs of a text, and the link to a text of many kilobytes.
-  "::programs::|::outside::|::repair::|deflate::|share_link::deflated",
+  // Recordings of programs, and the link to a text of many kilobytes.
+  "::programs::|::outside::|deflate::|share_link::deflated",
   // The messages of panics.
   "fmt::Debug|flt2dec|serde_json",
 );
 
 const isLibrary = (name) => !name.includes("raft_") || /^(core::ptr::drop_in_place|raft_core::compact)/.test(name);
 
+/** The functions that free or copy the program of a student. Each run can reach them, and only the tools have a program. */
+const OF_PROGRAMS = /^(core::ptr::drop_in_place)?<raft_sim_engine::world::(outside::Outside|participant::Program)[> ]/;
+
 function isWanted(name) {
+  if (OF_PROGRAMS.test(name)) return false;
   return isLibrary(name) ? name.startsWith("core::ptr::") || !RARE.test(name) : OF_READERS.test(name) && !RARE.test(name);
 }
 
@@ -79,7 +83,8 @@ function reach(graph, starts, wants) {
 
 /** Returns the part of each function, by its number. `first`, `reader` and `game` are the numbers that the recordings entered. */
 export function partsOf(graph, { first: visited, reader, game }) {
-  const first = withChance(graph, visited);
+  // The script calls the exports, and no function does. One of them takes each exception, such as that of a refused storage.
+  const first = withChance(graph, [...visited, ...graph.exported]);
   const reserve = reach(graph, [...first, ...reader], isWanted);
   const played = reach(graph, [...game].filter((number) => !reserve.has(number)), (name) => isWanted(name) || (OF_PLAYERS.test(name) && !RARE.test(name)));
   const parts = [[FIRST, first], [READER, reader], [RESERVE, reserve], [GAME, played]];

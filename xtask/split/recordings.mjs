@@ -52,7 +52,7 @@ export async function record(folder) {
   const [browser, server] = await Promise.all([launch(), servePage({ root: folder })]);
   /** Lets somebody use a page that never gets these parts. */
   const use = async (withheld, options, act) => {
-    const prepare = (page) => Promise.all([hurry(page, options.clock), exposeMarks(page), page.route(withheld, () => {})]);
+    const prepare = (page) => Promise.all([hurry(page, options.clock), exposeMarks(page), page.route(withheld, () => {}), options.prepare?.(page)]);
     const { page, problems, close } = await open(browser, server, { ...options, layout: "start", prepare, allow: /none\.json|ullscreen/ });
     // After a panic, the page answers no more.
     await Promise.race([act(page), new Promise((stopped) => page.once("pageerror", stopped))]);
@@ -186,10 +186,20 @@ async function play(page, n) {
   for (const key of ["ArrowLeft", " ", "Escape"]) await hurried(page, "press", key);
 }
 
-/** A figure whose page gets its messages, as an embedding page does. */
+/** A figure whose page gets its messages, as an embedding page does. Every other one has no storage, as in a sandbox. */
 function figure(options, n) {
   const viewport = { width: n % 2 === 0 ? 420 : 900, height: 700 };
-  return { query: `?embed=1${options}`, hash: n === 0 ? SHARE_LINK : "", viewport };
+  const prepare = (page) => n % 2 === 0 && page.addInitScript(refuseStorage);
+  return { query: `?embed=1${options}`, hash: n === 0 ? SHARE_LINK : "", viewport, prepare };
+}
+
+/** Runs in the page. */
+function refuseStorage() {
+  Object.defineProperty(window, "localStorage", {
+    get() {
+      throw new DOMException("The frame is sandboxed.", "SecurityError");
+    },
+  });
 }
 
 async function watch(page, links, seed) {
