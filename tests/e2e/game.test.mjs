@@ -65,7 +65,7 @@ test("the keyboard alone wins three levels", { timeout: 300_000 }, async (t) => 
   await level(page, 10);
 });
 
-test("a finger wins three levels on a phone, and no control covers a server", { timeout: 300_000 }, async (t) => {
+test("a finger wins three levels on a phone, no control covers a server, and no pile cuts a line", { timeout: 300_000 }, async (t) => {
   const page = await openPage(t, { ...STILL, ...PHONE, hash: "#level=1" });
   const covered = () => {
     const boxes = (selector) => [...document.querySelectorAll(selector)].map((it) => it.getBoundingClientRect());
@@ -73,8 +73,10 @@ test("a finger wins three levels on a phone, and no control covers a server", { 
     const isUnder = (a) => controls.some((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom);
     return boxes(".picture :is(.server .face, .server text, .cell)").filter(isUnder).length + document.documentElement.scrollWidth - innerWidth;
   };
+  const cutPiles = (piles) => piles.filter((pile) => pile.scrollHeight > pile.clientHeight + 3).map((pile) => pile.textContent);
   const tap = async (control) => {
     await control.waitFor();
+    assert.deepEqual(await page.locator(".pile").evaluateAll(cutPiles), []);
     assert.equal(await page.evaluate(covered), 0);
     await control.tap();
   };

@@ -409,7 +409,7 @@ for (const [state, { act, serve, needs, screens = Object.keys(SCREENS), query = 
       // New elements fade in.
       await page.waitForTimeout(300);
       const file = join(out, `${state}-${screen}-${colorScheme}.png`);
-      await page.screenshot({ path: file });
+      await page.screenshot({ path: file, animations: "disabled" });
       console.log(file);
       for (const problem of await problems()) {
         console.error(`  ${problem}`);
