@@ -1,6 +1,6 @@
 // Measures a reader's own program on the page in Chromium, and prints the tables of docs/own-raft.md.
 // Usage: node program-bench.mjs [--dist=FOLDER] [--raftlab=PROGRAM] [--python=PROGRAM] [mistakes] [saves]
-// The folder comes from `cargo xtask dist --single`. The exit code is 1 if a real time is above its limit.
+// The folder comes from `cargo xtask dist`. The exit code is 1 if a real time is above its limit.
 
 import assert from "node:assert/strict";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -49,8 +49,7 @@ fn pack_with_page() -> Outcome {
     // A package takes only files of its own folder. `core/cli/build.rs` finds the page there.
     let folder = root().join("core/cli/page");
     let file = folder.join(one_file::NAME);
-    files::create_folder_of(&file)?;
-    let packed = one_file::write(&root().join("dist"), &file).and_then(|()| pack());
+    let packed = files::copy(&root().join("dist").join(one_file::NAME), &file).and_then(|()| pack());
     files::remove(&folder).and(packed)
 }
 
