@@ -284,6 +284,16 @@ impl<'a> Line<'a> {
         problem: Problem,
         candidates: impl IntoIterator<Item = &'w str>,
     ) -> ParseError {
+        self.unknown_among(word, problem, &mut candidates.into_iter())
+    }
+
+    /// Is compiled once, and not for each type of candidates.
+    fn unknown_among(
+        &self,
+        word: Word<'_>,
+        problem: Problem,
+        candidates: &mut dyn Iterator<Item = &str>,
+    ) -> ParseError {
         if word.text == CURSOR {
             self.looks_for(word.text, candidates);
             return self.error(word, problem);

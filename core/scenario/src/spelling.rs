@@ -46,13 +46,17 @@ const SYNONYMS: &[(&str, &str)] = &[
 /// Returns the candidate that a wrong word probably means: a synonym, or a word with similar letters. At most a third of
 /// the letters can be wrong, but always one.
 pub(crate) fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    nearest_of(word, &mut candidates.into_iter())
+}
+
+/// Is compiled once, and not for each type of candidates.
+fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
     if word.len() > 24 {
         return None;
     }
     let lower = word.to_ascii_lowercase();
     let synonym = SYNONYMS.iter().find(|(other, _)| *other == lower).map(|(_, meant)| *meant);
     candidates
-        .into_iter()
         .map(|candidate| (if synonym == Some(candidate) { 0 } else { distance(&lower, candidate) }, candidate))
         .filter(|(distance, candidate)| *distance <= (candidate.len() / 3).max(1) && *distance < candidate.len())
         .min_by_key(|(distance, candidate)| (*distance, !candidate.starts_with(&lower)))

@@ -71,7 +71,7 @@ impl TrackedLine {
     pub(super) fn statement(&self) -> String {
         let plain = self.plain();
         let letters = plain.iter().skip_while(|c| !c.is_alphanumeric() && **c != '#');
-        letters.take_while(|c| c.is_alphanumeric() || **c == '-').flat_map(|c| c.to_lowercase()).collect()
+        letters.take_while(|c| c.is_alphanumeric() || **c == '-').map(char::to_ascii_lowercase).collect()
     }
 
     /// Replaces the first word of the statement.

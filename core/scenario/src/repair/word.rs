@@ -189,7 +189,7 @@ fn skip_spaces(line: &[char], at: usize) -> usize {
 }
 
 fn letters(line: &[char], at: usize) -> String {
-    line[at..].iter().take_while(|c| c.is_alphabetic()).flat_map(|c| c.to_lowercase()).collect()
+    line[at..].iter().take_while(|c| c.is_alphabetic()).map(char::to_ascii_lowercase).collect()
 }
 
 /// Returns the end of a word, including punctuation after it; `None` if the word continues.
@@ -366,10 +366,10 @@ fn measure(line: &[char], at: usize) -> Option<Meaning> {
 
 /// Returns `leader`, `s1` or `c2` as the language writes it.
 fn name_of(word: &str) -> Option<String> {
-    let lower = word.to_lowercase();
+    let lower = word.to_ascii_lowercase();
     let digits = lower.strip_prefix(['s', 'c']).filter(|digits| !digits.is_empty());
     if digits.is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_digit())) {
-        return Some(lower.to_uppercase());
+        return Some(lower.to_ascii_uppercase());
     }
     matches!(lower.as_str(), "leader" | "follower").then_some(lower)
 }
@@ -467,7 +467,7 @@ fn cased(word: &str) -> String {
     let parts = word.split_inclusive(|c: char| !c.is_alphanumeric());
     let cased = parts.map(|part| {
         let name = part.trim_end_matches(|c: char| !c.is_alphanumeric());
-        name_of(name).unwrap_or_else(|| name.to_lowercase()) + &part[name.len()..]
+        name_of(name).unwrap_or_else(|| name.to_ascii_lowercase()) + &part[name.len()..]
     });
     cased.collect()
 }
