@@ -98,10 +98,10 @@ async function start() {
   // Only a release has its module in parts: see loader/parts.js.
   const lent = { files: script.dataset, load, dress, card, said, chosen, complete, Missing, embed, isPacked: !!packed };
   const parts = loadParts?.(lent);
-  await Promise.all([styles, parts ? parts.needed : Promise.all([dress(), dress("levels")]).then(complete)]);
+  await Promise.all([styles, parts ? parts.first : Promise.all([dress(), dress("levels")]).then(complete)]);
   // The page names a missing table in a notice.
   globalThis.raftMissingTable = await words;
-  await initialise({ module_or_path: load(script.dataset.wasm) });
+  await initialise({ module_or_path: parts?.first ?? load(script.dataset.wasm) });
   parts?.started();
 }
 

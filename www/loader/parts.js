@@ -11,6 +11,7 @@
 //
 // `data-loaded` of the element `html` is "reader" and then "all". `web/src/dom/loading.rs` is the other side.
 
+import { fromColumns } from "./columns.mjs";
 import { holdInputs } from "./held-inputs.js";
 import { createWaiting } from "./waiting.js";
 
@@ -36,8 +37,8 @@ const readerArrival = new Promise((arrived) => (readerHasArrived = arrived));
 let host;
 
 /**
- * Starts to load what the first picture of this address needs. `needed` settles when it is here, and `started` is to be
- * called when the module runs.
+ * Starts to load what the first picture of this address needs. When it is here, `first` gives the first part. `started` is
+ * to be called when the module runs.
  */
 export function loadParts(given) {
   host = given;
@@ -48,7 +49,8 @@ export function loadParts(given) {
   const [, kind, linked] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
   // The page reports an unknown name, and asks again for a known one.
   const text = linked && !hasAllTools && loadScenario(kind === "demo" ? linked : `${kind}-${linked}`).catch(() => {});
-  const needed = Promise.all([hasAllTools ? loadTools() : isRead && loadReader(), text, kind === "level" && loadGame()]);
+  const needed = [fetchModule("wasm"), hasAllTools ? loadTools() : isRead && loadReader(), text, kind === "level" && loadGame()];
+  const first = Promise.all(needed).then(([bytes]) => new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
 
   const waiting = createWaiting(host);
   let isRunning = false;
@@ -72,7 +74,7 @@ export function loadParts(given) {
     afterScenarios: (then) => waiting.after("scenario", then),
     text: (name) => scenarioTexts.get(name),
   };
-  return { needed, started };
+  return { first, started };
 }
 
 /** Returns true if all parts are on this device: in one file, in one script, or with the page's service worker. */
@@ -135,10 +137,12 @@ async function fetchFile(file) {
   return answer;
 }
 
+const fetchModule = async (name) => fromColumns(await (await fetchFile(host.files[name])).arrayBuffer());
+
 /** Fetches and compiles a part once. After a failure, the next call tries again. */
 function compilePart(part) {
   const compile = async () => {
-    part.bytes = await (await fetchFile(host.files[part.name])).arrayBuffer();
+    part.bytes = await fetchModule(part.name);
     const module = await WebAssembly.compile(part.bytes);
     part.module ??= module;
     part.bytes = null;
@@ -176,5 +180,5 @@ function fetchBlocking({ name }) {
   }
   if (request.status !== 200) throw new host.Missing(request.status);
   setTimeout({ tools: loadTools, game: loadGame }[name] ?? loadReader);
-  return Uint8Array.from(request.responseText, (character) => character.charCodeAt(0));
+  return fromColumns(Uint8Array.from(request.responseText, (character) => character.charCodeAt(0)).buffer);
 }

@@ -8,6 +8,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { inColumns } from "./columns.mjs";
 import { changed, glueOf } from "./glue.mjs";
 import { graphOf } from "./graph.mjs";
 import { marked } from "./marks.mjs";
@@ -35,7 +36,7 @@ const scenarios = scenarioFiles();
 const graph = graphOf(withNames, read(rawPath));
 const partOf = partsOf(graph, await recorded());
 REPORTS.forEach(report);
-const parts = split(whole, graph, partOf);
+const parts = split(whole, graph, partOf).map(inColumns);
 console.log(`The parts of the module have ${parts.map(({ length }) => length).join(", ")} bytes, and the whole had ${whole.length}.`);
 
 // The names say what is in the files: they may be kept for ever.

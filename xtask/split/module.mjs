@@ -4,7 +4,7 @@
 
 const CUSTOM = 0;
 const IMPORT = 2;
-const CODE = 10;
+export const CODE = 10;
 const DATA = 11;
 
 const SEGMENT_INFO = 5;
@@ -65,7 +65,8 @@ export class Reader {
   }
 }
 
-function sections(bytes) {
+/** Returns the sections of a module. `from` is the place of a section, and `start` that of its content. */
+export function sections(bytes) {
   const reader = new Reader(bytes, 8);
   const found = [];
   while (reader.more) {

@@ -12,7 +12,7 @@ use crate::{files, licences, node, one_file, tools, translations};
 pub const PROFILE: &str = "wasm-release";
 
 /// The compiler flags of the released module.
-const FLAGS: [&str; 3] = [
+const FLAGS: [&str; 4] = [
     // These flags replace those of `.cargo/config.toml`, which has the reason for this one.
     "--cfg=erase_components",
     // A function with one caller stays a function, so that the module can be split into the parts that readers load.
@@ -20,6 +20,8 @@ const FLAGS: [&str; 3] = [
     "-Cllvm-args=-inline-instr-cost=400",
     // The linker keeps the references to data, so that data goes to the code that reads it.
     "-Clink-arg=--emit-relocs",
+    // The split takes each number that can be a pointer to a function for one. Few other numbers are this large.
+    "-Clink-arg=--table-base=17000",
 ];
 
 /// Builds the page, splits its module, and adds the pages of the scenarios and of the docs, the list of files for use

@@ -1,0 +1,96 @@
+// Restores a module whose code is sorted into columns: all instructions, all numbers of variables, all offsets, and so on.
+// Like stands beside like, so the host's compression makes the file smaller. `xtask/split/columns.mjs` writes it.
+//
+// The file is a module with one custom section, so hosts treat it as WebAssembly. From the byte `COLUMNS_AT` on, it has
+// numbers of 32 bits: the length of the restored module, and the place of each column. The columns follow.
+
+/** The columns. The first and the last one have the bytes before and after the functions. */
+export const [BEFORE, INSTRUCTION, VARIABLE, OFFSET, CONSTANT, ADDRESS, CALLEE, WIDE, LABEL, DECLARED, AFTER] = Array(11).keys();
+
+export const COLUMNS_AT = 16;
+
+/** `i32.const`, and two free codes that stand for it if its number is an offset or an address. */
+export const [I32, I32_OFFSET, I32_ADDRESS] = [0x41, 0xf0, 0xf1];
+
+/** The count of the numbers that follow each instruction with the prefix 0xfc. */
+const AFTER_PREFIX = [0, 0, 0, 0, 0, 0, 0, 0, 2, 1, 2, 1, 2, 1, 2, 1, 1, 1];
+
+/**
+ * Goes through the code of one function: https://webassembly.github.io/spec/core/binary/instructions.html
+ * Each of the three given functions takes the next thing of its kind, and returns it. Only counts need their value.
+ * @param {() => number} instruction
+ * @param {(column: number) => number} number
+ * @param {(column: number) => number} byte
+ */
+export function walkCode(instruction, number, byte) {
+  for (let n = 2 * number(DECLARED); n > 0; n--) number(DECLARED);
+  for (let depth = 1; depth > 0; ) {
+    const code = instruction();
+    if (code >= 0x20 && code <= 0x22) number(VARIABLE);
+    else if (code >= 0x45 && code <= 0xc4) continue; // arithmetic
+    else if (code >= 0x28 && code <= 0x3e) byte(INSTRUCTION), number(OFFSET); // loads and stores
+    else if (code === I32) number(CONSTANT);
+    else if (code === I32_OFFSET) number(OFFSET);
+    else if (code === I32_ADDRESS) number(ADDRESS);
+    else if (code === 0x10) number(CALLEE);
+    else if (code === 0x0b) depth--;
+    else if (code >= 0x02 && code <= 0x04) number(INSTRUCTION), depth++; // blocks
+    else if (code === 0x0c || code === 0x0d) number(LABEL);
+    else if (code === 0x0e) for (let n = number(LABEL); n >= 0; n--) number(LABEL);
+    else if (code === 0x42) number(WIDE);
+    else if (code === 0x43 || code === 0x44) for (let n = 4 * (code - 0x42); n > 0; n--) byte(WIDE); // floats
+    else for (let n = code === 0xfc ? AFTER_PREFIX[number(INSTRUCTION)] : numbersAfter(code); n > 0; n--) number(INSTRUCTION);
+  }
+}
+
+/**
+ * Returns the count of the numbers after a rare instruction.
+ * @param {number} code
+ * @returns {number}
+ */
+function numbersAfter(code) {
+  // Globals, tables, the size of the memory, and `ref.null`.
+  if ((code >= 0x23 && code <= 0x26) || code === 0x3f || code === 0x40 || code === 0xd0) return 1;
+  // `call_indirect`, and `select` with a type.
+  if (code === 0x11 || code === 0x1c) return 2;
+  if (code <= 0x05 || code === 0x0f || code === 0x1a || code === 0x1b || code === 0xd1) return 0;
+  throw new Error(`the module has an unknown instruction: ${code}`);
+}
+
+/**
+ * Returns the module in a file with columns, and any other file as it is.
+ * @param {ArrayBuffer} buffer
+ * @returns {Uint8Array}
+ */
+export function fromColumns(buffer) {
+  const file = new Uint8Array(buffer);
+  if (file[8] !== 0 || !WebAssembly.validate(file)) return file;
+  const [length, ...places] = new Int32Array(buffer, COLUMNS_AT, AFTER + 2);
+  const [module, next] = [new Uint8Array(length), Int32Array.from(places)];
+  let at = places[INSTRUCTION] - places[BEFORE];
+  module.set(file.subarray(places[BEFORE], places[INSTRUCTION]));
+
+  const byte = (column) => (module[at++] = file[next[column]++]);
+  const number = (column) => {
+    const first = byte(column);
+    return first > 127 ? (first & 127) | (number(column) << 7) : first;
+  };
+  const instruction = () => {
+    const code = file[next[INSTRUCTION]++];
+    module[at++] = code === I32_OFFSET || code === I32_ADDRESS ? I32 : code;
+    return code;
+  };
+  while (next[INSTRUCTION] < places[INSTRUCTION + 1]) {
+    // The size of a function stands before its code, with seven bits in each byte.
+    let place = at++;
+    walkCode(instruction, number, byte);
+    let size = at - place - 1;
+    for (; size > 127; size >>= 7) {
+      module[place++] = size | 128;
+      module.copyWithin(place + 1, place, at++);
+    }
+    module[place] = size;
+  }
+  module.set(file.subarray(places[AFTER]), at);
+  return module;
+}
