@@ -65,7 +65,8 @@ pub fn ExamResults() -> impl IntoView {
                     name=says::RESULTS
                     heads=says::EXAM_COLUMNS
                     rows=students.map(IntoAny::into_any).collect()
-                /> <SaveResults />
+                />
+                <SaveResults />
             </div>
         })
     })
