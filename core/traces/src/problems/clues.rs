@@ -29,6 +29,7 @@ pub(super) const ROWS: &[Problem] = &[
         leadership acquired|since we have a leader",
     ),
     clue("late-contact", "failed to contact: |failed to contact * in "),
+    clue("needs-one", "votes: needed=1|votes needed: 1|votes needed: needed=1"),
     clue("needs-three", "votes: needed=3|votes needed: 3|votes needed: needed=3"),
     clue("suspected", "refuting a suspect message"),
     clue("asks-to-join", "raft bootstrap init call"),

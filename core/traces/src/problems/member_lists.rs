@@ -18,6 +18,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "other-sole-voter",
+        means: "a candidate needs one vote, and asks another address for it",
+        advice: "Its stored list of members has one voter, and it does not recognise itself there. Usually its data \
+            directory is from a start with another address or id: give it that address and id again.",
+        anchor: "needs-one",
+        context: &[Then("vote-request-fails"), Without("has-leader")],
+        ..TROUBLE
+    },
+    Problem {
         name: "nat-address",
         means: "a server advertises an address that usually belongs to a local NAT interface",
         advice: "Each machine of VirtualBox has 10.0.2.15, and each host of Docker has 172.17.0.1, so other machines \

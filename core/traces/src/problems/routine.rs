@@ -80,6 +80,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..ROUTINE
     },
     Problem {
+        name: "starts-empty",
+        means: "a server has an empty log, and gets the leader's snapshot",
+        advice: "This is normal for a new member. An old one has lost its data directory: check that it is on a \
+            volume that stays.",
+        phrases: "lastindex: 0, lastterm: 0] starts to restore snapshot",
+        ..ROUTINE
+    },
+    Problem {
         name: "election",
         means: "the servers hold an election",
         answer: Some("how-elected"),
@@ -87,7 +95,7 @@ pub(super) const ROWS: &[Problem] = &[
             leader stopped, or its disk or the network stalled. If the leader changes often, look at the durations of \
             fsync and at the timeouts. If nobody wins, too many members are down or cut off.",
         phrases: "is starting a new election at term|became candidate at term|entering candidate state|\
-            message with higher term from|lost leader * at term|became pre-candidate at term",
+            lost leader * at term|became pre-candidate at term",
         ..ROUTINE
     },
 ];

@@ -42,6 +42,10 @@ fn the_line_that_explains_most_comes_first() {
         ("failed to heartbeat to: read tcp 192.0.2.7:8300: i/o timeout", &["no-reply"]),
         ("error removing server with duplicate ID 1a: need at least one voter", &["only-voter-moved"]),
         ("Name conflict for 's1'\nConflicting address for s1", &["changed-address", "same-name"]),
+        (
+            "a message with higher term from b\n[lastindex: 0, lastterm: 0] starts to restore snapshot",
+            &["starts-empty"],
+        ),
         ("Failed to re-join any previously known node\nNo cluster leader", &["no-leader", "no-rejoin"]),
         ("panic: runtime error\nbbolt.(*DB).loadFreelist(0x1)", &["damaged-files", "crash-in-store", "crashed"]),
         ("failed to load any existing snapshots\nunrecognized msg type 9", &["version", "unreadable-snapshot"]),
