@@ -108,12 +108,12 @@ func (l *logView) look() {
 	}
 	terms := l.scratch[:0]
 	for place := l.dummies; place < entries.Len(); place++ {
-		term := 0
-		if entry := reflect.Indirect(entries.Index(place)); entry.IsValid() {
+		term, entry := 0, reflect.Indirect(entries.Index(place))
+		if entry.IsValid() {
 			term = max(integer(entry.FieldByIndex(l.term)), 0)
 		}
-		// Some labs add their dummy entry after Make.
-		if term > 0 || place > 0 {
+		// Some labs add their dummy entry after Make, and in some the first leader has term 0.
+		if term > 0 || place > 0 || entry.IsValid() && hasClientCommand(entry) {
 			terms = append(terms, term)
 		}
 	}
@@ -125,6 +125,15 @@ func (l *logView) look() {
 		l.terms, l.scratch, l.isUnreported = terms, l.terms, true
 		l.changes++
 	}
+}
+
+func hasClientCommand(entry reflect.Value) bool {
+	for place := range entry.NumField() {
+		if isClientCommand(entry.Field(place)) {
+			return true
+		}
+	}
+	return false
 }
 
 // report adds the log to the open answer, if it has changed.

@@ -52,18 +52,21 @@ func (s *labService) receive(message reflect.Value) {
 		s.install(integer(field("SnapshotTerm")), integer(field("SnapshotIndex")), field("Snapshot").Bytes())
 		return
 	}
-	// The command of a client has several words. Any other entry is the lab's own: a dummy or a no-op.
-	command, _ := field("Command").Interface().(string)
-	index := integer(field("CommandIndex"))
-	if !field("CommandValid").Bool() || !strings.Contains(command, " ") || ignoresOldEntries && 0 < index && index <= s.restored {
+	command, index := field("Command"), integer(field("CommandIndex"))
+	if !field("CommandValid").Bool() || !isClientCommand(command) || ignoresOldEntries && 0 < index && index <= s.restored {
 		return
 	}
 	disk.flush()
 	raftLog.look()
-	addEffect(`{"type":"apply","index":%d,"command":%s}`, index, asJSON(command))
+	addEffect(`{"type":"apply","index":%d,"command":%s}`, index, asJSON(command.Interface()))
 	if s.isPaused = hasSnapshots; s.isPaused {
 		(<-s.jobs)()
 	}
+}
+
+// isClientCommand returns true for a string of several words. Any other command is the lab's own: a dummy or a no-op.
+func isClientCommand(field reflect.Value) bool {
+	return field.Kind() == reflect.Interface && field.Elem().Kind() == reflect.String && strings.Contains(field.Elem().String(), " ")
 }
 
 // resume ends the pause after an entry that the simulator has seen. It returns false if there is none.

@@ -65,7 +65,7 @@ func (s *serverState) observe() bool {
 func (s *serverState) says(term int, isLeader bool) {
 	if term < min(s.observed, s.term) {
 		closeAnswer()
-		s.term = max(term, 0)
+		s.standing = standing{term: max(term, 0), role: follower}
 	}
 	if term > s.observed && !s.showsVotes {
 		s.campaigns++
@@ -132,7 +132,7 @@ func (s *serverState) replies(to int, request, reply summary) {
 		s.enter(request.term)
 	}
 	switch {
-	case request.term != s.term && request.term != 0:
+	case request.term != s.term && (request.isVote || request.term != 0):
 	case request.isVote && reply.agrees:
 		s.votes(to)
 	case !request.isVote && s.role != leader:
