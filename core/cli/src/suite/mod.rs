@@ -204,6 +204,7 @@ impl TestSuite {
                 None => reason_to_skip(stage, &first.supports),
             };
             match reason {
+                Some(reason) if self.random => add(skipped("random faults".into(), &reason))?,
                 Some(reason) => stage.scenarios().map(|scenario| skipped(scenario.title, &reason)).try_for_each(add)?,
                 None => self.stage(stage, &pools, &mut add)?,
             }
