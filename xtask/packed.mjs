@@ -9,11 +9,13 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, gzipSync } from "node:zlib";
 
+import { MODULE_FILES } from "../www/loader/module-files.mjs";
+
 const folder = process.argv[2];
 const read = (name) => readFileSync(join(folder, name));
 
 const index = read("index.html").toString();
-const [js, ...parts] = ["js", "wasm", "reader", "reserve", "game", "tools"].map((name) => found(index, new RegExp(` data-${name}="(.*?)"`))[1]);
+const [js, ...parts] = ["js", ...MODULE_FILES.map(({ name }) => name)].map((name) => found(index, new RegExp(` data-${name}="(.*?)"`))[1]);
 
 const packed = (name) => gzipSync(read(name), { level: constants.Z_BEST_COMPRESSION }).toString("base64");
 const languages = readdirSync(join(folder, "lang")).map((name) => `lang/${name}`).filter((name) => name.endsWith(".txt"));

@@ -6,13 +6,14 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { makeMoves } from "./lib/game.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { button, command, openLink, paste, state } from "./lib/play.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /_(reader|game|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /_(common|reader|game|tools)\.wasm$|\/([\w-]+)\.json$/;
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
@@ -28,15 +29,16 @@ async function openCounting(t, { held = [], refused = new Set(), plays = false, 
   for (const gate of gates.values()) gate.opened = new Promise((open) => (gate.open = open));
   const answer = async (route) => {
     const [, part, scenario] = LATER.exec(route.request().url());
-    const [name, blocks] = [part ?? scenario, route.request().resourceType() === "xhr"];
+    // The file that readers share with players waits and fails with the reader's own one, and counts if it stops the page.
+    const [name, blocks] = [part === "common" ? "reader" : (part ?? scenario), route.request().resourceType() === "xhr"];
     // The tools bring the code of the game, so it counts only for a player, or if it stops the page.
-    if (name !== "game" || blocks || plays) fetched.push(blocks ? `blocking ${name}` : name);
+    if (blocks || (part !== "common" && (name !== "game" || plays))) fetched.push(blocks ? `blocking ${name}` : name);
     if (!blocks) await gates.get(name)?.opened;
     await (refused.has(name) ? route.abort() : route.continue());
   };
   const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page)]);
   const page = await openPage(t, { layout: "start", prepare, ...options });
-  // The second file of the reader's part is not counted. It follows the first one by itself.
+  // The reserve is not counted. It follows by itself.
   const hasReserve = () => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_reserve.wasm"));
   if (!held.includes("reader") && !refused.has("reader")) await page.waitForFunction(hasReserve);
   return { page, fetched, bring: (name) => gates.get(name).open() };
@@ -148,19 +150,20 @@ describe("the reader's part", { skip: DRAFT }, () => {
     }
   });
 
-  test("is all that the sandboxed figure of another site loads", async (t) => {
+  test("is all that the sandboxed figure of another site loads", { timeout: 120_000 }, async (t) => {
     const site = await serveSite({ "/": `<script src="${openPage.server.url("embed/v1.js")}"></script><raft-playground scenario="leader-crash"></raft-playground>` });
     t.after(site.close);
     const fetched = [];
     const note = (request) => fetched.push(...(LATER.exec(request.url())?.slice(1).filter(Boolean) ?? []));
-    const page = await openPage(t, { url: site.url(), wait: null, prepare: (fresh) => Promise.all([fresh.on("request", note), hurry(fresh)]) });
-    await page.locator("raft-playground").evaluate((figure) => figure.state());
-    await hurried(page.frames()[1], "playTo", endOf(shippedScenarios().get("leader-crash")), 1);
-    assert.deepEqual(fetched.sort(), ["leader-crash", "reader"]);
+    const page = await openPage(t, { url: site.url(), wait: null, prepare: (fresh) => fresh.on("request", note) });
+    const figure = page.locator("raft-playground");
+    await figure.locator("iframe").contentFrame().getByRole("button", { name: "Play: Leader crash" }).click();
+    await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
+    assert.deepEqual(fetched.sort(), ["common", "leader-crash", "reader"]);
   });
 
   test("has no scenario but the exercises", () => {
-    const parts = readdirSync(DIST).filter((name) => /_(bg|reader|reserve)\.wasm$/.test(name)).map((name) => readFileSync(join(DIST, name)));
+    const parts = readdirSync(DIST).filter((name) => /_(bg|common|reader|reserve)\.wasm$/.test(name)).map((name) => readFileSync(join(DIST, name)));
     const found = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text) && parts.some((part) => part.includes(text)));
     assert.deepEqual(found.map(([name]) => name), []);
   });
@@ -182,18 +185,42 @@ describe("the reader's part", { skip: DRAFT }, () => {
     assert.deepEqual(ofCode(fetched), ["reader"]);
   });
 
-  test("needs only the code of the game for each level, in the page and in a figure", LONG, async (t) => {
+  test("is not loaded as a whole for any level, in the page and in a figure", LONG, async (t) => {
     for (const query of ["", "?embed=1"]) {
-      const { page, fetched } = await openCounting(t, { query, hash: SHARE_LINK, plays: true });
+      const { page, fetched } = await openCounting(t, { query, hash: "#level=2", plays: true });
       for (const [place, [name, moves]] of [...bestMoves()].entries()) {
         for (const [link, presses] of [[`#level=${name}&moves=${moves}`, 4], [`#level=${name}`, 12]]) {
           assert.equal(await hurried(page, "go", link), null);
           await hurried(page, "gamble", 100 + place, presses);
         }
       }
-      assert.deepEqual(ofCode(fetched), ["reader", "game"]);
+      assert.deepEqual(ofCode(fetched), ["game"]);
     }
   });
+
+  test("needs only the code of the game for a level after a link", async (t) => {
+    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, plays: true });
+    await hurried(page, "go", "#level=figure-8");
+    await hurried(page, "gamble", 7, 12);
+    assert.deepEqual(ofCode(fetched), ["reader", "game"]);
+  });
+
+  const waysOut = {
+    "its button": (page) => page.locator(".talk-head > button:last-child").click(),
+    "a link": (page) => openLink(page, SHARE_LINK),
+    "a command": (page) => page.evaluate(() => postMessage({ raftPlayground: 1, type: "load", link: "#demo=figure-7" }, "*")),
+  };
+  for (const [name, leave] of Object.entries(waysOut)) {
+    test(`comes when a player leaves a level by ${name}, and does not stop the page`, async (t) => {
+      const { page, fetched } = await openCounting(t, { hash: "#level=anyone", plays: true });
+      await makeMoves(page, bestMoves().get("anyone"), (control) => control.click());
+      assert.deepEqual(ofCode(fetched), ["game"]);
+      await leave(page);
+      await page.locator(".app:not([data-layout=level]) .server").first().waitFor();
+      // A visitor at the start can get the tools ahead of time.
+      assert.deepEqual(ofCode(fetched).filter((name) => name !== "tools"), ["game", "reader"]);
+    });
+  }
 
   test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
     const { page } = await openCounting(t, { query: "?embed=1" });

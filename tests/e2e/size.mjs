@@ -1,5 +1,5 @@
 // Weighs each way into the page: every file that the browser fetches, and the icon, as brotli sends it.
-// When it is too much: `first-visit.txt`, `reader.txt`, `reserve.txt` and `game.txt` in the target folder list the functions.
+// When it is too much: the target folder has a list of the functions of each file, such as `first-visit.txt`.
 
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -17,10 +17,7 @@ const [demo, lesson] = [longest(texts), longest(course().map(({ name, texts: own
 const play = (name) => (page) => hurried(page, "playTo", endOf(texts.get(name)), 0.4);
 
 /** The limit of the ways that miss their goal: they must not grow. */
-const TODAY = 775_000;
-
-/** The limit for the code and the styles of the game, which a level adds to that. */
-const GAME = 55_000;
+const TODAY = 710_000;
 
 /** The ways in. A way without an `act` ends with its first picture. */
 const WAYS = [
@@ -29,7 +26,7 @@ const WAYS = [
   { name: "a link to the longest scenario", goal: 550_000, limit: TODAY, hash: `#demo=${demo}`, act: play(demo) },
   { name: "a figure with all parts", goal: 550_000, limit: TODAY, query: "?embed=1&view=all&controls=all", hash: `#demo=${demo}`, act: play(demo) },
   { name: "the longest lesson", goal: 600_000, limit: TODAY, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
-  { name: "a level", goal: 600_000, limit: TODAY + GAME, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
+  { name: "a level", limit: 600_000, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
 const MODULE_LIMIT = 1_650_000;

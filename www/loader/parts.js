@@ -7,19 +7,20 @@
 // | game | levels | with a level |
 // | tools | everything else, and the texts of all scenarios | when somebody opens a tool, or is about to |
 //
-// The reader's part has two files. The second one, the reserve, has code that few runs need, so no picture waits for it.
+// The reader's part has three files (`module-files.mjs`). The link of a level opens with only two of them.
 //
-// `data-loaded` of the element `html` is "reader" and then "all". `web/src/dom/loading.rs` is the other side.
+// `data-loaded` of the element `html` is "game", "reader" or "all". `web/src/dom/loading.rs` is the other side.
 
 import { fromColumns } from "./columns.mjs";
 import { holdInputs } from "./held-inputs.js";
+import { GAME, MODULE_FILES, READER, RESERVE, TOOLS } from "./module-files.mjs";
 import { createWaiting } from "./waiting.js";
 
-/** The later files in their order. Each one needs those before it. */
-const LATER = [{ name: "reader" }, { name: "reserve" }, { name: "game" }, { name: "tools" }];
+/** The files of the module, each with its bytes, its module and its instance when they exist. */
+const partStates = MODULE_FILES.map((file) => ({ ...file }));
 
 /** The name by which the page asks for the code of the game, and the first word in the file name of a level. */
-const GAME = "level";
+const LEVEL = "level";
 
 /** The elements that open a tool. The first two tabs and the first of the ways on are the reader's. */
 const DOORS = ":is(.top, .pops) [aria-haspopup=dialog], [role=search], .tabs > :nth-child(n + 3), .way-on:not(:first-child)";
@@ -48,14 +49,14 @@ export function loadParts(given) {
   const isRead = embed || location.hash.length > 1 || chosen("last") || document.documentElement.lang !== "en" || parent !== self || opener;
   const [, kind, linked] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
   // The page reports an unknown name, and asks again for a known one.
-  const text = linked && !hasAllTools && loadScenario(kind === "demo" ? linked : `${kind}-${linked}`).catch(() => {});
-  const needed = [fetchModule("wasm"), hasAllTools ? loadTools() : isRead && loadReader(), text, kind === "level" && loadGame()];
+  const text = linked && !hasAllTools && loadScenario(kind === "demo" ? linked : `${kind}-${linked}`).catch(loadReader);
+  const needed = [fetchModule("wasm"), hasAllTools ? loadTools() : kind === LEVEL ? loadOnlyGame() : isRead && loadReader(), text];
   const first = Promise.all(needed).then(([bytes]) => new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
 
   const waiting = createWaiting(host);
   let isRunning = false;
   const inputs = holdInputs({
-    lacksCode: () => isRunning && !document.documentElement.dataset.loaded,
+    lacksCode: (event, target) => isRunning && !hasCodeFor(event, target),
     isOpening: () => waiting.has("scenario"),
     ask: () => waiting.has("reader") || waiting.add("reader", loadReader),
   });
@@ -64,7 +65,7 @@ export function loadParts(given) {
   const started = () => {
     isRunning = true;
     readerArrival.then(inputs.release);
-    afterFirstPicture(() => loadReader().then(() => compilePart(LATER[1])).catch(() => {}));
+    afterFirstPicture(() => showsLevel() || loadReader().then(() => compilePart(RESERVE)).catch(() => {}));
     if (!embed) watchIntent();
   };
   globalThis.raftLoader = {
@@ -75,6 +76,17 @@ export function loadParts(given) {
     text: (name) => scenarioTexts.get(name),
   };
   return { first, started };
+}
+
+const showsLevel = () => document.querySelector("[data-layout=level]") !== null;
+
+/** Returns true if the code for an input is here. The code of a level lacks only the ways out of it. */
+function hasCodeFor({ type, data }, target) {
+  const { loaded } = document.documentElement.dataset;
+  if (loaded !== "game") return loaded !== undefined;
+  if (type === "hashchange") return location.hash.startsWith("#level=");
+  if (type === "message") return data.type === "get-state";
+  return showsLevel() && type !== "drop" && !(type === "click" && target.closest?.("header"));
 }
 
 /** Returns true if all parts are on this device: in one file, in one script, or with the page's service worker. */
@@ -109,25 +121,31 @@ function watchIntent() {
 }
 
 async function loadReader() {
-  await Promise.all([compilePart(LATER[0]), host.dress()]);
-  document.documentElement.dataset.loaded ??= "reader";
+  await Promise.all([compileWithNeeds(READER), host.dress()]);
+  const { dataset } = document.documentElement;
+  if (dataset.loaded !== "all") dataset.loaded = "reader";
   readerHasArrived();
 }
 
 async function loadTools() {
-  await Promise.all([loadGame(), compilePart(LATER.at(-1))]);
+  await Promise.all([loadReader(), loadGame(), compilePart(TOOLS)]);
   host.complete();
 }
 
 async function loadGame() {
-  await Promise.all([loadReader(), host.dress("levels"), ...LATER.slice(1, -1).map(compilePart)]);
-  scenarioTexts.set(GAME, "");
+  await Promise.all([compileWithNeeds(GAME), host.dress(), host.dress("levels")]);
+  scenarioTexts.set(LEVEL, "");
+}
+
+async function loadOnlyGame() {
+  await loadGame();
+  document.documentElement.dataset.loaded ??= "game";
 }
 
 /** Loads the file of a scenario. It also has the run with its fix. A level comes with the code of the game. */
 async function loadScenario(name) {
   const read = async () => (await fetchFile(`${host.files.scenarios}${name}.json`)).json();
-  const [texts] = await Promise.all([name === GAME ? {} : read(), name.split("-")[0] === GAME && loadGame()]);
+  const [texts] = await Promise.all([name === LEVEL ? {} : read(), name.split("-")[0] === LEVEL && loadGame()]);
   for (const entry of Object.entries(texts)) scenarioTexts.set(...entry);
 }
 
@@ -139,8 +157,14 @@ async function fetchFile(file) {
 
 const fetchModule = async (name) => fromColumns(await (await fetchFile(host.files[name])).arrayBuffer());
 
+const compileWithNeeds = (number) => Promise.all(withNeeds(number).map(compilePart));
+
+/** Returns the later parts that a part needs, and this part. */
+const withNeeds = (number) => [...MODULE_FILES[number].needs.slice(1), number];
+
 /** Fetches and compiles a part once. After a failure, the next call tries again. */
-function compilePart(part) {
+function compilePart(number) {
+  const part = partStates[number];
   const compile = async () => {
     part.bytes = await fetchModule(part.name);
     const module = await WebAssembly.compile(part.bytes);
@@ -152,7 +176,7 @@ function compilePart(part) {
 }
 
 /**
- * Joins the later parts up to this number with the first one. A stub calls this when it misses its function. `first`
+ * Joins a part and those that it needs with the first one. A stub calls this when it misses its function. `first`
  * are the exports of the first part, and `scripts` its imports.
  */
 export function joinParts(number, first, scripts) {
@@ -160,10 +184,11 @@ export function joinParts(number, first, scripts) {
   // A part gets the functions of an earlier one by their position in a list.
   const share = (place, { shared }) => (imports[place] = Array.from({ length: shared.length }, (_, n) => shared.get(n)));
   share(0, first);
-  for (const [place, part] of LATER.slice(0, number).entries()) {
+  for (const place of withNeeds(number)) {
+    const part = partStates[place];
     part.module ??= new WebAssembly.Module(part.bytes ?? fetchBlocking(part));
     part.instance ??= new WebAssembly.Instance(part.module, imports);
-    if (part !== LATER.at(-1)) share(place + 1, part.instance.exports);
+    if (place !== TOOLS) share(place, part.instance.exports);
   }
 }
 

@@ -1,5 +1,6 @@
 // Gives each part of a module its data.
 
+import { FIRST, MODULE_FILES, TOOLS } from "../../www/loader/module-files.mjs";
 import { follow } from "./graph.mjs";
 import { segments } from "./module.mjs";
 
@@ -7,24 +8,27 @@ import { segments } from "./module.mjs";
 const GAP = 8;
 
 /**
- * Returns `{ pieces, pointed }` for each part: its data as `{ at, bytes }`, and the places of the table that it or an
- * earlier part may call. A thing belongs to the first part whose code can reach it, and the first part has all things
- * that may be written to.
+ * Returns `{ pieces, pointed }` for each part: its data as `{ at, bytes }`, and the places of the table that its code and
+ * data name. A part has the things that its code can reach, unless a part that it needs has them. The first part has all
+ * things that may be written to.
  */
-export function dataOfParts(bytes, graph, partOf, count) {
-  const [reached, places] = [new Set(), new Set(graph.loose)];
-  const parts = Array.from({ length: count }, (_, part) => {
-    const own = graph.functions.filter((_, number) => partOf[number] === part);
-    const written = part === 0 ? graph.things.filter(({ fixed }) => !fixed) : [];
-    const things = follow(part === count - 1 ? graph.things : [...written, ...own.flatMap(({ things }) => things)], reached);
-    for (const place of [...own.flatMap(({ places }) => places), ...things.flatMap(({ calls }) => calls)]) places.add(place);
-    return { things, pointed: new Set(places) };
-  });
+export function dataOfParts(bytes, graph, partOf) {
   const all = segments(bytes);
-  const owners = new Uint8Array(Math.max(...all.map(({ at, bytes }) => at + bytes.length)));
-  // Things can overlap, and the earlier part wins.
-  for (let part = count - 1; part >= 0; part--) for (const { from, to } of parts[part].things) owners.fill(part, from, to);
-  return parts.map(({ pointed }, part) => ({ pointed, pieces: all.flatMap((segment) => cut(segment, (at) => owners[at] === part)) }));
+  // Things can overlap, so each byte has one bit for each part that reaches it.
+  const users = new Uint8Array(Math.max(...all.map(({ at, bytes }) => at + bytes.length)));
+  const pointed = MODULE_FILES.map((_, part) => {
+    const own = graph.functions.filter((_, number) => partOf[number] === part);
+    const [written, loose] = part === FIRST ? [graph.things.filter(({ fixed }) => !fixed), graph.loose] : [[], []];
+    const things = follow(part === TOOLS ? graph.things : [...written, ...own.flatMap(({ things }) => things)], new Set());
+    for (const { from, to } of things) for (let at = from; at < to; at++) users[at] |= 1 << part;
+    return new Set([...loose, ...own.flatMap(({ places }) => places), ...things.flatMap(({ calls }) => calls)]);
+  });
+  return MODULE_FILES.map(({ needs }, part) => {
+    const withNeeded = needs.reduce((bits, other) => bits | (1 << other), 1 << part);
+    // A byte that belongs to no thing stays in the first part.
+    const isOwn = (at) => ((users[at] || 1 << FIRST) & withNeeded) === 1 << part;
+    return { pointed: pointed[part], pieces: all.flatMap((segment) => cut(segment, isOwn)) };
+  });
 }
 
 /** The pieces of a segment whose addresses are wanted. */

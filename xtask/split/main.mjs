@@ -8,6 +8,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { FIRST, MODULE_FILES, TOOLS } from "../../www/loader/module-files.mjs";
 import { inColumns } from "./columns.mjs";
 import { changed, glueOf } from "./glue.mjs";
 import { graphOf } from "./graph.mjs";
@@ -19,8 +20,8 @@ import { scenarioFiles, writeScenarios } from "./scenarios.mjs";
 import { rewired, split } from "./split.mjs";
 
 /** The endings of the parts' files, and the lists of their functions. */
-const ENDINGS = ["_bg.wasm", "_reader.wasm", "_reserve.wasm", "_game.wasm", "_tools.wasm"];
-const REPORTS = ["first-visit.txt", "reader.txt", "reserve.txt", "game.txt"];
+const ENDINGS = MODULE_FILES.map(({ name }, part) => `_${part === FIRST ? "bg" : name}.wasm`);
+const REPORTS = MODULE_FILES.slice(0, TOOLS).map(({ name }, part) => `${part === FIRST ? "first-visit" : name}.txt`);
 
 const EMPTY_MODULE = Uint8Array.from([0, 97, 115, 109, 1, 0, 0, 0]);
 
@@ -62,7 +63,8 @@ function writePage(to, name, modules) {
   modules.forEach((bytes, part) => writeFileSync(join(to, name + ENDINGS[part]), bytes));
   writeScenarios(join(to, name), scenarios);
   const index = readFileSync(join(to, "index.html"), "utf8").replaceAll(stem, name);
-  const later = `$& data-reader="$1${ENDINGS[1]}" data-reserve="$1${ENDINGS[2]}" data-game="$1${ENDINGS[3]}" data-tools="$1${ENDINGS[4]}" data-scenarios="$1/"`;
+  const files = MODULE_FILES.map(({ name }, part) => `data-${name}="$1${ENDINGS[part]}"`);
+  const later = `${files.join(" ")} data-scenarios="$1/"`;
   writeFileSync(join(to, "index.html"), changed(index, /data-wasm="(.*?)_bg\.wasm"/, later));
 }
 

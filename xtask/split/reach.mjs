@@ -1,9 +1,8 @@
 // Decides the file of each function. A recording knows only what happened in it, so the reader's part has a reserve:
 // what the recorded functions can reach in the code of readers and in libraries.
 
+import { COMMON, FIRST, GAME, READER, RESERVE, TOOLS } from "../../www/loader/module-files.mjs";
 import { follow, functionAt } from "./graph.mjs";
-
-const [FIRST, READER, RESERVE, GAME, TOOLS] = [0, 1, 2, 3, 4];
 
 const anyOf = (...patterns) => new RegExp(patterns.join("|"));
 const modules = (parent, names) => `${parent}::(${names.replaceAll(" ", "|")})`;
@@ -21,6 +20,14 @@ const OF_READERS = anyOf(
 
 /** The code that players get in the same way. */
 const OF_PLAYERS = anyOf(modules("raft_sim_classroom", "level game"), modules("raft_web", "app::play game::(?!map_view|share_view)"));
+
+/** The code of readers that no shipped level shows. Of this code, players get what was recorded. */
+const NOT_OF_PLAYERS = anyOf(
+  modules("raft_web", "inspector learn spacetime timeline story rules saved scene::(spacetime|history) stage::(menu|tools|wall|log_keys) embed::raftscope"),
+  modules("raft_web::app", "talk stage presentation"),
+  modules("raft_sim_classroom", "lesson exercise prediction possible_logs"),
+  "::repair::|paxos|share_link::(short|inflate)",
+);
 
 /** The exceptions, also in libraries. They are large, and readers hardly ever run what the recordings did not. */
 const RARE = anyOf(
@@ -43,6 +50,8 @@ function isWanted(name) {
   if (OF_PROGRAMS.test(name)) return false;
   return isLibrary(name) ? name.startsWith("core::ptr::") || !RARE.test(name) : OF_READERS.test(name) && !RARE.test(name);
 }
+
+const isOfPlayers = (name) => isWanted(name) || (OF_PLAYERS.test(name) && !RARE.test(name));
 
 /** A function of so many bytes weighs little more than the stub that would stand in its place. */
 const SMALL = 100;
@@ -86,7 +95,9 @@ export function partsOf(graph, { first: visited, reader, game }) {
   // The script calls the exports, and no function does. One of them takes each exception, such as that of a refused storage.
   const first = withChance(graph, [...visited, ...graph.exported]);
   const reserve = reach(graph, [...first, ...reader], isWanted);
-  const played = reach(graph, [...game].filter((number) => !reserve.has(number)), (name) => isWanted(name) || (OF_PLAYERS.test(name) && !RARE.test(name)));
-  const parts = [[FIRST, first], [READER, reader], [RESERVE, reserve], [GAME, played]];
+  const played = reach(graph, [...game].filter((number) => !reserve.has(number)), isOfPlayers);
+  const isOfLevel = (name) => isOfPlayers(name) && (isLibrary(name) || !NOT_OF_PLAYERS.test(name));
+  const common = new Set([...reach(graph, game, isOfLevel)].filter((number) => reader.has(number)));
+  const parts = [[FIRST, first], [COMMON, common], [READER, reader], [RESERVE, reserve], [GAME, played]];
   return graph.functions.map((_, number) => parts.find(([, functions]) => functions.has(number))?.[0] ?? TOOLS);
 }

@@ -173,6 +173,11 @@ async function learn(page, names, seed) {
 
 /** Opens wins with all their scenes, makes any moves, and opens a level of an instructor. */
 async function play(page, n) {
+  const { width, height } = page.viewportSize();
+  await page.mouse.move(width - 1, height - 1, { steps: 20 });
+  await page.locator(".server").first().click({ force: true });
+  for (const key of ["Tab", "ArrowDown", "1", "Escape"]) await page.keyboard.press(key);
+  await page.setViewportSize({ width: width + 10, height });
   for (const [place, [name, moves]] of [...bestMoves()].filter((_, place) => place % PLAYERS.length === n).entries()) {
     await hurried(page, "go", `#level=${name}&moves=${moves}`);
     await hurried(page, "gamble", place, 6);

@@ -1,13 +1,13 @@
-// Cuts a module into parts that are loaded in their order. To those who use it, it stays the same module.
+// Cuts a module into parts. To those who use it, it stays the same module.
 //
 // - All parts share the memory, the tables and the globals of the first one.
-// - A part calls an earlier one by an import. It has its own copies of small functions.
-// - A part calls a later one by a stub, which has that part loaded if it is not there yet, and goes on in it.
-// - Each part writes its functions into the table of function pointers. Before that, the table has a stub if an
-//   earlier part knows the pointer.
+// - A part calls one that it needs by an import. It has its own copies of small functions.
+// - A part calls any other one by a stub, which has that part loaded if it is not there yet, and goes on in it.
+// - Each part writes its functions into the table of function pointers, and stubs for the other pointers that it knows.
 //
 // `joinParts` in www/loader/parts.js provides the imports.
 
+import { MODULE_FILES, TOOLS } from "../../www/loader/module-files.mjs";
 import { binaryen, open } from "./binaryen.mjs";
 import { dataOfParts } from "./data.mjs";
 import { functionAt } from "./graph.mjs";
@@ -16,7 +16,7 @@ import { ordered } from "./order.mjs";
 /** The import with the exports of the first part. */
 const FIRST = "first";
 
-/** The import that loads the parts up to a number. */
+/** The import that loads a part by its number. */
 export const LOADER = { module: "parts", name: "load" };
 
 /** The exported table with the functions that later parts import. */
@@ -34,10 +34,12 @@ const loadName = (part) => `load-${part}`;
 /** A later part has its own copy of a function of so many bytes: the import would weigh more in the earlier one. */
 const SMALL = 60;
 
+/** Returns true if a part runs only when another one is there. */
+const needs = (part, other) => MODULE_FILES[part].needs.includes(other);
+
 /** `bytes` is the module without names, and `partOf` has the part of each of its functions, from 0. */
 export function split(bytes, graph, partOf) {
-  const count = Math.max(...new Set(partOf)) + 1;
-  const data = dataOfParts(bytes, graph, partOf, count);
+  const data = dataOfParts(bytes, graph, partOf);
   const plans = data.map((own, part) => ({ part, ...own, ...needsOf(graph, partOf, part, data) }));
   const gather = (key, part) => [...new Set(plans.flatMap((plan) => plan[key]))].filter((number) => partOf[number] === part);
   const whole = open(bytes);
@@ -57,9 +59,10 @@ function needsOf(graph, partOf, part, data) {
   for (const [n, name] of graph.table.pointers.entries()) {
     const place = graph.table.at + n;
     const owner = partOf[functionAt(graph, place)] ?? 0;
-    if (owner < part || (owner > part && data[part - 1]?.pointed.has(place))) continue;
+    const writers = [owner, ...data.keys()].filter((other) => other === owner || data[other].pointed.has(place));
+    if (owner === part || (writers.includes(part) && !writers.some((other) => needs(part, other)))) pointers.set(place, name);
     // Nobody calls an unknown pointer. Any function can fill its place, and one long segment weighs less than many.
-    pointers.set(place, owner === part || data[part].pointed.has(place) ? name : null);
+    else if (writers.every((other) => needs(other, part))) pointers.set(place, null);
   }
   const open = [...partOf.keys()].filter((number) => partOf[number] === part);
   open.push(...[...pointers.values()].filter(Boolean).map(Number).filter(Number.isInteger), ...(part === 0 ? graph.exported : []));
@@ -68,9 +71,8 @@ function needsOf(graph, partOf, part, data) {
     if (seen.has(number)) continue;
     seen.add(number);
     const { size, calls } = graph.functions[number];
-    if (partOf[number] > part) stubs.push(number);
-    else if (partOf[number] < part && size > SMALL) imports.push(number);
-    else open.push(...calls);
+    if (partOf[number] === part || (size <= SMALL && needs(part, partOf[number]))) open.push(...calls);
+    else (needs(part, partOf[number]) ? imports : stubs).push(number);
   }
   return { pointers, imports, stubs };
 }
@@ -86,13 +88,13 @@ function partModule(bytes, plan, all) {
   const fill = (table, at, names) => module.addActiveElementSegment(table, `${table}-at-${at}`, names, module.i32.const(at));
 
   for (const [other, { length }] of entries.entries()) {
-    if (other < Math.max(part, 1)) continue;
+    if (other === 0 || needs(part, other)) continue;
     module.addTable(entriesName(other), length, length);
     if (part === 0) module.addTableExport(entriesName(other), entriesName(other));
     else module.addTableImport(entriesName(other), FIRST, entriesName(other));
   }
   if (part > 0) fill(entriesName(part), 0, entries[part].map(String));
-  if (part < entries.length - 1) {
+  if (part !== TOOLS) {
     module.addTable(SHARED, shared[part].length, shared[part].length);
     fill(SHARED, 0, shared[part].map(String));
     module.addTableExport(SHARED, SHARED);
@@ -104,7 +106,7 @@ function partModule(bytes, plan, all) {
     module.removeFunction(`${number}`);
     module.addFunctionImport(`${number}`, `${owner}`, `${shared[owner].indexOf(number)}`, params, results);
   }
-  for (const { at, names } of runs(pointers)) fill(graph.table.name, at, names.map((name) => name ?? loadName(part + 1)));
+  for (const { at, names } of runs(pointers)) fill(graph.table.name, at, names.map((name) => name ?? loadName(TOOLS)));
   return module;
 }
 
@@ -121,11 +123,12 @@ function importState(module) {
   for (const { name, type, mutable } of module.globals()) module.addGlobalImport(name, FIRST, `global-${name}`, type, mutable);
 }
 
-/** Replaces the functions of later parts that this part needs. */
+/** Replaces the functions that this part calls in parts that may be missing. */
 function addStubs(module, { part, stubs }, { types, entries }) {
   module.addFunctionImport(LOADER.name, LOADER.module, LOADER.name, i32, none);
   const needed = new Set(stubs);
-  for (let later = part + 1; later < entries.length; later++) {
+  for (const later of entries.keys()) {
+    if (later === part || needs(part, later)) continue;
     const table = entriesName(later);
     const missing = module.ref.is_null(module.table.get(table, module.i32.const(0), funcref));
     module.addFunction(loadName(later), none, none, [], module.if(missing, module.call(LOADER.name, [module.i32.const(later)], none)));

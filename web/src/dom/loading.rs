@@ -1,7 +1,7 @@
 //! Waiting for the parts of a release that load later, without blocking the page.
 //!
 //! The build splits the module into three parts: the first visit, the reader of a link, figure or lesson, and the tools.
-//! The code of the game is a small file between the last two.
+//! A level has the code of the game and some of the reader's, and its ways out wait for the rest.
 //! Any function can call any other one, but a call into a missing part stops the page until this part is there. So each
 //! way to a tool goes through [`with_tools`] or [`WithTools`]. The loader (`www/loader`) shows the wait and a failure,
 //! and it holds inputs back until the reader's part is there.
@@ -19,7 +19,7 @@ const LOADED: &str = "data-loaded";
 /// The name by which the loader brings only the code of the game.
 pub const GAME: &str = "level";
 
-/// Returns true if the code for links, figures and lessons is loaded.
+/// Returns true if the code for links, figures and lessons is loaded, or all of it that the open level needs.
 pub fn has_reader() -> bool {
     browser::root().has_attribute(LOADED)
 }

@@ -111,10 +111,9 @@ fn packed_files(folder: &Path) -> Result<String, String> {
     ];
     files.extend(NAMED.map(|(name, kind)| (name, folder.join(name), kind)));
     // Only a release has these five.
-    files.extend(find(folder, r"playground-\w+_reader\.wasm").map(|path| ("reader.wasm", path, MODULE)));
-    files.extend(find(folder, r"playground-\w+_reserve\.wasm").map(|path| ("reserve.wasm", path, MODULE)));
-    files.extend(find(folder, r"playground-\w+_game\.wasm").map(|path| ("game.wasm", path, MODULE)));
-    files.extend(find(folder, r"playground-\w+_tools\.wasm").map(|path| ("tools.wasm", path, MODULE)));
+    for part in ["common.wasm", "reader.wasm", "reserve.wasm", "game.wasm", "tools.wasm"] {
+        files.extend(find(folder, &format!(r"playground-\w+_{part}")).map(|path| (part, path, MODULE)));
+    }
     files.extend(find(folder, r"licences\.txt").map(|path| ("licences.txt", path, TEXT)));
     let mut packed = String::new();
     for (name, path, kind) in files {
