@@ -45,8 +45,9 @@ test("an exercise: the task, and that its goal is reached, with the way to hand 
 
 test("the link for students starts the exercise anew, and the whole task is in view", async (t) => {
   const page = await openPage(t, { hash: "#demo=even-votes" });
-  const task = page.locator(".goal");
-  const [inner, outer] = [await task.boundingBox(), await page.locator(".notes").boundingBox()];
+  // The page can build the card again while it starts, so one call finds and measures it.
+  const boxes = () => document.querySelector(".goal")?.offsetHeight > 0 && [".goal", ".notes"].map((name) => document.querySelector(name).getBoundingClientRect().toJSON());
+  const [inner, outer] = await (await page.waitForFunction(boxes)).jsonValue();
   assert.ok(inner.y >= outer.y && inner.y + inner.height <= outer.y + outer.height, "nothing of the task is cut off");
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await button(page, "Copy the link for students").click();
