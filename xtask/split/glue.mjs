@@ -29,14 +29,9 @@ function withoutStreams(text) {
   return text.replace(classes, "").replace(ends, "");
 }
 
-/** The glue, which reads short ASCII texts itself: most are names of attributes, and a call of the decoder takes longer. */
+/** The glue, which lets `www/loader/short-texts.js` read a text before it calls the decoder. */
 function withShortTexts(text) {
-  const short = `if (len <= 24) {
-        const bytes = getUint8ArrayMemory0();
-        let text = "";
-        for (let at = ptr; at < ptr + len && bytes[at] < 128; at++) text += String.fromCharCode(bytes[at]);
-        if (text.length === len) return text;
-    }`;
+  const short = "const short = shortText(getUint8ArrayMemory0(), ptr, len); if (short !== null) return short;";
   return changed(text, /function decodeText\(ptr, len\) \{/, `$&\n    ${short}`);
 }
 

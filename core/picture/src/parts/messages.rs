@@ -7,7 +7,7 @@ use raft_core::Position;
 use raft_sim_engine::world::network::Place;
 
 use super::capsules::{Capsule, Detail, Token, TokenPaths};
-use super::ways::Way;
+use super::ways::{KnownRoutes, Way};
 use super::{Layer, Sheet, glyphs};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
@@ -74,6 +74,7 @@ struct Traffic {
     has_names: bool,
     /// For each colour and for routine or not: the curves behind the messages, and those ahead.
     trails: Vec<((Colour, bool), String, String)>,
+    routes: KnownRoutes,
     tokens: Vec<TokenPaths>,
     /// The crosses of lost messages, and the lines around held ones.
     signs: Vec<Mark>,
@@ -86,7 +87,7 @@ struct Traffic {
 
 impl Traffic {
     fn add(&mut self, sheet: &mut Sheet<'_>, message: &MessageState<'_>) -> Option<Rect> {
-        let mut way = Way::of(sheet, message)?;
+        let mut way = Way::of(sheet, message, &mut self.routes)?;
         let is_lit = is_lit(sheet, message);
         let colour = if is_lit { Colour::of(message.term) } else { Colour::Edge };
         if self.is_crowd {

@@ -1,6 +1,8 @@
 //! The place of a message. It depends only on its curve, its share and the servers, so a message never jumps when
 //! another one comes near: it only closes its capsule.
 
+use alloc::vec::Vec;
+
 use raft_sim_engine::world::network::Place;
 
 use super::{Sheet, Solid};
@@ -23,8 +25,8 @@ pub struct Way {
 }
 
 impl Way {
-    pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<Way> {
-        let mut curve = sheet.seating.route(message.from, message.to, message.is_reply())?;
+    pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>, routes: &mut KnownRoutes) -> Option<Way> {
+        let mut curve = routes.route(sheet, message)?;
         if message.is_lost {
             curve = curve.split(wall(sheet, message).map_or(LOST_AT, |y| curve.share_at_height(y))).0;
         }
@@ -71,6 +73,26 @@ impl Way {
             (left, right) = (3.0, seating.width - 3.0);
         }
         Rect::around(point(bounded(at.x, left + size.x / 2.0, right - size.x / 2.0), at.y), size.x, size.y)
+    }
+}
+
+/// The latest curves of one picture. A crowd has dozens of messages on each.
+#[derive(Default)]
+pub struct KnownRoutes(Vec<Option<(Place, Place, Curve)>>);
+
+impl KnownRoutes {
+    fn route(&mut self, sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<Curve> {
+        let (from, to, is_reply) = (message.from, message.to, message.is_reply());
+        // Nearly all requests come from one leader, so each follower has one slot for them, and one for its replies.
+        let follower = if is_reply { from } else { to }.server().map_or(0, |id| id.0 as usize % 32);
+        let slot = 2 * follower + usize::from(is_reply);
+        if self.0.len() <= slot {
+            self.0.resize(slot + 1, None);
+        }
+        match self.0[slot] {
+            Some((sender, receiver, curve)) if (sender, receiver) == (from, to) => Some(curve),
+            _ => Some(self.0[slot].insert((from, to, sheet.seating.route(from, to, is_reply)?)).2),
+        }
     }
 }
 
