@@ -85,9 +85,8 @@ fn keep_filling(story: &mut Story, width: f64, mut height: f64) {
     };
     let kept = story.lines[..story.past].iter().rev().take_while(is_visible).count();
     if kept < story.past {
-        // The past fills the panel, so only the edge of the next line shows.
-        (story.earlier, story.later) = (true, story.later || story.lines.len() > story.past + 1);
-        story.lines.truncate(story.past + 1);
+        (story.earlier, story.later) = (true, story.later || story.lines.len() > story.past + kept / 3);
+        story.lines.truncate(story.past + kept / 3);
         story.lines.drain(..story.past - kept);
         story.past = kept;
     }
