@@ -10,7 +10,7 @@ use raft_sim_scenario::text::Text;
 
 use super::leadership::{Loss, Odd};
 use super::problems::Sign;
-use super::signals::Signal;
+use super::signals::{ProbeReport, Signal};
 use super::time_stamps::Moment;
 use super::{Event, Fact, LogReader};
 
@@ -20,6 +20,8 @@ const SECOND: i64 = 1_000_000;
 const ELECTION_TIMEOUT: i64 = SECOND;
 /// The longest time from a fault to the election that it causes.
 const SIGHT: i64 = 20 * SECOND;
+/// The greatest age of the failure in a report about a probe.
+const PROBE_AGE: i64 = 5 * SECOND;
 /// Lines about one event are at most so far apart. A time with a larger error is not exact.
 const MOMENT: i64 = 50_000;
 
@@ -153,7 +155,9 @@ impl<'a> Reign<'a> {
         let (at, now) = (seen.at.0, seen.at.0 + seen.slack + MOMENT);
         let is_own = |signal: &&Signal| self.home == Some(signal.origin);
         let stops = self.signs(Sign::Stops, at - SIGHT, now).rfind(is_own);
-        if let Some(transfer) = self.signs(Sign::Transfer, at - timeout - SECOND, now).next() {
+        // With whole seconds, the transfer that began this leadership can seem to follow its start.
+        let is_new = |signal: &&Signal| is_own(signal) || signal.at.0 > self.latest_start();
+        if let Some(transfer) = self.signs(Sign::Transfer, at - timeout - SECOND, now).find(is_new) {
             since.is_exact = true;
             let stops = stops.map(|stops| explained(stops, text!("it was told to stop, and transfers its leadership")));
             return (
@@ -163,10 +167,12 @@ impl<'a> Reign<'a> {
         }
         // A leader that hangs writes its line when it runs again, which can be long after the election.
         let began = |stall: &Signal| stall.at.0 - stall.took.unwrap_or(0);
-        let stall = self.signs(Sign::Stall, at, at + 30 * SIGHT).find(is_own).filter(|stall| began(stall) < at);
-        if let Some(stall) = stall.filter(|stall| stops.is_none() && stall.took >= Some(timeout / 2)) {
-            let at = Moment(began(stall)).max(self.start.at);
-            *since = Since { at, slack: stall.slack, source: stall.source, is_exact: false };
+        let spans_election = |stall: &&Signal| began(stall) < at + seen.slack && stall.took >= Some(timeout / 2);
+        let stall = self.signs(Sign::Stall, at, at + 30 * SIGHT).filter(is_own).find(spans_election);
+        if let Some(stall) = stall.filter(|_| stops.is_none()) {
+            let slack = stall.slack + (began(stall) - at).max(0);
+            let at = Moment(began(stall).min(at)).max(self.start.at);
+            *since = Since { at, slack, source: stall.source, is_exact: false };
             return (Reason::Slow, Some(Odd::of(stall)));
         }
         if let Some(gives_up) = self.signs(Sign::NoMajority, at - SECOND, now).find(is_own).filter(|_| stops.is_none())
@@ -176,7 +182,8 @@ impl<'a> Reign<'a> {
         }
         let closed = self.closed(at);
         if let Some(closed) = closed {
-            *since = Since { at: closed.at, slack: closed.slack, source: closed.source, is_exact: true };
+            *since =
+                Since { at: closed.at, slack: closed.slack, source: closed.source, is_exact: !self.timed_out(closed) };
         }
         if let Some(stops) = stops {
             return (Reason::Stopped, Some(Odd::of(stops)));
@@ -186,9 +193,9 @@ impl<'a> Reign<'a> {
         }
         let restart = self.step_down(at + SIGHT).filter(|fact| matches!(fact.event, Event::Crash | Event::Restart));
         let about_leader =
-            |sign: Sign, until: i64| self.signs(sign, at - 3 * timeout, until).find(|s| self.is_about(s));
+            |sign: Sign, until: i64| self.signs(sign, at - 3 * timeout, until).filter(|s| self.is_about(s));
         if let Some(closed) = closed {
-            return match restart.is_some() || about_leader(Sign::Refused, at + SIGHT).is_some() {
+            return match restart.is_some() || about_leader(Sign::Refused, at + SIGHT).next().is_some() {
                 true => (Reason::Stopped, Some(explained(closed, text!("it stopped, and its connections closed")))),
                 false => (Reason::Unreachable, Some(Odd::of(closed))),
             };
@@ -203,8 +210,9 @@ impl<'a> Reign<'a> {
         if let Some(Fact { at, line, .. }) = restart {
             return (Reason::Stopped, Some(Odd { at: *at, line: *line, meaning: text!("the server restarted") }));
         }
-        let unreachable =
-            about_leader(Sign::Refused, now + SECOND).or_else(|| about_leader(Sign::Unreachable, now + SECOND));
+        let unreachable = [Sign::Refused, Sign::Silent, Sign::Unreachable]
+            .into_iter()
+            .find_map(|sign| about_leader(sign, now + SECOND).find(|signal| self.is_current(signal, at)));
         unreachable.map_or((Reason::Unknown, None), |signal| (Reason::Unreachable, Some(Odd::of(signal))))
     }
 
@@ -284,6 +292,30 @@ impl<'a> Reign<'a> {
             }
         }
         closed.into_values().max_by_key(|signal| signal.at)
+    }
+
+    /// Returns true if a connection closed after a silence, so that the leader was lost earlier. The default logger of
+    /// etcd names the timeout in the next line, and only with an address.
+    fn timed_out(&self, closed: &Signal) -> bool {
+        self.signs(Sign::Silent, closed.at.0 - SIGHT, closed.at.0 + MOMENT)
+            .any(|silent| silent.origin == closed.origin && (silent.at >= closed.at || self.is_about(silent)))
+    }
+
+    /// Returns true if a line shows a failure during this leadership, which has not ended before `election`.
+    fn is_current(&self, failure: &Signal, election: i64) -> bool {
+        let age = match failure.probe {
+            Some(ProbeReport::Pending) => return false,
+            Some(ProbeReport::Failed) => PROBE_AGE,
+            None => 0,
+        };
+        let mut reconnections = self.signs(Sign::Reconnected, failure.at.0, election - MOMENT);
+        failure.at.0 - age > self.latest_start()
+            && !reconnections.any(|signal| signal.origin == failure.origin && self.is_about(signal))
+    }
+
+    /// Returns the latest time at which the leadership can have begun.
+    fn latest_start(&self) -> i64 {
+        self.start.at.0 + self.start.slack
     }
 
     /// Returns the lines of a kind between two times, after the start of the leadership.

@@ -149,6 +149,8 @@ pub(crate) enum Sign {
     Refused,
     /// The peer does not answer.
     Unreachable,
+    /// An open connection to the peer has been silent for some time.
+    Silent,
     /// The peer is connected again.
     Reconnected,
     /// Nothing.

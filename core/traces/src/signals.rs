@@ -23,6 +23,16 @@ pub(crate) struct Signal {
     pub peer: Option<String>,
     /// The duration in the line, in microseconds.
     pub took: Option<i64>,
+    pub probe: Option<ProbeReport>,
+}
+
+/// A line that etcd writes on a timer, about its last probe of a peer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ProbeReport {
+    /// The probe failed, perhaps some seconds ago.
+    Failed,
+    /// The writer has just started, and its first probe has no result yet.
+    Pending,
 }
 
 /// Words that identify the log of a real server.
@@ -72,8 +82,17 @@ pub(crate) fn read(text: &str, reader: &mut LogReader) {
     let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
     if let Some(problem) = reader.evidence.read(&reader.phrases, text, (source, line)) {
         let (peer, took) = (peer(text).map(shown), duration(&DURATIONS));
-        reader.signals.push(Signal { line, at: Moment::default(), slack: 0, source, origin, problem, peer, took });
+        let (at, probe) = (Moment::default(), probe_report(text));
+        reader.signals.push(Signal { line, at, slack: 0, source, origin, problem, peer, took, probe });
     }
+}
+
+fn probe_report(line: &str) -> Option<ProbeReport> {
+    let has_error = match line.contains("health check for peer") {
+        true => !line.contains("<nil>"),
+        false => line.split_once("prober detected unhealthy status")?.1.contains("error"),
+    };
+    Some(if has_error { ProbeReport::Failed } else { ProbeReport::Pending })
 }
 
 /// Returns the other server of a line: `peer 8e9e…`, `"remote-peer-id":"8e9e…"`, `server-id=10.0.1.3:8300`.

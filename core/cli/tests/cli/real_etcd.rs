@@ -1,5 +1,8 @@
 //! Three real servers of etcd on 127.0.0.1 lose their leader in four ways. The test measures each time without a leader
 //! by asking the servers, and compares it with what `raftlab trace` reads from their logs.
+//!
+//! A busy machine or a split vote can add a second fault, or spoil the measurement. Such a fault is repeated. The test
+//! decides this before `raftlab` runs, so a wrong answer never gets a second try.
 
 use std::fs::{self, File};
 use std::io::{Read, Write};
@@ -19,11 +22,22 @@ const TOLERANCE: Duration = Duration::from_millis(200);
 
 const NO_REASON: &str = "no reason in the log";
 
+/// The number of times that a fault is tried.
+const ATTEMPTS: usize = 10;
+
+const LATE_HEARTBEAT: &str = "failed to send out heartbeat on time";
+
+/// The lines of a second fault: a slow disk, or an election that outlasts the connections.
+const DISTURBANCES: [&str; 5] =
+    ["sync duration of", "slow fdatasync", "request took too long", "took too long (", "i/o timeout"];
+
 struct Cluster {
     folder: PathBuf,
     options: &'static [&'static str],
     /// The ports for clients, then those for peers.
     ports: [u16; 6],
+    /// The port before them, which keeps other tests away while a server restarts.
+    _reservation: TcpListener,
     servers: [Option<Child>; 3],
 }
 
@@ -38,12 +52,11 @@ struct Outage {
 
 impl Cluster {
     fn new(name: &str, options: &'static [&'static str]) -> Cluster {
-        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+        let (_reservation, ports) = reserve_ports();
+        let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{}", ports[0]));
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder).expect("a folder");
-        let free = [(); 6].map(|()| TcpListener::bind("127.0.0.1:0").expect("a free port"));
-        let ports = free.map(|port| port.local_addr().expect("an address").port());
-        let mut cluster = Cluster { folder, options, ports, servers: [None, None, None] };
+        let mut cluster = Cluster { folder, options, ports, _reservation, servers: [None, None, None] };
         (0..3).for_each(|server| cluster.start(server));
         cluster
     }
@@ -94,47 +107,92 @@ impl Cluster {
             let leader = all.iter().position(|[id, leader, _]| id == leader)?;
             all.iter().all(|status| status[1..] == all[leader][1..]).then_some((leader, all[leader][2]))
         };
-        wait_for(agreed);
-        sleep(Duration::from_secs(2));
-        wait_for(agreed)
+        wait_for(|| {
+            let before = agreed()?;
+            sleep(Duration::from_secs(2));
+            agreed().filter(|after| *after == before)
+        })
     }
 
-    /// Does something to the leader, and waits for the next one. Returns the old leader.
-    fn outage<T>(&self, reason: &'static str, all: &mut Vec<Outage>, fault: impl FnOnce(usize) -> T) -> usize {
-        let (leader, term) = self.settle();
+    /// Returns the number of times that the logs have one of some phrases.
+    fn count(&self, phrases: &[&str]) -> usize {
+        let log = |server| fs::read_to_string(self.folder.join(format!("m{server}.log"))).expect("a log");
+        let logs = [0, 1, 2].map(log).concat();
+        phrases.iter().map(|phrase| logs.matches(phrase).count()).sum()
+    }
+
+    /// Does something to the leader, and returns the time until the next one. `None` if this time is not precise.
+    fn measure<T>(&self, leader: usize, fault: impl FnOnce() -> T) -> Option<Duration> {
+        let leads = |server: usize| self.status(server).is_some_and(|[id, leader, _]| id == leader);
+        let asked = Instant::now();
+        let was_leader = leads(leader);
         let started = Instant::now();
-        let _request = fault(leader);
-        let leads = |server: &usize| self.status(*server).is_some_and(|[id, leader, _]| id == leader);
-        wait_for(|| (0..3).filter(|server| *server != leader).find(leads));
-        all.push(Outage { term, reason, measured: started.elapsed() });
-        leader
+        let _request = fault();
+        let (start_error, mut leaderless) = (asked.elapsed(), Instant::now());
+        let measured = wait_for(|| {
+            let asked = Instant::now();
+            if (0..3).any(|server| server != leader && leads(server)) {
+                return Some(started.elapsed());
+            }
+            leaderless = asked;
+            None
+        });
+        (was_leader && start_error + leaderless.elapsed() < TOLERANCE / 2).then_some(measured)
     }
 
-    /// Kills the leader, lets it hang, transfers the leadership, and restarts all servers in turn.
-    fn suffer(&mut self) -> Vec<Outage> {
-        let mut all = Vec::new();
-        let killed = self.outage("it stopped", &mut all, |leader| self.signal(leader, Signal::KILL));
-        self.restart(killed);
-        let hung = self.outage("it hung or was slow", &mut all, |leader| self.signal(leader, Signal::STOP));
+    fn kill(&mut self) -> Option<Vec<Outage>> {
+        let (leader, term) = self.settle();
+        let measured = self.measure(leader, || self.signal(leader, Signal::KILL));
+        self.restart(leader);
+        Some(vec![Outage { term, reason: "it stopped", measured: measured? }])
+    }
+
+    fn hang(&mut self) -> Option<Vec<Outage>> {
+        let disturbances = self.count(&DISTURBANCES);
+        let (leader, term) = self.settle();
+        let measured = self.measure(leader, || self.signal(leader, Signal::STOP));
         sleep(Duration::from_secs(1));
-        self.signal(hung, Signal::CONT);
-        self.settle();
+        let log = self.folder.join(format!("m{leader}.log"));
+        let late_heartbeats = || fs::read_to_string(&log).expect("a log").matches(LATE_HEARTBEAT).count();
+        let before = late_heartbeats();
+        self.signal(leader, Signal::CONT);
+        let is_undisturbed = self.settle().0 != leader && self.count(&DISTURBANCES) == disturbances;
         // A leader that hears of its successor before its next heartbeat writes no line about the delay.
-        let log = fs::read_to_string(self.folder.join(format!("m{hung}.log"))).expect("a log");
-        if !log.contains("failed to send out heartbeat on time") {
-            all.last_mut().expect("this outage").reason = NO_REASON;
-        }
-        let ids = [0, 1, 2].map(|server| wait_for(|| self.status(server))[0]);
-        self.outage("transfer", &mut all, |leader| {
-            self.post(leader, "transfer-leadership", &format!("{{\"targetID\":\"{}\"}}", ids[(leader + 1) % 3]))
-        });
+        let reason = match late_heartbeats() {
+            0 => NO_REASON,
+            all if all > before => "it hung or was slow",
+            _ => return None,
+        };
+        is_undisturbed.then_some(vec![Outage { term, reason, measured: measured? }])
+    }
+
+    fn transfer(&mut self) -> Option<Vec<Outage>> {
+        let (leader, term) = self.settle();
+        let body = format!("{{\"targetID\":\"{}\"}}", wait_for(|| self.status((leader + 1) % 3))[0]);
+        let measured = self.measure(leader, || self.post(leader, "transfer-leadership", &body));
+        Some(vec![Outage { term, reason: "transfer", measured: measured.filter(is_prompt)? }])
+    }
+
+    fn restart_in_turn(&mut self) -> Option<Vec<Outage>> {
+        let mut all = Vec::new();
         for server in 0..3 {
-            if self.settle().0 == server {
-                self.outage("transfer before a stop", &mut all, |leader| self.signal(leader, Signal::TERM));
+            let (leader, term) = self.settle();
+            if leader == server {
+                let measured = self.measure(leader, || self.signal(leader, Signal::TERM)).filter(is_prompt);
+                all.extend(measured.map(|measured| Outage { term, reason: "transfer before a stop", measured }));
             } else {
                 self.signal(server, Signal::TERM);
             }
             self.restart(server);
+        }
+        (!all.is_empty()).then_some(all)
+    }
+
+    /// Returns at least one outage for each kind of fault.
+    fn suffer(&mut self) -> Vec<Outage> {
+        let mut all = Vec::new();
+        for fault in [Cluster::kill, Cluster::hang, Cluster::transfer, Cluster::restart_in_turn] {
+            all.extend((0..ATTEMPTS).find_map(|_| fault(self)).expect("the machine is too busy to measure a fault"));
         }
         self.settle();
         all
@@ -171,7 +229,22 @@ impl Drop for Cluster {
     }
 }
 
-fn wait_for<T>(found: impl Fn() -> Option<T>) -> T {
+/// Returns true if a transfer began at once. Until it begins, the measured time has a leader.
+fn is_prompt(measured: &Duration) -> bool {
+    *measured < TOLERANCE
+}
+
+/// Returns six free ports, below those that the system gives to any program, and a listener at the port before them.
+fn reserve_ports() -> (TcpListener, [u16; 6]) {
+    let bind = |port: u16| TcpListener::bind(("127.0.0.1", port)).ok();
+    let reserve = |first: u16| {
+        let (reservation, ports) = (bind(first)?, [1, 2, 3, 4, 5, 6].map(|nth| first + nth));
+        ports.iter().all(|port| bind(*port).is_some()).then_some((reservation, ports))
+    };
+    (23_800..24_800).step_by(10).find_map(reserve).expect("free ports")
+}
+
+fn wait_for<T>(mut found: impl FnMut() -> Option<T>) -> T {
     let started = Instant::now();
     loop {
         if let Some(found) = found() {

@@ -228,7 +228,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server does not answer in time",
         advice: "It hangs or is overloaded, often by a slow disk, or the network is cut or loses packets, for example \
             with a wrong MTU. Look at its log and its load at the same time.",
-        sign: Sign::Unreachable,
+        sign: Sign::Silent,
         phrases: "tcp streaming connection*i/o timeout|read tcp*i/o timeout|write tcp*i/o timeout|\
             appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|\
             i/o deadline reached|yamux: keepalive failed|router connection closed: stale connection|\

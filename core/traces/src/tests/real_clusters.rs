@@ -78,6 +78,44 @@ fn a_time_without_a_leader_is_exact_only_if_a_line_shows_its_start() {
 }
 
 #[test]
+fn a_leader_is_called_unreachable_only_for_a_failure_that_lasts_until_the_election() {
+    let probe = r#"29.500 prober detected unhealthy status {"remote-peer-id":"a1","rtt":"0s""#;
+    for (of_follower, reason) in [
+        ("29.500 health check for peer a1 could not connect: <nil>", Reason::Unknown),
+        ("29.500 health check for peer a1 could not connect: no route to host", Reason::Unreachable),
+        (&format!("{probe}}}"), Reason::Unknown),
+        (&format!(r#"{probe},"error":"read tcp: i/o timeout"}}"#), Reason::Unreachable),
+        ("27.500 peer a1 became inactive", Reason::Unreachable),
+        ("27.500 peer a1 became inactive; 27.600 peer a1 became active", Reason::Unknown),
+    ] {
+        assert_eq!(ending(&change("", of_follower)).0, reason, "{of_follower}");
+    }
+}
+
+#[test]
+fn a_connection_that_times_out_does_not_show_when_the_leader_was_lost() {
+    let lines = "28.500 lost the TCP streaming connection with peer a1; \
+                 28.500 failed to read a1 on stream Message (read tcp 192.0.2.2:4711->192.0.2.1:2380: i/o timeout)";
+    assert_eq!(ending(&change("", lines)), (Reason::Unreachable, "at least 1.509s".into()));
+}
+
+#[test]
+fn whole_seconds_and_late_lines_do_not_change_the_reason() {
+    for (of_leader, of_follower, reason) in [
+        // The leader hangs from 12.1, and the election is later in the same second.
+        ("15.000 failed to send out heartbeat on time (exceeded the 100ms timeout for 2.9s)", "", Reason::Slow),
+        // These lines are about the time before its leadership.
+        ("", "11.500 health check for peer a1 could not connect: connection refused", Reason::Unknown),
+        ("", "10.400 b2 starts leadership transfer from b2 to a1", Reason::Unknown),
+    ] {
+        let first = etcd(&format!("10 a1 became leader at term 2; {of_leader}"));
+        let second = etcd(&format!("{of_follower}; 12 b2 became candidate at term 3; 12 b2 became leader at term 3"));
+        let report = merged(&[("a.log", &first), ("b.log", &second)]);
+        assert_eq!(ending(&report), (reason, "an unknown time".into()), "{of_leader} | {of_follower}");
+    }
+}
+
+#[test]
 fn a_time_is_no_more_exact_than_its_lines() {
     let leads = "00.000 a1 became leader at term 2; 10.900 lost the TCP streaming connection with peer a1";
     for (then, gap) in [
