@@ -7,6 +7,9 @@
 //!
 //! Some causes stand in no single line. Their rows have an anchor and a context, which `evidence` looks for. Lines that
 //! are near each other may have different causes, so such a row marks its cause as a guess and has no last resort.
+//!
+//! The order of the table gives way to the order of the lines: a problem that has ended, only follows another one, or
+//! concerns no server of the cluster comes last.
 
 mod harmless;
 mod known_bugs;
@@ -19,6 +22,7 @@ mod members;
 mod load;
 mod majorities;
 mod network;
+mod joins;
 mod effects;
 mod routine;
 
@@ -32,7 +36,7 @@ use raft_sim_scenario::text::Text;
 pub(crate) use evidence::LogEvidence;
 
 /// The parts of the table.
-static TABLE: [&[Problem]; 13] = [
+static TABLE: [&[Problem]; 14] = [
     harmless::ROWS,
     known_bugs::ROWS,
     machine::ROWS,
@@ -44,6 +48,7 @@ static TABLE: [&[Problem]; 13] = [
     load::ROWS,
     majorities::ROWS,
     network::ROWS,
+    joins::ROWS,
     effects::ROWS,
     routine::ROWS,
 ];
@@ -60,6 +65,7 @@ const TROUBLE: Problem = Problem {
     phrases: "",
     anchor: "",
     context: &[],
+    minor_if: &[],
 };
 const OUTSIDE: Problem = Problem { kind: Kind::Outside, ..TROUBLE };
 const ROUTINE: Problem = Problem { kind: Kind::Routine, ..TROUBLE };
@@ -89,6 +95,8 @@ pub struct Problem {
     /// The names of problems and clues, with `|` between them, whose lines show this problem if they have its context.
     anchor: &'static str,
     context: &'static [LineContext],
+    /// If there are such conditions and each of its lines meets one, the problem comes after all others.
+    minor_if: &'static [LineContext],
 }
 
 /// A condition on the lines around an anchor. It has names of problems and clues, with `|` between them.
@@ -100,6 +108,10 @@ enum LineContext {
     SameLine(&'static str),
     /// One of them follows soon.
     Then(&'static str),
+    /// One of them is shortly before.
+    After(&'static str),
+    /// None of them is in the same line.
+    NotInLine(&'static str),
     /// None of them is in the same line or near it.
     Without(&'static str),
 }
@@ -258,7 +270,7 @@ impl Phrases {
             Kind::Harmless | Kind::Clue => !has_trouble && !has_routine && is_calm && !problem.means.is_empty(),
         };
         let first = |problem: &Problem| named.iter().find(|(other, _)| other.name == problem.name).copied();
-        all().filter(counts).filter_map(first).collect()
+        evidence.ranking().filter(counts).filter_map(first).collect()
     }
 }
 

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::text::Text;
 
 use super::LogReader;
-use super::problems::{self, Problem};
+use super::problems::Problem;
 
 /// The maximum number of named peers.
 const PEERS: usize = 4;
@@ -60,5 +60,5 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
         let line = line - reader.sources.get(file).map_or(0, |file| file.before);
         Some(Sighting { problem, count: lines().count() + anchors.len(), file, line, peers })
     };
-    problems::all().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
+    reader.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
 }

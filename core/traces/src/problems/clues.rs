@@ -15,6 +15,9 @@ const LONG: i64 = 5_000_000;
 /// The microseconds of an hour.
 const HOUR: i64 = 3_600_000_000;
 
+/// The clues that count only in a line that names no problem.
+pub(super) const UNKNOWN_ERRORS: [&str; 3] = ["fatal", "part-of-etcd", "error-of-raft"];
+
 pub(super) const ROWS: &[Problem] = &[
     clue("member-list", "initial configuration*suffrage:"),
     clue("own-address", "node at "),
@@ -42,7 +45,7 @@ pub(super) const ROWS: &[Problem] = &[
         "listens-locally",
         "listening for peers on http://localhost|listening for peers on http://127.|listener_address=127.",
     ),
-    clue("known-locally", "node at 127.0.0.1|address:127.0.0.1|voter 127.0.0.1"),
+    clue("known-locally", "node at 127.0.0.1|address:127.0.0.1|voter 127.0.0.1|vote:*address=127.0.0.1"),
     clue("known-by-nat", "node at 10.0.2.15:|node at 172.17.0.1:|addr: 10.0.2.15:|addr: 172.17.0.1:|10.0.2.15:2380"),
     clue("reads-range", "range_response_count:"),
     clue("restores-snapshot", "size-in-bytes"),
@@ -64,6 +67,39 @@ pub(super) const ROWS: &[Problem] = &[
     clue("replication-fails", "failed to heartbeat to|failed to appendentries to"),
     clue("receives-snapshot", "snapshot network transfer progress"),
     clue("etcd-ready", "etcd data store connection ok|starting etcd to join|starting an etcd server"),
+    clue("stored-addresses", "suffrage:*address:"),
+    clue("stored-ids", "initial configuration*id:"),
+    clue("adds-nomad-server", "nomad: adding server"),
+    clue(
+        "fatal",
+        "level=fatal|level=panic|level\":\"fatal|level\":\"panic|fata[|ftl] |error starting agent: |\
+        error initializing storage|error initializing core",
+    ),
+    clue("part-of-etcd", "etcdmain: |etcdserver: |mvcc: |membership: "),
+    clue("error-of-raft", "err] raft: |error] raft: |error] *.raft: |error] *.fsm: |err] *.fsm: |err] raft ["),
+    clue("waits-in-vain", "deadline exceeded|timed out|timeout exceeded|context canceled"),
+    clue("has-meta-leader", "new metadata leader|self is new jetstream cluster metadata leader"),
+    clue("has-route", "route connection created"),
+    clue(
+        "side-traffic",
+        "socket connection failed|http request failed|check is now critical|recurse failed|statsd|statsite|\
+        metrics.k8s.io|failed calling webhook|remotedialer|failed to connect to proxy|failed to pull image|\
+        fingerprint",
+    ),
+    clue("of-client", "http: tls handshake error|unable to authenticate the request"),
+    clue("vote-denied", "pre-vote denied"),
+    clue("in-docker", "requestvote rpc*172.17.0."),
+    clue("bad-crc", "walpb: crc mismatch"),
+    clue("checks-crc-wrongly", "etcd version: 3.3.21|etcd version: 3.4.8"),
+    clue("unreachable-code", "panic: unreachable"),
+    clue("holds-lease", "leaderelectandrun"),
+    clue(
+        "append-rejected",
+        "received msgapp rejection|received msgappresp(msgapp was rejected|received msgappresp(rejected",
+    ),
+    clue("observes", "controller observer mode on"),
+    clue("probe-fails", "prober detected unhealthy|health check for peer"),
+    clue("client-retries", "retrying of unary invoker failed"),
 ];
 
 const fn clue(name: &'static str, phrases: &'static str) -> Problem {
@@ -79,6 +115,8 @@ pub(super) struct ClueReader {
     asked: Option<String>,
     /// The number of elections since the last leader.
     elections: u64,
+    /// The region of the last server that Nomad has added.
+    region: Option<String>,
 }
 
 impl ClueReader {
@@ -109,6 +147,19 @@ impl ClueReader {
                 self.elections = if clue == "campaigns" { self.elections + 1 } else { 0 };
                 (self.elections > 2).then_some("many-elections")
             }
+            "stored-addresses" => {
+                let addresses = || line.split("Address:").skip(1);
+                let is_local = |address: &str| address.starts_with("127.") || address.starts_with("localhost");
+                let is_remote = |address: &str| address.contains('}') && !is_local(address);
+                (addresses().any(is_local) && addresses().any(is_remote)).then_some("one-local-member")
+            }
+            "stored-ids" => (line.matches("Suffrage:").count() == 1 && line.contains("}]") && is_numeric(word("ID")?))
+                .then_some("sole-address-as-id"),
+            "adds-nomad-server" => {
+                let region = line.split_once(" (Addr")?.0.rsplit_once('.')?.1;
+                (self.region.replace(region.into())? != region).then_some("several-regions")
+            }
+            "part-of-etcd" => line.contains(" C | ").then_some("fatal"),
             "late-contact" => (micros(after("time=").or(after(" in "))?)? >= HOUR).then_some("long-silence"),
             "reads-range" => (number(" size")? >= LARGE_READ).then_some("large-reply"),
             "restores-snapshot" => (number("size-in-bytes")? >= LARGE_SNAPSHOT).then_some("large-snapshot"),

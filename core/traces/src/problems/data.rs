@@ -16,11 +16,11 @@ pub(super) const ROWS: &[Problem] = &[
             because protocol version(s) are wrong|remote version is too low|\
             version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
             downgrading raft is not supported|failed version compatibility check|unrecognized log type|\
-            unrecognized msg type|panic: failed to apply request|detected unsupported stream|illegal v2store content|\
-            disallowed custom content in v2store|incompatible protocol version|raft_protocol*not supported|\
-            panic: not implemented|failed to restore snapshot*msgpack decode|unsupported raft protocol|\
-            unrecognized snapshot type|ignoring unknown message type|detected unsupported consumer|\
-            unsupported protocol version|cannot detect storage schema version|raft protocol version*not supported",
+            unrecognized msg type|panic: failed to apply request|detected unsupported stream|\
+            incompatible protocol version|raft_protocol*not supported|panic: not implemented|\
+            failed to restore snapshot*msgpack decode|unsupported raft protocol|unrecognized snapshot type|\
+            ignoring unknown message type|detected unsupported consumer|unsupported protocol version|\
+            cannot detect storage schema version|raft protocol version*not supported|version bytes mis-match",
         ..OUTSIDE
     },
     Problem {
@@ -88,10 +88,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "no-v3-data",
         means: "etcd has a snapshot of Raft, but not the database that belongs to it",
-        advice: "The file member/snap/db is missing or older than the snapshot. After an upgrade from etcd 2, the \
-            cluster probably had no v3 data: write one v3 key with 3.0 or 3.1 first. Otherwise a power failure, a hard \
-            stop or an incomplete copy may have damaged the data directory. If no healthy member is left, you need a \
-            backup.",
+        advice: "The file member/snap/db is missing or older than the snapshot. Usually a power failure, a hard stop \
+            or an incomplete copy has damaged the data directory: without a healthy member, you need a backup. After \
+            an upgrade from etcd 2, the cluster had no v3 data: write one v3 key with 3.0 or 3.1 first.",
         last_resort: Some(LastResort::Replace),
         phrases: "snapshot file doesn't exist|failed to find database snapshot file|\
             failed to recover v3 backend from snapshot|recovering backend from snapshot error|\
@@ -108,9 +107,10 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "damaged-files",
-        means: "the files of a server are damaged or incomplete",
-        advice: "Usual causes are a power failure or a hard stop, a full or faulty disk, deleted or copied files, and \
-            bugs of some versions, also right after an upgrade. If no healthy server is left, you need a backup.",
+        means: "a server cannot read its stored data",
+        advice: "Usually its files are damaged or incomplete, after a power failure, a hard stop, a full or faulty \
+            disk, or a copy. If this began with an upgrade, or on all servers at once, suspect the new version \
+            instead, and keep the files. If no healthy server is left, you need a backup.",
         last_resort: Some(LastResort::Replace),
         phrases: "crc mismatch|failed to get all reachable pages|invalid freelist page|wal: file not found|\
             wal: max entry size limit exceeded|panic: page*already freed|panic: assertion failed: page|\
@@ -129,7 +129,7 @@ pub(super) const ROWS: &[Problem] = &[
             failed to repair wal|wal: corrupt|verification checksum failed|failed to unmarshal mvccpb|\
             unmarshal should never fail|proto: illegal wiretype|failed to start: log not found|\
             bolt file: file size too small|unable to recover message store|\
-            failed to restore from snapshot*unexpected eof",
+            failed to restore from snapshot*unexpected eof|error unmarshalling*metafile",
         ..TROUBLE
     },
     Problem {
@@ -252,7 +252,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "JetStream switches itself off, because it cannot store data",
         advice: "Usually its disk is full, or max_file_store or max_memory_store is reached. Any other failed write \
             causes the same line, so read the error before it. Restart the server after the repair.",
-        phrases: "jetstream out of*resources",
+        phrases: "jetstream out of*resources|not switching to candidate, no resources|\
+            not processing inbound, no resources",
         ..OUTSIDE
     },
     Problem {

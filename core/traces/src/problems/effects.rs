@@ -1,77 +1,9 @@
 //! Effects with several possible causes.
 
-use super::LineContext::{Near, Then, Without};
+use super::LineContext::{Near, SameLine, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
-    Problem {
-        name: "two-servers",
-        means: "a cluster expects two servers, and needs both of them",
-        answer: Some("two-servers"),
-        phrases: "a cluster with 2 servers will provide no",
-        ..TROUBLE
-    },
-    Problem {
-        name: "second-learner",
-        means: "a server cannot join, because etcd allows only one learner at a time",
-        advice: "Several servers join at once, or an earlier join has failed and left its learner in the list. Join \
-            one server at a time, and remove a learner that never starts.",
-        phrases: "too many learner members|waiting for other members to finish joining",
-        ..TROUBLE
-    },
-    Problem {
-        name: "learner-behind",
-        means: "a new member is still a learner",
-        answer: Some("new-member"),
-        advice: "A learner serves almost no requests, and cannot be promoted until it has caught up. If it stays so, \
-            the learner does not run, or the leader cannot reach its peer address, or its disk or network is too slow \
-            for the snapshot.",
-        phrases: "can only promote a learner member|rpc not supported for learner|learner is not ready|\
-            not yet been promoted from learner|learner * stalled at",
-        ..TROUBLE
-    },
-    Problem {
-        name: "join-fails",
-        means: "a server cannot join its cluster",
-        advice: "Usually a port between the servers is closed in one direction, or a server advertises the wrong \
-            network interface, or NAT or a proxy is in between. Check the address to join with its scheme, port and \
-            CA. The server there needs a leader, and in Vault it must be initialised and unsealed. A very large store \
-            can make the join time out.",
-        phrases: "failed to get raft challenge|failed to retry join|failed to join raft cluster|\
-            error during raft bootstrap init call|failed to send answer to raft leader|etcd cluster join failed|\
-            etcd join failed|failed to get ca certs|failed to get member list from etcd|\
-            cannot fetch cluster info from peer urls|could not retrieve cluster information|join cluster failed|\
-            retry join failed|join failed*retrying|failed to join any raft leader|join attempt failed|\
-            failed to get bootstrap data|failed to bootstrap cluster data|failed to join raft group",
-        ..TROUBLE
-    },
-    Problem {
-        name: "unseal-hangs",
-        means: "a server of Vault does not finish its unsealing",
-        advice: "Usually the leader cannot connect back to it: port 8201 is closed, or cluster_addr is wrong or \
-            127.0.0.1. After a join or a migration, a large store can also need longer than this timeout.",
-        phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring|\
-            failed to create cipher*invalid key size",
-        ..TROUBLE
-    },
-    Problem {
-        name: "not-initialised",
-        means: "a server of Vault is not initialised, and has not joined a cluster",
-        advice: "In a new cluster, initialise and unseal exactly one server, and let the others join it. If this one \
-            should have joined, check retry_join, and that the leader reaches its port 8201. If it had data before, do \
-            not initialise it: check its storage path and its volume.",
-        phrases: "security barrier not initialized|stored unseal keys are supported, but none were found|\
-            seal configuration missing|vault is not initialized",
-        ..TROUBLE
-    },
-    Problem {
-        name: "old-cluster",
-        means: "a new server begins no cluster, because another one already has a list of members",
-        advice: "This is normal until a leader adds it. If there is no leader, that list probably has too many servers \
-            that are gone or have other addresses.",
-        phrases: "existing raft peers reported by|disabling bootstrap mode because existing raft peers",
-        ..TROUBLE
-    },
     Problem {
         name: "cannot-lead",
         means: "a server wins an election, and cannot finish its setup as the leader",
@@ -88,6 +20,7 @@ pub(super) const ROWS: &[Problem] = &[
             each other in the same region or datacenter, or none has this setting, or the servers left their cluster \
             when they stopped. Check that number, the addresses to join, and the ports.",
         phrases: "no known peers|enablesinglenode disabled",
+        minor_if: &[Then("has-leader")],
         ..TROUBLE
     },
     Problem {
@@ -173,7 +106,7 @@ pub(super) const ROWS: &[Problem] = &[
             error recreating stream|consumer create failed, could not locate stream|\
             error on store update from snapshot|cluster detected*remapping|detected duplicate assignment|\
             error loading message for catchup|catchup for stream*resetting first|stream state detected prior state|\
-            jetstream cluster could not decode|catchup may be stalled",
+            jetstream cluster could not decode|catchup may be stalled|placed an entry at the wrong index",
         ..TROUBLE
     },
     Problem {
@@ -242,9 +175,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Once, this is a server that stops or restarts. If it repeats, only one end uses TLS, or the other end \
             rejects the certificate or the address, often behind NAT or a proxy. The log of that server says which.",
         sign: Sign::Unreachable,
-        phrases: "get cluster response*eof|get cluster response*reset by peer|failed to heartbeat*eof|\
-            failed to appendentries*eof|requestvote rpc*eof|rpc error making call: eof|rpc error: eof|\
-            rpc error: stream closed|could not connect: eof",
+        phrases: "failed to heartbeat*eof|failed to appendentries*eof|requestvote rpc*eof|rpc error making call: eof|\
+            rpc error: eof|rpc error: stream closed|could not connect: eof",
         ..TROUBLE
     },
     Problem {
@@ -279,6 +211,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "cut-off-candidate",
+        means: "a server repeats its election, while the others still have a leader",
+        advice: "It gets no heartbeats. If the leader still lists it as a member, the network between the two is \
+            probably cut, perhaps in one direction. If not, it has left or was removed, and still runs.",
+        anchor: "leader-not-heard",
+        context: &[Near("no-winner")],
+        ..TROUBLE
+    },
+    Problem {
         name: "late-follower",
         means: "a follower does not answer the leader in time",
         advice: "If this comes and goes, its disk or processor is probably overloaded, or the latency of the network \
@@ -286,6 +227,16 @@ pub(super) const ROWS: &[Problem] = &[
             keeps growing, it is down or cut off.",
         anchor: "late-contact",
         context: &[Without("replication-fails")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "peer-down-no-store",
+        means: "etcd does not answer its client, and does not reach a member",
+        answer: Some("majority-of-all"),
+        advice: "Probably it has no majority: one of two servers is not enough. Start the members that are down. If \
+            they run, check port 2380 between the servers.",
+        anchor: "probe-fails",
+        context: &[Near("store-not-ready|not-started|client-retries"), Without("has-leader")],
         ..TROUBLE
     },
     Problem {
@@ -329,12 +280,20 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "stranger",
+        means: "a member of etcd is called by a peer that is not in its list of members",
+        advice: "This is normal for a moment while it starts or stops. If it stays so, it was usually added to a \
+            cluster and then started without --initial-cluster-state existing, or with an old data directory. \
+            Otherwise the peer was removed and still runs.",
+        phrases: "failed to find member * in cluster|failed to find remote peer in cluster",
+        ..TROUBLE
+    },
+    Problem {
         name: "not-a-voter",
         means: "two servers have different lists of members or voters",
         advice: "This is normal for a moment after a change. If it stays so, one of them was removed, is not yet a \
             voter, or has missed the change. Compare both lists with that of the leader.",
-        phrases: "vote request since node is not a voter|failed to find member * in cluster|\
-            failed to find remote peer in cluster|failed to find local node|does not have local node|\
+        phrases: "vote request since node is not a voter|failed to find local node|does not have local node|\
             cannot detect the current leader server id|unknown remote peer target",
         ..TROUBLE
     },
@@ -345,6 +304,15 @@ pub(super) const ROWS: &[Problem] = &[
             starts no election: it has left the cluster, or has another list of members. Compare the lists of all \
             servers.",
         phrases: "since our last index is greater|since our last term is greater",
+        ..TROUBLE
+    },
+    Problem {
+        name: "rejects-entries",
+        means: "a follower of etcd rejects the entries of its leader more than once",
+        advice: "A few such lines are normal after a restart. If its last index does not grow, it has probably lost \
+            its data directory, or messages to it get lost.",
+        anchor: "append-rejected",
+        context: &[Then("append-rejected")],
         ..TROUBLE
     },
     Problem {
@@ -364,7 +332,8 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("what-is-a-term"),
         advice: "Another server has started an election: it was cut off, or the leader was. Its log says when it \
             heard the leader last.",
-        phrases: "has newer term, stopping replication|new leader elected, stepping down",
+        phrases: "has newer term, stopping replication|new leader elected, stepping down|\
+            msgappresp message with higher term",
         ..TROUBLE
     },
     Problem {
@@ -379,12 +348,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "observer",
+        means: "a server of JetStream is an observer, and knows no leader for its metadata",
+        advice: "A leaf node that shares the system account waits for its hub, and starts no election. Connect the \
+            hub, or give the leaf cluster its own domain and extension_hint: no_extend.",
+        anchor: "observes",
+        context: &[Then("no-meta-leader"), Without("has-meta-leader")],
+        ..TROUBLE
+    },
+    Problem {
         name: "no-routes",
         means: "a server of JetStream has no route to another server",
         advice: "This is normal for some seconds after a start. One server alone elects nobody. Check the names and \
             the port of its routes, and that the others run: Kubernetes must start the pods in parallel, and publish \
             their names before they are ready.",
         phrases: "waiting for routing to be established",
+        minor_if: &[Then("has-route|has-meta-leader")],
         ..TROUBLE
     },
     Problem {
@@ -397,6 +376,7 @@ pub(super) const ROWS: &[Problem] = &[
             must start the pods in parallel.",
         phrases: "no metadata leader|has not established contact with a meta leader|\
             jetstream system temporarily unavailable|no cluster meta leader found|waiting for meta leader",
+        minor_if: &[Then("has-meta-leader")],
         ..TROUBLE
     },
     Problem {
@@ -436,6 +416,14 @@ pub(super) const ROWS: &[Problem] = &[
             that a firewall leaves their peer port open (2380 in etcd), and that the data directory is not from an \
             attempt with other addresses. A very slow disk causes this, too.",
         phrases: "failed to publish local member|publish error: etcdserver|publish error: context deadline",
+        ..TROUBLE
+    },
+    Problem {
+        name: "unknown-error",
+        means: "Raft or its state machine reports an error that is not a known problem",
+        advice: "Start with this line: its last part is the innermost error. Look for these words in the notes of \
+            newer versions.",
+        anchor: "error-of-raft",
         ..TROUBLE
     },
     Problem {
@@ -508,6 +496,8 @@ pub(super) const ROWS: &[Problem] = &[
             little processor time, or no majority.",
         phrases: "leaderelection lost|failed to renew lease*context deadline|failed to renew lease*timed out waiting|\
             failed to update lock*context deadline|error retrieving resource lock*context deadline",
+        anchor: "unreachable-code",
+        context: &[Near("holds-lease")],
         ..TROUBLE
     },
     Problem {
@@ -529,6 +519,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "client-rejected",
+        means: "etcd closes the connection of its client",
+        advice: "Usually the server expects TLS, and the client uses none. Give etcdctl an https endpoint, --cacert, \
+            --cert and --key.",
+        phrases: "retrying of unary invoker failed*deadlineexceeded*connection closed|error reading server preface",
+        ..OUTSIDE
+    },
+    Problem {
         name: "store-not-ready",
         means: "etcd does not answer its client",
         advice: "Usually etcd waits for a majority of its members: check that the other servers are up (one of two is \
@@ -537,7 +535,6 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "failed to test data store connection|failed to test etcd connection|\
             failed to check local etcd status|waiting for etcd server to become|\
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
-            retrying of unary invoker failed*deadlineexceeded*connection closed|\
             authentication handshake failed: context deadline|failed to get etcd status",
         ..TROUBLE
     },
@@ -572,6 +569,15 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Check its addresses to join, the name of the datacenter or region, the ports, and the addresses that \
             the servers advertise.",
         phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers",
+        ..TROUBLE
+    },
+    Problem {
+        name: "gives-up",
+        means: "a server exits, because a step does not finish in time",
+        advice: "The line names the step. In k3s, it usually waits for its store: etcd has a slow disk or no \
+            majority. The warnings before it say which.",
+        anchor: "fatal",
+        context: &[SameLine("waits-in-vain")],
         ..TROUBLE
     },
     Problem {

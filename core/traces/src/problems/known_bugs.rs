@@ -1,5 +1,6 @@
 //! Bugs and limits of certain versions, whose lines look like another problem.
 
+use super::LineContext::After;
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -12,6 +13,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "v2-data",
+        means: "etcd 3.6 finds data or entries of the v2 API",
+        advice: "Return to the newest 3.5, switch --enable-v2 off, and move the v2 keys. Its WAL keeps old v2 \
+            requests until the next snapshot, so wait for one before you upgrade.",
+        phrases: "illegal v2store content|disallowed custom content in v2store|disallowed v2 wal",
+        ..TROUBLE
+    },
+    Problem {
         name: "member-stores-differ",
         means: "the stored list of members of etcd contradicts itself",
         advice: "etcd keeps its members in a v2 store and a v3 store, and bugs let these differ: after an upgrade to \
@@ -19,6 +28,14 @@ pub(super) const ROWS: &[Problem] = &[
         last_resort: Some(LastResort::Replace),
         phrases: "nodetomember should never fail|failed to nodetomember|unexpected removal of unknown remote peer|\
             failed to update; member unknown",
+        ..TROUBLE
+    },
+    Problem {
+        name: "crc-bug",
+        means: "etcd 3.3.21 or 3.4.8 reports a wrong checksum in its WAL",
+        advice: "These two versions also reject intact files. Keep the data, and upgrade to a later patch release.",
+        anchor: "bad-crc",
+        context: &[After("checks-crc-wrongly")],
         ..TROUBLE
     },
     Problem {
@@ -34,7 +51,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server meets a limit of its processor architecture",
         advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
             an unaligned atomic operation. Use a supported 64-bit system and build.",
-        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture",
+        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture|atomic/asm_386.s|\
+            atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64",
         ..OUTSIDE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! Servers that are too slow for their work.
 
-use super::LineContext::{Near, Then};
+use super::LineContext::{Near, NotInLine, Then, Without};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -116,6 +116,15 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a client or another server reads its messages too slowly",
         advice: "The receiver is overloaded, or the network is too slow for the traffic or loses packets.",
         phrases: "slow consumer detected|slow consumer state|connection closed: slow consumer",
+        ..TROUBLE
+    },
+    Problem {
+        name: "unknown-fatal",
+        means: "a server exits with an error that is not a known problem",
+        advice: "Start with this line: its last part is the innermost error. Failed connections and elections around \
+            it may only be effects.",
+        anchor: "fatal",
+        context: &[NotInLine("waits-in-vain"), Without("lease-lost")],
         ..TROUBLE
     },
 ];

@@ -48,6 +48,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "store-not-mapped",
+        means: "the file of a store is too large to be mapped into memory",
+        advice: "Look at its size. If that is absurd, the file is damaged, usually by a power failure. If it is near \
+            2 GB, the system probably has 32 bits.",
+        sign: Sign::Fails,
+        phrases: "mmap too large",
+        ..OUTSIDE
+    },
+    Problem {
         name: "no-memory",
         means: "a process has no memory left",
         advice: "Give the server more memory, or find out what uses it: often a large store, large reads, a snapshot, \
@@ -55,7 +64,7 @@ pub(super) const ROWS: &[Problem] = &[
             damaged.",
         sign: Sign::Fails,
         phrases: "runtime: out of memory|out of memory: kill|cannot allocate memory|oom-kill|oomkilled|\
-            fatal error: out of memory|mmap too large|oom killer|paging file is too small|oom_reaper",
+            fatal error: out of memory|oom killer|paging file is too small|oom_reaper",
         ..OUTSIDE
     },
     Problem {

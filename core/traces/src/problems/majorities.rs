@@ -49,6 +49,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "container-moved",
+        means: "a candidate does not reach a voter at an address of the default network of Docker",
+        advice: "Such an address changes when a container restarts, and other hosts cannot reach it. Probably the \
+            stored list of members has an old one. Advertise an address that stays, such as that of the host.",
+        anchor: "in-docker",
+        context: &[SameLine("refused|no-connection"), Without("has-leader|leaves")],
+        ..TROUBLE
+    },
+    Problem {
         name: "majority-down",
         means: "a server gets no majority, and a member refuses its connections",
         answer: Some("majority-of-all"),

@@ -40,13 +40,21 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "stored-loopback",
+        means: "the list of members has one server as 127.0.0.1, and another one with its address in the network",
+        advice: "Other machines cannot reach the first one. Raft keeps the address of the first start, or in Vault \
+            the cluster_addr of a migration, also after you change the setting.",
+        anchor: "one-local-member",
+        ..TROUBLE
+    },
+    Problem {
         name: "loopback-member",
         means: "Raft knows a server as 127.0.0.1, and a vote fails or repeats",
         advice: "Unless all servers run on one machine, each one must advertise its address in the network, in Vault \
             with cluster_addr. The data directory keeps the address of the first start, also after you change the \
             setting.",
         anchor: "known-locally",
-        context: &[Near("no-winner|votes-for-itself"), Without("has-leader")],
+        context: &[Near("no-winner|votes-for-itself|vote-denied"), Without("has-leader")],
         ..TROUBLE
     },
     Problem {
@@ -84,6 +92,25 @@ pub(super) const ROWS: &[Problem] = &[
             it should leave for good, set leave_on_terminate to false, and restart one server at a time.",
         anchor: "removes-self",
         context: &[Near("leaves|told-to-stop|no-peers")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "old-id",
+        means: "the only voter is stored with its address as its id, and no line shows a leader",
+        advice: "Such ids are from Raft protocol 2. After an upgrade to protocol 3, the default since Consul 1.0 and \
+            Nomad 1.3, a single server does not find its node id there, and cannot elect itself. If so, follow the \
+            upgrade guide for a single server.",
+        anchor: "sole-address-as-id",
+        context: &[Then("not-in-own-list|no-leader|no-rejoin"), Without("has-leader|campaigns")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "regions-differ",
+        means: "the servers of Nomad are in different regions, and one knows no leader",
+        advice: "Each region is a cluster of its own, and bootstrap_expect counts only its servers. Servers of one \
+            cluster need the same region.",
+        anchor: "several-regions",
+        context: &[Near("no-peers|no-leader"), Without("has-leader|campaigns")],
         ..TROUBLE
     },
 ];

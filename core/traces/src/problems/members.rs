@@ -11,6 +11,7 @@ pub(super) const ROWS: &[Problem] = &[
             upgrade to Raft protocol 3), or it left the cluster when it stopped, or the voters were gone before its \
             promotion. Compare its id with the line \"initial configuration\".",
         phrases: "not part of stable configuration|not part of a stable configuration",
+        minor_if: &[Then("has-leader")],
         ..TROUBLE
     },
     Problem {
@@ -73,7 +74,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The line names the check that failed. Usually this is a bug of this version: keep the log and the \
             files, and look for these words in the notes of newer versions.",
         anchor: "panics",
-        context: &[Then("stack-trace"), Without("crashed|lease-lost|timed-out|slow-disk")],
+        context: &[Then("stack-trace"), Without("crashed|lease-lost|timed-out|slow-disk|unreachable-code")],
         ..TROUBLE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! Servers that cannot be reached, and why.
 
-use super::LineContext::{Near, SameLine, Then, Without};
+use super::LineContext::{After, Near, SameLine, Then, Without};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -74,6 +74,9 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "received signal; shutting down|signal, shutting down|stepping down as leader before shutdown|\
             graceful shutdown completed|gracefully shutting down|initiating shutdown|entering lame duck mode|\
             vault shutdown triggered",
+        minor_if: &[After(
+            "no-winner|no-peers|no-route|not-started|join-fails|vault-join-fails|no-meta-leader|not-initialised",
+        )],
         ..TROUBLE
     },
     Problem {
@@ -86,6 +89,16 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "member-without-name",
+        means: "the name of a member does not resolve",
+        advice: "In Kubernetes, this usually means that its pod is down, restarts or is not ready: look at that pod \
+            first, and set publishNotReadyAddresses in the headless service. If the name has never worked, compare it \
+            with the real service, namespace and domain.",
+        anchor: "unknown-name",
+        context: &[SameLine("replication-fails|vote-request-fails")],
+        ..TROUBLE
+    },
+    Problem {
         name: "unknown-name",
         means: "the name of a server cannot be resolved",
         advice: "Compare the name in the settings with the real one, with its service, namespace and domain, and \
@@ -94,6 +107,7 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Unreachable,
         phrases: "no such host|server misbehaving|temporary failure in name resolution|dial tcp: lookup|\
             lookup * on *:53|name does not resolve|failed to resolve*to match --initial",
+        minor_if: &[SameLine("side-traffic"), Then("has-meta-leader")],
         ..OUTSIDE
     },
     Problem {
@@ -102,6 +116,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "It does not vote, and no server can join it, until you unseal it. Each server needs this after each \
             start, and the first one must be initialised before. If it should unseal itself, check its key service.",
         phrases: "vault is sealed|waiting for unseal keys|raft storage is sealed",
+        minor_if: &[Then("unsealed")],
         ..OUTSIDE
     },
     Problem {
@@ -176,6 +191,7 @@ pub(super) const ROWS: &[Problem] = &[
             a firewall rejects the connection. Without a majority of all members, there is no leader.",
         sign: Sign::Refused,
         phrases: "connection refused|actively refused it",
+        minor_if: &[SameLine("side-traffic"), Then("has-meta-leader")],
         ..OUTSIDE
     },
     Problem {
@@ -188,6 +204,7 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "dial tcp*i/o timeout|no route to host|network is unreachable|connect: connection timed out|\
             host is down|dial tcp*operation timed out|connected party did not properly respond|\
             write udp*operation not permitted",
+        minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
     Problem {

@@ -1,5 +1,6 @@
 //! Keys, tokens and certificates.
 
+use super::LineContext::SameLine;
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -93,6 +94,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Give both ends the same CA file, with its intermediate certificates. A server that made its own CA, \
             or kept one of an earlier installation, causes this, too.",
         phrases: "signed by unknown authority|tls: unknown certificate authority",
+        minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },
     Problem {
@@ -105,12 +107,22 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "certificate",
         means: "a TLS certificate is rejected",
-        advice: "If it has expired or is not yet valid, check the clock, renew it, and restart the server. If the \
-            line gives no reason, the log of the other end does: often another authority, a missing name, or no \
-            client certificate.",
-        phrases: "x509: |tls: bad certificate|tls: expired certificate|tls: unknown certificate|tls: failed to verify|\
-            tls: certificate required|didn't provide a certificate|tls: private key does not match|\
-            tls: revoked certificate|certificate has expired|tls: failed to find any pem data|tls: failed to parse",
+        advice: "The end of the line says why. If it has expired or is not yet valid, check the clock, renew it, and \
+            restart the server.",
+        phrases: "tls: expired certificate|certificate has expired|x509: |tls: failed to verify|\
+            tls: private key does not match|tls: revoked certificate|tls: failed to find any pem data|\
+            tls: failed to parse",
+        minor_if: &[SameLine("side-traffic")],
+        ..OUTSIDE
+    },
+    Problem {
+        name: "certificate-refused",
+        means: "a TLS connection fails, because a certificate is missing or not accepted",
+        advice: "If the line gives no reason, the log of the other end does. Usually the certificate lacks the name \
+            or address in use, is from another authority, lacks the usage clientAuth or has expired, or the client \
+            sends none. openssl x509 -text shows these fields.",
+        phrases: "tls: bad certificate|tls: unknown certificate|tls: certificate required|didn't provide a certificate",
+        minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },
     Problem {
@@ -132,6 +144,7 @@ pub(super) const ROWS: &[Problem] = &[
             tls: oversized record received|tls: protocol version not supported|tls: no cipher suite supported|\
             client sent an http request to an https server|malformed http response|non-tls connection attempted|\
             server not configured for tls|packet with unacceptable label",
+        minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },
 ];

@@ -14,6 +14,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "name-in-use",
+        means: "the name of a server is also in use at another address",
+        advice: "Give each one its own node name: the default is the hostname, which copied machines share. If the \
+            other address in the line is an old one of this server, its IP address has changed: let the old entry \
+            leave.",
+        phrases: "names must be unique",
+        ..OUTSIDE
+    },
+    Problem {
         name: "changed-address",
         means: "the address of a server is not the one in its settings or in the list of members",
         advice: "Usually the machine got a new address or name, or chose another network interface. Give the server \
@@ -40,7 +49,7 @@ pub(super) const ROWS: &[Problem] = &[
             one, or has a new address or id, remove its old entry from the list of members first.",
         phrases: "has conflicting node id|node name*is reserved by node|remote server has a duplicate name|\
             found duplicate id in configuration|found duplicate address in configuration|member id already exist|\
-            has duplicate url|names must be unique|name conflict for|two member with same name|duplicate server name|\
+            has duplicate url|name conflict for|two member with same name|duplicate server name|\
             node password rejected|server with duplicate address|unable to verify hash for node|\
             error while renaming node id|would require removal of too many servers|aliases existing node",
         ..OUTSIDE
@@ -76,9 +85,10 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "two-bootstraps",
         means: "several servers may each begin a cluster of their own",
-        advice: "At most one server may have bootstrap mode or bootstrap_expect 1. Give all servers the same \
-            bootstrap_expect instead. Servers that have each become a leader do not merge.",
-        phrases: "has bootstrap mode. expect disabled|are both in bootstrap mode",
+        advice: "At most one server of a cluster may have bootstrap mode or bootstrap_expect 1. Give all the same \
+            bootstrap_expect instead: servers that have each become a leader do not merge. If the two are in \
+            different regions of Nomad, the line does no harm.",
+        phrases: "has bootstrap mode. expect disabled|are both in bootstrap mode|existing peer is in bootstrap mode",
         ..OUTSIDE
     },
     Problem {

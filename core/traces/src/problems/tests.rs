@@ -1,6 +1,6 @@
 //! The table of known problems: its phrases, its order and its advice.
 
-use super::LineContext::{Near, SameLine, Then, Without};
+use super::LineContext::{After, Near, NotInLine, SameLine, Then, Without};
 use super::*;
 
 #[test]
@@ -24,7 +24,7 @@ fn the_line_that_explains_most_comes_first() {
     let phrases = Phrases::default();
     for (lines, expected) in [
         ("prober detected unhealthy status: x509: certificate has expired", &["certificate"][..]),
-        ("x509: certificate is valid for a, not b\ntls: bad certificate", &["certificate-name", "certificate"]),
+        ("x509: certificate is valid for a, not b\ntls: bad certificate", &["certificate-name", "certificate-refused"]),
         ("dial tcp 192.0.2.7:2380: connect: connection refused\ncluster ID mismatch", &["other-cluster", "refused"]),
         ("a1 is starting a new election at term 4", &["election"]),
         ("a1 is starting a new election at term 4\nslow fdatasync", &["slow-disk"]),
@@ -149,10 +149,17 @@ fn each_combination_has_an_example_and_names_only_known_lines() {
         all().any(|row| row.name == name && !row.phrases.is_empty())
             || include_str!("clues.rs").contains(&alloc::format!("\"{name}\""))
     };
-    for problem in all().filter(|problem| problem.phrases.is_empty()) {
-        assert!(combinations().any(|(name, _)| name == problem.name), "{}", problem.name);
-        for Near(names) | SameLine(names) | Then(names) | Without(names) in problem.context {
-            assert!(names.split('|').chain(problem.anchor.split('|')).all(is_known), "{}: {names}", problem.name);
+    for problem in all() {
+        assert!(
+            !problem.phrases.is_empty() || combinations().any(|(name, _)| name == problem.name),
+            "{}",
+            problem.name
+        );
+        assert!(problem.anchor.split_terminator('|').all(is_known), "{}", problem.name);
+        for context in problem.context.iter().chain(problem.minor_if) {
+            let (Near(names) | SameLine(names) | Then(names) | After(names) | NotInLine(names) | Without(names)) =
+                context;
+            assert!(names.split('|').all(is_known), "{}: {names}", problem.name);
         }
     }
 }
