@@ -12,6 +12,10 @@ const LARGE_READ: u64 = 5_000_000;
 const LARGE_SNAPSHOT: u64 = 1_000_000_000;
 /// The microseconds of a long compaction or defragmentation.
 const LONG: i64 = 5_000_000;
+/// The most entries that count as few.
+const FEW_ENTRIES: u64 = 100;
+/// The least terms without a new entry that count as many.
+const MANY_TERMS: u64 = 10;
 /// The microseconds of an hour.
 const HOUR: i64 = 3_600_000_000;
 
@@ -80,12 +84,6 @@ pub(super) const ROWS: &[Problem] = &[
     clue("waits-in-vain", "deadline exceeded|timed out|timeout exceeded|context canceled"),
     clue("has-meta-leader", "new metadata leader|self is new jetstream cluster metadata leader"),
     clue("has-route", "route connection created"),
-    clue(
-        "side-traffic",
-        "socket connection failed|http request failed|check is now critical|recurse failed|statsd|statsite|\
-        metrics.k8s.io|failed calling webhook|remotedialer|failed to connect to proxy|failed to pull image|\
-        fingerprint",
-    ),
     clue("of-client", "http: tls handshake error|unable to authenticate the request"),
     clue("vote-denied", "pre-vote denied"),
     clue("in-docker", "requestvote rpc*172.17.0."),
@@ -100,6 +98,22 @@ pub(super) const ROWS: &[Problem] = &[
     clue("observes", "controller observer mode on"),
     clue("probe-fails", "prober detected unhealthy|health check for peer"),
     clue("client-retries", "retrying of unary invoker failed"),
+    clue(
+        "error-of-tls",
+        "remote error: tls: |local error: tls: |failed to read byte: tls: |\
+        tls route handshake error",
+    ),
+    clue("names-last-term", "logterm: *] sent "),
+    clue("adds-to-gossip", "adding lan server|nomad: adding server"),
+    clue("had-state", "restored from snapshot"),
+    clue("keeps-old-data", "raft data found, disabling bootstrap"),
+    clue(
+        "side-traffic",
+        "127.0.0.1:4001|socket connection failed|http request failed|check is now critical|recurse failed|statsd|\
+        statsite|metrics.k8s.io|failed calling webhook|remotedialer|failed to connect to proxy|\
+        failed to pull image|fingerprint",
+    ),
+    clue("forced-out", "force leaving node|eventmemberleave (forced)"),
 ];
 
 const fn clue(name: &'static str, phrases: &'static str) -> Problem {
@@ -117,6 +131,8 @@ pub(super) struct ClueReader {
     elections: u64,
     /// The region of the last server that Nomad has added.
     region: Option<String>,
+    /// The name and the address of the last server that the gossip has added.
+    added: Option<(String, String)>,
 }
 
 impl ClueReader {
@@ -160,6 +176,20 @@ impl ClueReader {
                 (self.region.replace(region.into())? != region).then_some("several-regions")
             }
             "part-of-etcd" => line.contains(" C | ").then_some("fatal"),
+            "lost-entries" => {
+                let (expected, last) = (number("tocommit(")?, number("lastIndex(")?);
+                (last > FEW_ENTRIES && expected.saturating_sub(last) <= FEW_ENTRIES).then_some("small-gap")
+            }
+            "names-last-term" => {
+                (number("at term")?.saturating_sub(number("logterm")?) >= MANY_TERMS).then_some("many-terms")
+            }
+            "adds-to-gossip" => {
+                let server = line.split_once(" (Addr: ")?;
+                let (name, address) = (server.0.rsplit([' ', '"']).next()?, server.1.split_once(')')?.0);
+                let last = self.added.replace((name.into(), address.into()))?;
+                let is_real = is_numeric(address.trim_start_matches("tcp/"));
+                (is_real && last.0 != name && last.1 == address).then_some("shared-address")
+            }
             "late-contact" => (micros(after("time=").or(after(" in "))?)? >= HOUR).then_some("long-silence"),
             "reads-range" => (number(" size")? >= LARGE_READ).then_some("large-reply"),
             "restores-snapshot" => (number("size-in-bytes")? >= LARGE_SNAPSHOT).then_some("large-snapshot"),

@@ -5,13 +5,21 @@ use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
+        name: "stray-files",
+        means: "etcd 2.0 does not recognise its data directory",
+        advice: "Usually the directory has other files, such as lost+found, a hidden file or the folder of a proxy. \
+            Give etcd a directory of its own, or upgrade. Otherwise another version wrote the data.",
+        phrases: "unknown wal version",
+        ..OUTSIDE
+    },
+    Problem {
         name: "version",
         means: "a server meets a version or a format that it does not know",
         advice: "Usually a server was downgraded, skipped a version, or is older than the others. Compare the \
             versions of all servers with the steps of an upgrade that their documentation allows. Check that the data \
             directory has no files of other programs.",
         phrases: "cluster cannot be downgraded|incompatible with current running cluster|version incompatibility|\
-            local version is too low|unknown wal version|unsupported snapshot version|snapshot version not supported|\
+            local version is too low|unsupported snapshot version|snapshot version not supported|\
             not supported with current protocol version|rpc does not have a header|\
             because protocol version(s) are wrong|remote version is too low|\
             version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
@@ -82,7 +90,7 @@ pub(super) const ROWS: &[Problem] = &[
             files of size 0, such as server_metadata.json or node-id, and move only these to a safe place. With a new \
             node-id, the server counts as a new member.",
         phrases: "error reading server metadata|failed to setup node id|error starting agent*unexpected end of json|\
-            failed decoding*unexpected end of json",
+            failed decoding*unexpected end of json|failed to decode state: unexpected end of json",
         ..OUTSIDE
     },
     Problem {
@@ -129,7 +137,7 @@ pub(super) const ROWS: &[Problem] = &[
             failed to repair wal|wal: corrupt|verification checksum failed|failed to unmarshal mvccpb|\
             unmarshal should never fail|proto: illegal wiretype|failed to start: log not found|\
             bolt file: file size too small|unable to recover message store|\
-            failed to restore from snapshot*unexpected eof|error unmarshalling*metafile",
+            failed to restore from snapshot*unexpected eof|error unmarshalling*metafile|data corruption detected",
         ..TROUBLE
     },
     Problem {
@@ -183,10 +191,19 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "log-behind-snapshot",
         means: "the log and the snapshot of a member of etcd do not fit each other",
-        advice: "The end of its WAL is lost or older than its snapshot, usually after a crash or a power failure \
-            while it saved a snapshot. Old versions wrote the two in an unsafe order.",
+        advice: "The end of its WAL is lost or older than its snapshot, usually after a crash, a power failure or a \
+            full disk. Old versions wrote the two in an unsafe order.",
         last_resort: Some(LastResort::Replace),
         phrases: "state.commit*out of range",
+        ..TROUBLE
+    },
+    Problem {
+        name: "few-entries-missing",
+        means: "a server lacks the last few entries that a leader takes for stored",
+        advice: "After a crash, its disk has probably lost writes that it had confirmed: check its cache and the \
+            settings for fsync. Without a crash, it may have got a message for another member, which newer patch \
+            releases ignore.",
+        anchor: "small-gap",
         ..TROUBLE
     },
     Problem {
@@ -201,13 +218,21 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "registered-before",
+        means: "a member of etcd has used its discovery token before, and has no data",
+        advice: "If the cluster never formed, for example because this member restarted while it waited for the \
+            others, give all members a new token. Otherwise look for its old data directory.",
+        phrases: "has previously registered with discovery",
+        ..TROUBLE
+    },
+    Problem {
         name: "known-member",
         means: "a server starts as a new one, but the cluster already knows it",
         answer: Some("empty-disk"),
         advice: "Its data directory is empty or is another one than before, and --initial-cluster-state is new. Look \
             for its old directory, and check that its volume is persistent.",
         last_resort: Some(LastResort::Replace),
-        phrases: "has already been bootstrapped|has previously registered with discovery",
+        phrases: "has already been bootstrapped",
         ..TROUBLE
     },
     Problem {
@@ -224,11 +249,12 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "has-data",
         means: "a server cannot join or begin a cluster, because it already has data",
-        advice: "If it is already a member, this does no harm. Otherwise it was initialised on its own, or its volume \
-            is from an earlier attempt. Initialise only one server, and let the others join it.",
+        advice: "If it is already a member, this does no harm. Otherwise it was initialised on its own, or was \
+            removed and has kept its data, or its volume is from an earlier attempt. Initialise only one server, and \
+            let the others join it.",
         last_resort: Some(LastResort::Replace),
         phrases: "cluster already has state|raft is already initialized|bootstrap only works on new clusters|\
-            tls keyring already present",
+            tls keyring already present|raft storage is already initialized",
         ..OUTSIDE
     },
     Problem {

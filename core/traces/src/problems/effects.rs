@@ -1,6 +1,6 @@
 //! Effects with several possible causes.
 
-use super::LineContext::{Near, SameLine, Then, Without};
+use super::LineContext::{After, Near, SameLine, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -14,11 +14,21 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "peers-forgotten",
+        means: "a server has old data, and knows no other members",
+        advice: "Probably it left the cluster when it stopped, by a leave command, leave_on_terminate, or Ctrl-C in \
+            old versions. A leader adds it again. If all have left, none bootstraps again: follow the outage guide of \
+            your system.",
+        anchor: "no-peers",
+        context: &[After("had-state"), Without("has-leader")],
+        ..TROUBLE
+    },
+    Problem {
         name: "no-peers",
         means: "a server knows no other members, so it starts no election",
-        advice: "This is normal before a server joins. If it stays so, fewer servers than bootstrap_expect have found \
-            each other in the same region or datacenter, or none has this setting, or the servers left their cluster \
-            when they stopped. Check that number, the addresses to join, and the ports.",
+        advice: "This is normal before a server joins. In a new cluster, fewer servers than bootstrap_expect have \
+            found each other, or none has this setting: check that number, the addresses to join, and the ports. If \
+            the cluster worked before, its servers left it when they stopped, and do not bootstrap again.",
         phrases: "no known peers|enablesinglenode disabled",
         minor_if: &[Then("has-leader")],
         ..TROUBLE
@@ -35,14 +45,25 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "long-without-leader",
+        means: "a candidate has had no entry of a leader for many terms",
+        answer: Some("majority-of-all"),
+        advice: "It probably reaches no majority. Usually members are down, or one was added and never started: one \
+            of two is not enough. If all run, check their peer addresses and port 2380.",
+        anchor: "many-terms",
+        context: &[Without("has-leader|vote-refused|leader-not-heard")],
+        ..TROUBLE
+    },
+    Problem {
         name: "slow-requests",
         means: "a server needs too long for its work",
         advice: "Most often its disk is too slow: look at the durations of fsync. Otherwise it lacks processor time or \
             memory, a client reads very many keys, the store needs a defragmentation, or the network is slow. Without \
             a leader, each request takes too long. A few lines with about 100 ms are normal.",
         sign: Sign::Slow,
-        phrases: "apply request took too long|apply entries took too long|took too long to execute|took too long (|\
-            server is likely overloaded|waiting for the applied index took too long|avoid queries with large range",
+        phrases: "apply entries took too long|took too long to execute|took too long (|server is likely overloaded|\
+            waiting for the applied index took too long|avoid queries with large range|apply request took too long|\
+            range request took too long",
         ..TROUBLE
     },
     Problem {
@@ -72,14 +93,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "snapshot-rejected",
+        means: "a follower answers the snapshot of its leader with an error",
+        advice: "The log of that follower says why. Usually it has an older version that cannot read the snapshot, or \
+            its disk is full.",
+        phrases: "installsnapshot rejected to|installsnapshot to * rejected|\
+            failed to be sent out*internal server error",
+        ..TROUBLE
+    },
+    Problem {
         name: "snapshot-fails",
         means: "a snapshot is not transferred or not installed",
         advice: "Often a large snapshot meets a timeout, because the network or the disk of the receiver is slow. The \
             log of the receiver says more. If only the restore fails, suspect another version or a bug.",
-        phrases: "failed to install snapshot|failed to send snapshot to|installsnapshot rejected to|\
-            installsnapshot to * rejected|failed to receive whole snapshot|failed to send database snapshot|\
-            failed to copy snapshot|failed to restore snapshot|snapshotting taking too long|\
-            failed to save incoming database snapshot|failed to send merged snapshot|\
+        phrases: "failed to install snapshot|failed to send snapshot to|failed to receive whole snapshot|\
+            failed to send database snapshot|failed to copy snapshot|failed to restore snapshot|\
+            snapshotting taking too long|failed to save incoming database snapshot|failed to send merged snapshot|\
             database snapshot*failed to be sent out|snapshotting is taking more than|\
             error sending snapshot to follower|raft error when restoring snapshot|\
             failed to decode raft message*i/o timeout",
@@ -250,8 +279,9 @@ pub(super) const ROWS: &[Problem] = &[
             failed to contact: |failed to contact * in |failed to heartbeat|failed to pipeline appendentries|\
             failed to appendentries to|failed to make requestvote rpc|error trying to connect to route|\
             failed to confirm peer status for|failed to reach member|cannot get the version of member|\
-            failed to dial * on stream|etcd cluster is unavailable|stream is offline|failed to get cluster response|\
-            could not get cluster response|lead thread didn't get connection|did not receive all*info results",
+            failed to dial * on stream|stream is offline|failed to get cluster response|\
+            could not get cluster response|lead thread didn't get connection|did not receive all*info results|\
+            the connection to peer * is unhealthy|snapshot failed, resumed sending",
         ..TROUBLE
     },
     Problem {
@@ -285,7 +315,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal for a moment while it starts or stops. If it stays so, it was usually added to a \
             cluster and then started without --initial-cluster-state existing, or with an old data directory. \
             Otherwise the peer was removed and still runs.",
-        phrases: "failed to find member * in cluster|failed to find remote peer in cluster",
+        phrases: "failed to find member * in cluster|failed to find remote peer in cluster|fail to find sender",
         ..TROUBLE
     },
     Problem {
@@ -324,6 +354,7 @@ pub(super) const ROWS: &[Problem] = &[
             raise the number of trailing logs, or write less.",
         phrases: "failed to get previous log|failed to get log*log not found|rejected, sending older logs|\
             previous log term mis-match",
+        minor_if: &[After("no-winner")],
         ..TROUBLE
     },
     Problem {
@@ -397,6 +428,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "unknown-error",
+        means: "Raft or its state machine reports an error that is not a known problem",
+        advice: "Start with this line: its last part is the innermost error. Look for these words in the notes of \
+            newer versions.",
+        anchor: "error-of-raft",
+        ..TROUBLE
+    },
+    Problem {
         name: "no-winner",
         means: "an election ends without a leader",
         answer: Some("no-leader"),
@@ -419,14 +458,6 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
-        name: "unknown-error",
-        means: "Raft or its state machine reports an error that is not a known problem",
-        advice: "Start with this line: its last part is the innermost error. Look for these words in the notes of \
-            newer versions.",
-        anchor: "error-of-raft",
-        ..TROUBLE
-    },
-    Problem {
         name: "flapping",
         means: "a leadership ends more than once",
         advice: "If this happens within minutes and without restarts, heartbeats usually come too late, because heavy \
@@ -434,6 +465,41 @@ pub(super) const ROWS: &[Problem] = &[
             raise the timeouts of Raft.",
         anchor: "steps-down",
         context: &[Then("steps-down"), Then("has-leader"), Without("told-to-stop|leaves|transfer")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "no-second-bootstrap",
+        means: "a server finds old data, begins no new cluster, and knows no leader",
+        advice: "It uses its stored list of members, and not bootstrap_expect. If this lasts, most of these members \
+            are probably gone or have new addresses: compare the line \"initial configuration\" with the servers that \
+            run.",
+        anchor: "keeps-old-data",
+        context: &[Then("no-leader"), Without("has-leader")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "leader-queue",
+        means: "a write times out before the leader takes it",
+        advice: "Usually its disk has stalled or is too slow for the writes. It can still send heartbeats, so no \
+            other server takes over. Look at the latency of its disk, and at the number and size of writes.",
+        phrases: "timed out enqueuing operation",
+        ..TROUBLE
+    },
+    Problem {
+        name: "no-active-vault",
+        means: "a server of Vault knows no active server",
+        answer: Some("no-leader"),
+        advice: "Run vault status on each server: a majority must be up and unsealed. If it is, a node_id or a \
+            cluster_addr probably differs from the stored list of members, after a change, a migration or a restore.",
+        anchor: "no-active-server",
+        ..TROUBLE
+    },
+    Problem {
+        name: "dqlite",
+        means: "dqlite has no leader, or crashes",
+        advice: "It needs a majority of its servers. In k3s it was experimental, and often failed without the first \
+            server: embedded etcd replaces it since 1.19.",
+        phrases: "no available dqlite leader|assertion failed: db->",
         ..TROUBLE
     },
     Problem {
@@ -446,8 +512,8 @@ pub(super) const ROWS: &[Problem] = &[
             slow disk, processor or network.",
         phrases: "etcdserver: no leader|no cluster leader|no known leader|no leader at term|health false; no leader|\
             health error; no leader|active cluster node not found|node not active but active node not found|\
-            etcd member * has no leader|no available dqlite leader|lost contact with nomad quorum|\
-            no active vault instance",
+            etcd member * has no leader|lost contact with nomad quorum|no active vault instance|\
+            message\":\"during leader election",
         ..TROUBLE
     },
     Problem {
@@ -473,11 +539,11 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
-        name: "leader-queue",
-        means: "a write times out before the leader takes it",
-        advice: "Usually its disk has stalled or is too slow for the writes. It can still send heartbeats, so no \
-            other server takes over. Look at the latency of its disk, and at the number and size of writes.",
-        phrases: "timed out enqueuing operation",
+        name: "broker-off",
+        means: "a server of Nomad asks for work, and no leader hands it out",
+        advice: "This is normal for a moment while the leader changes. If it lasts, there is no stable leader, or the \
+            leader has not finished its setup, which was a bug of old versions: then restart it.",
+        phrases: "eval broker disabled|plan queue is disabled",
         ..TROUBLE
     },
     Problem {
@@ -535,7 +601,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "failed to test data store connection|failed to test etcd connection|\
             failed to check local etcd status|waiting for etcd server to become|\
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
-            authentication handshake failed: context deadline|failed to get etcd status",
+            authentication handshake failed: context deadline|failed to get etcd status|\
+            client: endpoint * exceeded header timeout|etcd cluster is unavailable",
         ..TROUBLE
     },
     Problem {

@@ -42,6 +42,16 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "vault-join-timeout",
+        means: "the request of a server of Vault to join times out",
+        advice: "Run vault status against its leader_api_addr, from this machine. If that hangs, a firewall or a \
+            proxy is in between. If it answers, the leader is too slow, often because its store has gigabytes: raise \
+            VAULT_CLIENT_TIMEOUT.",
+        anchor: "vault-join-fails",
+        context: &[SameLine("waits-in-vain")],
+        ..TROUBLE
+    },
+    Problem {
         name: "vault-join-fails",
         means: "a server of Vault cannot join its cluster",
         advice: "Run vault status against its leader_api_addr, from this machine. Usually the server there is not yet \
@@ -78,8 +88,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server of Vault does not finish its unsealing",
         advice: "Usually the leader cannot connect back to it: port 8201 is closed, or cluster_addr is wrong or \
             127.0.0.1. After a join or a migration, a large store can also need longer than this timeout.",
-        phrases: "error unsealing: context deadline exceeded|error writing raft tls keyring|\
-            failed to create cipher*invalid key size",
+        phrases: "error unsealing: context deadline exceeded|failed to create cipher*invalid key size",
         ..TROUBLE
     },
     Problem {

@@ -39,6 +39,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "key-too-long",
+        means: "Vault cannot store a key, because its path is too long",
+        advice: "Versions up to 1.9.0 commit such a write, and then all servers crash while they apply it. Upgrade, \
+            and use shorter paths.",
+        phrases: "error=\"key too large|put failed due to key being too large",
+        ..TROUBLE
+    },
+    Problem {
+        name: "keyring-race",
+        means: "a server of Vault that joins tries to write a TLS keyring of its own",
+        advice: "It has not yet received the data of its leader. This is probably a bug of versions before 1.12, \
+            which shows with a large or migrated store: upgrade.",
+        phrases: "error writing raft tls keyring",
+        ..TROUBLE
+    },
+    Problem {
         name: "windows-sync",
         means: "a server tries to sync a directory, which Windows does not allow",
         advice: "This is probably a bug on Windows, in the snapshots of Consul 0.9.2 and in the WAL log store. \
@@ -62,6 +78,14 @@ pub(super) const ROWS: &[Problem] = &[
             servers have the new version.",
         phrases: "unknown rpc type 4|does not support pre-vote",
         ..TROUBLE
+    },
+    Problem {
+        name: "server-denied",
+        means: "the leader of Nomad does not accept another server as a server",
+        advice: "Check that its certificate has the name server.REGION.nomad. If this began with an upgrade to 1.7, \
+            use the newest patch release.",
+        phrases: "failed to dequeue evaluation*permission denied",
+        ..OUTSIDE
     },
     Problem {
         name: "other-region",

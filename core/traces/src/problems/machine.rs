@@ -1,5 +1,6 @@
 //! The machine of a server: its disk, its memory, its files and its limits.
 
+use super::LineContext::SameLine;
 use super::{OUTSIDE, Problem, Sign};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -25,7 +26,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server keeps its data in a temporary directory, and files are missing",
         advice: "The system cleans /tmp at a reboot or after some days. Set store_dir or the data directory to a \
             persistent place.",
-        phrases: "open /tmp/*jetstream*no such file|open /tmp/*raft*no such file",
+        phrases: "open /tmp/*jetstream*no such file|open /tmp/*raft*no such file|resource not found: open /tmp/",
         ..OUTSIDE
     },
     Problem {
@@ -75,6 +76,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "wal-not-renamed",
+        means: "etcd cannot rename the directory of its new WAL",
+        advice: "It has just created this directory, so the owner is probably right. Windows, WSL and SMB shares do \
+            not rename a directory with open files. Use a local disk of Linux, or upgrade.",
+        phrases: "rename *wal.tmp*denied",
+        ..OUTSIDE
+    },
+    Problem {
         name: "permissions",
         means: "a server may not read or write one of its files",
         advice: "Usually the data directory or a key belongs to another user, for example on a new volume or after a \
@@ -86,6 +95,7 @@ pub(super) const ROWS: &[Problem] = &[
             without desired file permission|file system permission denied|\
             unable to open * for writing*permission denied|open *.db: permission denied|open *: access is denied|\
             rename *: permission denied|failed to setup node id*permission denied",
+        minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
     Problem {
@@ -117,6 +127,7 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "bolt file*no such file|open *raft/*: no such file|open *jetstream*: no such file|\
             open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file|\
             status=200/chdir",
+        minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
     Problem {
@@ -129,9 +140,9 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "files-in-use",
-        means: "another process uses the data directory of a server",
-        advice: "Usually the server runs twice, or its old process has not ended yet, or two servers share a volume. A \
-            very large file on a slow disk causes the same timeout.",
+        means: "a server does not get the lock of its files",
+        advice: "Usually another process has it: the server runs twice, or two servers share a volume. If lsof shows \
+            none, a network file system has kept an old lock, or a very large file on a slow disk causes the timeout.",
         phrases: "file already locked|db file is flocked by another process|another etcd process is using|\
             bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout",
         ..OUTSIDE

@@ -49,6 +49,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "left-gossip-only",
+        means: "a server is forced out of the gossip, and Raft still fails to reach a member",
+        advice: "Probably the old server is still in the list of Raft, and counts for the majority. Only a leader can \
+            remove it, and the command needs its node name. Check with raft list-peers, and use raft remove-peer.",
+        anchor: "forced-out",
+        context: &[Then("replication-fails|vote-request-fails")],
+        ..TROUBLE
+    },
+    Problem {
         name: "container-moved",
         means: "a candidate does not reach a voter at an address of the default network of Docker",
         advice: "Such an address changes when a container restarts, and other hosts cannot reach it. Probably the \

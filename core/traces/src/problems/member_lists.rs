@@ -27,6 +27,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "same-address",
+        means: "two servers with different names advertise the same address",
+        advice: "Usually each one advertises an address that is local to its host, such as that of a container. \
+            Advertise the address in the shared network. Otherwise one server has come back with a new name.",
+        anchor: "shared-address",
+        ..OUTSIDE
+    },
+    Problem {
         name: "nat-address",
         means: "a server advertises an address that usually belongs to a local NAT interface",
         advice: "Each machine of VirtualBox has 10.0.2.15, and each host of Docker has 172.17.0.1, so other machines \

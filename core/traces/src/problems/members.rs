@@ -27,7 +27,7 @@ pub(super) const ROWS: &[Problem] = &[
             rejected message from removed|data-dir used by this member must be removed|\
             tombstone file has been detected|our server was removed from the cluster|removed from the ha cluster|\
             removed ourself|etcdserver: member not found|node has been deleted from the cluster|\
-            removed from a ha cluster|has been removed from cluster",
+            removed from a ha cluster|has been removed from cluster|etcd stopped - if this node was removed",
         ..TROUBLE
     },
     Problem {

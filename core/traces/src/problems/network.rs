@@ -1,6 +1,6 @@
 //! Servers that cannot be reached, and why.
 
-use super::LineContext::{After, Near, SameLine, Then, Without};
+use super::LineContext::{After, Near, NotInLine, SameLine, Then, Without};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -62,6 +62,7 @@ pub(super) const ROWS: &[Problem] = &[
             again. Restart one at a time, without leaving.",
         phrases: "server starting leave|failed to remove ourself as raft peer|failed to leave raft configuration|\
             ignoring previous leave in snapshot",
+        minor_if: &[After("no-winner|no-peers")],
         ..TROUBLE
     },
     Problem {
@@ -176,11 +177,12 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "follower-gone",
         means: "the leader cannot connect to the address of a member",
-        advice: "Usually that server is down or cut off, or has a new IP address while the list of members has the old \
-            one. Compare this list with the servers that run, and check the firewall. If several running members fail \
-            at once, check the leader itself: its network, its load and its limits.",
+        advice: "Usually that server is down, has left or has a new IP address, and its old entry is still in the \
+            list of members: start it, or remove the entry. If it runs at this address, check the firewall, its \
+            listen address, and in Vault that it is unsealed. If several running members fail at once, check the load \
+            and the limits of the leader.",
         anchor: "replication-fails",
-        context: &[SameLine("no-connection")],
+        context: &[SameLine("no-connection|refused")],
         ..TROUBLE
     },
     Problem {
@@ -216,6 +218,15 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "no tls config found for alpn|no tls certs found for alpn|cluster connection*unsupported protocol|\
             8201*tls: internal error|storage.raft*tls: internal error|core: *tls: internal error",
         ..TROUBLE
+    },
+    Problem {
+        name: "handshake",
+        means: "a TLS handshake fails",
+        advice: "The end of the line and the log of the other end say why. Compare the TLS settings of both. A \
+            timeout points to a busy server, or to one without TLS.",
+        anchor: "error-of-tls",
+        context: &[NotInLine("of-client|side-traffic|certificate|certificate-refused|encryption|cluster-port")],
+        ..OUTSIDE
     },
     Problem {
         name: "autopilot",

@@ -88,6 +88,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..ROUTINE
     },
     Problem {
+        name: "first-election",
+        means: "a server that knows no leader starts an election",
+        advice: "This is normal after a start. If no line shows a winner, too many members are down or cut off.",
+        overrides: Some("lost-leader"),
+        phrases: "heartbeat timeout from \"\" reached|starting election: last-leader-addr= last",
+        ..ROUTINE
+    },
+    Problem {
         name: "election",
         means: "the servers hold an election",
         answer: Some("how-elected"),

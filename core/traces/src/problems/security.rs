@@ -51,12 +51,20 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "no-keyring",
+        means: "the leader of Nomad has not created its keyring",
+        advice: "This is normal for a moment in a new cluster. During an upgrade, it waits until all servers have \
+            version 1.4 or later, in early releases also those of other regions.",
+        phrases: "keyring has not been initialized",
+        ..TROUBLE
+    },
+    Problem {
         name: "missing-key",
         means: "a server of Nomad lacks a key of its keyring",
         advice: "This is normal for a moment after a start. If it stays so, no server may have its file: a snapshot \
             was restored without the keystore, or the key was rotated away or lost in an upgrade. Restore that \
             directory, and look for this bug in the notes of newer versions.",
-        phrases: "failed to fetch key from|no such key * in keyring|keyring has not been initialized",
+        phrases: "failed to fetch key from|no such key * in keyring",
         ..TROUBLE
     },
     Problem {
@@ -85,7 +93,7 @@ pub(super) const ROWS: &[Problem] = &[
             that is known by a name can be dialled by its IP address, or come through NAT.",
         phrases: "certificate is valid for|doesn't contain any ip sans|not valid for any names|\
             relies on legacy common name|invalid role or region for certificate|certificate is only valid for|\
-            unauthorized raft connection",
+            unauthorized raft connection|certificate with a commonname of|failed certificate validation",
         ..OUTSIDE
     },
     Problem {
@@ -116,12 +124,20 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "no-certificate",
+        means: "a server gets a TLS connection, and has no certificate",
+        advice: "Give it cert_file and key_file. In Consul, a ca_file alone can switch TLS on between the servers.",
+        phrases: "tls: no certificates configured|cannot listen on tls for",
+        ..OUTSIDE
+    },
+    Problem {
         name: "certificate-refused",
         means: "a TLS connection fails, because a certificate is missing or not accepted",
         advice: "If the line gives no reason, the log of the other end does. Usually the certificate lacks the name \
             or address in use, is from another authority, lacks the usage clientAuth or has expired, or the client \
             sends none. openssl x509 -text shows these fields.",
-        phrases: "tls: bad certificate|tls: unknown certificate|tls: certificate required|didn't provide a certificate",
+        phrases: "tls: bad certificate|tls: unknown certificate|tls: certificate required|\
+            didn't provide a certificate|remote error: bad certificate",
         minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },

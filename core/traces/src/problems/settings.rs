@@ -1,6 +1,6 @@
 //! The settings of a server: its name, its addresses and its list of members.
 
-use super::LineContext::{Near, Without};
+use super::LineContext::{Near, SameLine, Without};
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -71,7 +71,7 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "member count is unequal|error validating peerurls|unmatched member while checking peerurls|\
             has*but missing from --initial|initial-cluster has*but missing from|couldn't find local name|\
             advertise urls of*do not match|initial-cluster must include|peerurls: no match found|\
-            forgot to set --initial|cannot find local etcd member",
+            forgot to set --initial|cannot find local etcd member|has different advertised urls",
         ..OUTSIDE
     },
     Problem {
@@ -92,6 +92,13 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "gateway-name",
+        means: "the gateway of a server of NATS has another name than its cluster",
+        advice: "Use the same name in both blocks.",
+        phrases: "cluster name conflicts between cluster and gateway",
+        ..OUTSIDE
+    },
+    Problem {
         name: "settings-differ",
         means: "the settings of a server do not agree with those of the other servers",
         advice: "The line names the setting, such as bootstrap_expect, the datacenter or the name of the cluster. \
@@ -109,7 +116,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "multiple private ipv4 addresses found|no private ip*address found|address is not advertisable|\
             cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
             advertise address cannot be|failed to get*advertise address|empty address in configuration|\
-            cluster_addr config not set|multiple private ips found|missing api address",
+            cluster_addr config not set|multiple private ips found|missing api address|no valid advertise addresses|\
+            no default interface found|no default routes found",
         ..OUTSIDE
     },
     Problem {
@@ -135,6 +143,16 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Probably it was switched on by a flag, and the file has no jetstream block. Add this block.",
         anchor: "jetstream-stops",
         context: &[Near("reloads"), Without("told-to-stop|server-stops")],
+        ..OUTSIDE
+    },
+    Problem {
+        name: "bad-address",
+        means: "a server cannot read an address",
+        advice: "Check its scheme and its port. An IPv6 address needs brackets, which the auto-join of some versions \
+            leaves out.",
+        phrases: "too many colons in address|missing port in address|first path segment in url cannot contain|\
+            unsupported protocol scheme",
+        minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
     Problem {

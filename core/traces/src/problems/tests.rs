@@ -29,7 +29,7 @@ fn the_line_that_explains_most_comes_first() {
         ("a1 is starting a new election at term 4", &["election"]),
         ("a1 is starting a new election at term 4\nslow fdatasync", &["slow-disk"]),
         ("no known peers, aborting election\nlookup s2: no such host", &["unknown-name", "no-peers"]),
-        ("lookup s2: no such host\nunknown wal version in data dir /data", &["version", "unknown-name"]),
+        ("lookup s2: no such host\nunknown wal version in data dir /data", &["stray-files", "unknown-name"]),
         ("failed to send snapshot to s2: connection refused", &["refused"]),
         ("vault shutdown triggered\nvault is sealed", &["told-to-stop", "sealed"]),
         (
