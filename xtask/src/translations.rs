@@ -142,7 +142,9 @@ fn texts(name: &str, source: &str) -> BTreeSet<String> {
     let is_text = |before: &str, text: &str| match name.rsplit('.').next() {
         Some("rs") => BEFORE.iter().any(|code| before.ends_with(code)) || sentences && text.contains(' '),
         // A question and its answers.
-        ending => ending == Some("raft"),
+        ending => {
+            ending == Some("raft") && before.lines().last().is_none_or(|line| statement(line, STATEMENTS[0]).is_none())
+        }
     };
     let quoted = literals(source).filter(|(before, text)| is_text(before, text)).map(|(_, text)| text);
     let statements = match name.rsplit('.').next() {
