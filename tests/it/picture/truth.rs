@@ -51,7 +51,7 @@ fn each_value_entry_count_and_commit_agrees_with_the_world_also_with_each_bug() 
     findings.conclude(&[
         "a value", "two values", "no value", "votes", "votes in words", "learner", "outside", "old", "new", "old + new",
         "a committed entry", "a stored entry", "an unsaved entry", "a hole", "a snapshot", "a stripe", "a replaced entry",
-        "the end of a folded log", "matchIndex", "nextIndex",
+        "a grey stripe before the latest term", "the end of a folded log", "matchIndex", "nextIndex",
         "committed", "not committed", "on a majority", "enough copies", "needs copies", "copies in two sets",
         "copies in Multi-Paxos", "a bracket", "a bracket under different logs", "a lost entry",
         "a majority", "no majority", "an island in joint consensus",

@@ -97,6 +97,11 @@ impl Keyframes {
             // The run continues at another place.
             _ => self.near.clear(),
         }
+        // A seek starts at a keyframe, and a second one right after it would save nothing.
+        let before = self.all.partition_point(|keyframe| keyframe.effort <= effort).saturating_sub(1);
+        if self.near.is_empty() && effort < self.all[before].effort + spacing {
+            return;
+        }
         if self.near.len() == MOST_NEAR {
             self.near.pop_front();
         }

@@ -166,9 +166,8 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
             if server.has_snapshot { Subject::Entry(base, EntryState::InSnapshot) } else { Subject::Part("") };
         marks.push(Group::new(subject, Point::default(), block).into());
     }
-    let (mut after, end) = (base.index.0, log.last_index().0.min(grid.columns.first - 1));
-    while after < end {
-        let (last, term) = stripe(sheet.moment, server, after + 1, end, marks.len() < MOST_STRIPES);
+    let mut after = base.index.0;
+    for (last, term) in stripes(sheet.moment, server, log, log.last_index().0.min(grid.columns.first - 1)) {
         let (area, colour) = (area(after, last), term.map_or(0, hue));
         marks.push(entries::plate(area, colour, state_at(server, last), false).into());
         if let Some(term) = term {
@@ -178,6 +177,27 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         after = last;
     }
     Vec::from([Group::part("fold", marks).into(), Group::part("fold", terms).into()])
+}
+
+/// Returns the last index and the term of each stripe up to an index. Too many terms would be slivers, so then only the
+/// latest one has its colour. Where terms can decrease, the first ones have.
+fn stripes(moment: &Moment<'_>, server: &ServerState<'_>, log: &Log, end: u64) -> Vec<(u64, Option<Term>)> {
+    let base = log.base().index.0;
+    let with_grey_until = |grey: u64| {
+        let (mut all, mut after) = (Vec::new(), base);
+        while after < end {
+            let has_term = after >= grey && all.len() < MOST_STRIPES;
+            let (last, term) = stripe(moment, server, after + 1, if after < grey { grey } else { end }, has_term);
+            all.push((last, term));
+            after = last;
+        }
+        all
+    };
+    let all = with_grey_until(base);
+    match log.term(Index(end)).filter(|_| all.len() > MOST_STRIPES && moment.has_matching_logs()) {
+        Some(latest) => with_grey_until(last_up_to(log, Term(latest.0.saturating_sub(1)), base, end)),
+        None => all,
+    }
 }
 
 /// Returns the last index of the stripe that starts at an index, and its term. Its entries have one state, and a stripe
@@ -193,7 +213,7 @@ fn stripe(moment: &Moment<'_>, server: &ServerState<'_>, first: u64, end: u64, h
     let is_ordered = moment.has_matching_logs();
     let term = term_at(first).filter(|term| has_term && *term > Term(0) && (is_ordered || limit - first < SCANNED));
     let last = match (term, server.log) {
-        (Some(term), Some(log)) if is_ordered => last_of_term(log, term, first, limit),
+        (Some(term), Some(log)) if is_ordered => last_up_to(log, term, first, limit),
         // Only Multi-Paxos has holes, and only after the committed entries.
         (None, _) if moment.protocol == Protocol::Raft || state == EntryState::Committed => limit,
         _ => {
@@ -204,11 +224,11 @@ fn stripe(moment: &Moment<'_>, server: &ServerState<'_>, first: u64, end: u64, h
     (last, term)
 }
 
-/// Returns the last index in a range that has the term of its first one. The terms of the log must not decrease.
-fn last_of_term(log: &Log, term: Term, mut first: u64, mut last: u64) -> u64 {
+/// Returns the last index in a range whose term is at most this one. The terms of the log must not decrease.
+fn last_up_to(log: &Log, term: Term, mut first: u64, mut last: u64) -> u64 {
     while first < last {
         let middle = last - (last - first) / 2;
-        if log.term(Index(middle)) == Some(term) { first = middle } else { last = middle - 1 }
+        if log.term(Index(middle)) <= Some(term) { first = middle } else { last = middle - 1 }
     }
     first
 }

@@ -121,13 +121,20 @@ fn check_fold(findings: &mut Findings, case: &Case<'_>, server: &Server, fold: &
         findings.check("a snapshot says its end", words == "snapshot" || words == format!("snapshot 1–{base}"), &words);
     }
     let (mut after, mut stripes) = (base, Vec::new());
-    for mark in &shapes.marks {
+    for (place, mark) in shapes.marks.iter().enumerate() {
         let Mark::Shape(stripe) = mark else { continue };
         // A grey stripe stands for several terms.
         let (shown, colour) = look(stripe);
         let term = log.term(Index(after + 1)).filter(|_| colour != 0);
         let is_in = |n: &u64| state(server, *n) == shown && (colour == 0 || log.term(Index(*n)) == term);
-        let last = after + (after + 1..=end).take_while(is_in).count() as u64;
+        // Before a coloured stripe of its state, it leaves out the latest term.
+        let is_coloured = |next: &Mark| matches!(next, Mark::Shape(next) if look(next).0 == shown && look(next).1 != 0);
+        let ends_early = colour == 0 && shapes.marks.get(place + 1).is_some_and(is_coloured);
+        let is_latest = |n: &u64| ends_early && log.term(Index(*n)) == log.term(Index(end));
+        let last = after + (after + 1..=end).take_while(|n| is_in(n) && !is_latest(n)).count() as u64;
+        if ends_early {
+            findings.see("a grey stripe before the latest term");
+        }
         let is_right = last > after && term.is_none_or(|term| hue(term) == colour);
         findings.see("a stripe");
         findings.check("a stripe has the state and term of its entries", is_right, &(server.id, after, stripe));
