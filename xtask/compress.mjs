@@ -3,26 +3,40 @@
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
-import { brotliCompress, constants, gzipSync } from "node:zlib";
+import { buffer } from "node:stream/consumers";
+import { constants, createBrotliCompress, gzipSync } from "node:zlib";
+
+import { headOfColumns } from "../www/loader/columns.mjs";
 
 const folder = process.argv[2];
 const worth = /\.(html|css|js|mjs|wasm|svg|json|raft|txt|webmanifest)$/;
 
-const brotli = (bytes) =>
-  promisify(brotliCompress)(bytes, {
+/**
+ * Compresses a file. A new block starts at each cut, so that each column of a module gets its own statistics.
+ * @param {Buffer} bytes
+ * @param {number[]} cuts
+ * @returns {Promise<Buffer>}
+ */
+function brotli(bytes, cuts) {
+  const stream = createBrotliCompress({
     params: {
       [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
       [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
       [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
     },
   });
+  for (const [n, cut] of cuts.entries()) {
+    stream.write(bytes.subarray(cuts[n - 1], cut));
+    stream.flush();
+  }
+  return buffer(stream.end(bytes.subarray(cuts.at(-1))));
+}
 
 async function compress(entry) {
   const path = join(entry.parentPath ?? entry.path, entry.name);
   const bytes = readFileSync(path);
   for (const [suffix, packed] of [
-    [".br", await brotli(bytes)],
+    [".br", await brotli(bytes, headOfColumns(Uint8Array.from(bytes))?.places ?? [])],
     [".gz", gzipSync(bytes, { level: constants.Z_BEST_COMPRESSION })],
   ]) {
     if (packed.length < bytes.length) writeFileSync(path + suffix, packed);

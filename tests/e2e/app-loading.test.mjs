@@ -6,14 +6,14 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { makeMoves } from "./lib/game.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { button, command, openLink, paste, state } from "./lib/play.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /_(common|reader|game|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /_(reader|course|game|details|tools)\.wasm$|\/([\w-]+)\.json$/;
+const SMALL_FILES = ["course", "game", "details"];
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
@@ -22,32 +22,29 @@ const openPage = pages({ before, after }, { fresh: true });
 
 /**
  * Opens a page. `fetched` has its requests for later parts and scenarios, with "blocking" before those that stop the
- * page. The files in `held` come when `bring` is called, and those in `refused` fail while they are in this set.
+ * page. The files in `held` come when `bring` is called, and those in `refused` fail while they are in this set. The
+ * tools bring the small files along, so these are listed only if they are `counted`, or if they stop the page.
  */
-async function openCounting(t, { held = [], refused = new Set(), plays = false, ...options } = {}) {
+async function openCounting(t, { held = [], refused = new Set(), counted = [], ...options } = {}) {
   const [fetched, gates] = [[], new Map(held.map((name) => [name, {}]))];
   for (const gate of gates.values()) gate.opened = new Promise((open) => (gate.open = open));
   const answer = async (route) => {
     const [, part, scenario] = LATER.exec(route.request().url());
-    // The file that readers share with players waits and fails with the reader's own one, and counts if it stops the page.
-    const [name, blocks] = [part === "common" ? "reader" : (part ?? scenario), route.request().resourceType() === "xhr"];
-    // The tools bring the code of the game, so it counts only for a player, or if it stops the page.
-    if (blocks || (part !== "common" && (name !== "game" || plays))) fetched.push(blocks ? `blocking ${name}` : name);
+    const [name, blocks] = [part ?? scenario, route.request().resourceType() === "xhr"];
+    if (blocks || counted.includes(name) || !SMALL_FILES.includes(name)) fetched.push(blocks ? `blocking ${name}` : name);
     if (!blocks) await gates.get(name)?.opened;
     await (refused.has(name) ? route.abort() : route.continue());
   };
   const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page)]);
   const page = await openPage(t, { layout: "start", prepare, ...options });
-  // The reserve is not counted. It follows by itself.
-  const hasReserve = () => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_reserve.wasm"));
-  if (!held.includes("reader") && !refused.has("reader")) await page.waitForFunction(hasReserve);
+  if (!held.includes("reader") && !refused.has("reader")) await page.locator("html[data-loaded]").waitFor({ state: "attached" });
   return { page, fetched, bring: (name) => gates.get(name).open() };
 }
 
 const loaded = (page, parts) => page.locator(`html[data-loaded=${parts}]`).waitFor({ state: "attached" });
 const loading = (page, words = "Loading …") => page.getByRole("status").filter({ hasText: words });
 const failure = (page) => page.getByRole("alert").filter({ hasText: "could not be loaded" });
-const ofCode = (fetched) => fetched.filter((name) => /reader$|game$|tools$/.test(name));
+const ofCode = (fetched) => fetched.filter((name) => /^(blocking )?(reader|course|game|details|tools)$/.test(name));
 
 describe("the first part", { skip: DRAFT }, () => {
   for (const [name, options, delay] of [["at a desk", {}, 0], ["on a phone", PHONE, 5], ["with less motion", { reducedMotion: "reduce" }, 1]]) {
@@ -122,11 +119,13 @@ describe("the reader's part", { skip: DRAFT }, () => {
   const playAll = async (t, links) => {
     const work = async () => {
       for (let some = links.splice(0, 20); some.length > 0; some = links.splice(0, 20)) {
-        const { page, fetched } = await openCounting(t, { hash: SHARE_LINK });
+        const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
+        let hasTask = false;
         for (const [link, text] of some) {
+          hasTask ||= /^goal /m.test(text);
           assert.equal(await hurried(page, "go", link), null, text);
           await hurried(page, "playTo", endOf(text), 4);
-          assert.deepEqual(ofCode(fetched), ["reader"], text);
+          assert.deepEqual(ofCode(fetched).filter((name) => !hasTask || name !== "course"), ["reader"], text);
         }
         await page.close();
       }
@@ -138,12 +137,12 @@ describe("the reader's part", { skip: DRAFT }, () => {
     const ways = [
       [{ hash: SHARE_LINK }, []],
       [{ hash: "#demo=figure-8" }, ["figure-8"]],
-      [{ hash: "#lesson=terms" }, ["lesson-terms"]],
-      [{ hash: "#lesson=4" }, ["lesson-4"]],
+      [{ hash: "#lesson=terms" }, ["lesson-terms", "course"]],
+      [{ hash: "#lesson=4" }, ["lesson-4", "course"]],
       [{ query: "?embed=1", hash: "#demo=figure-8", layout: "tools" }, ["figure-8"]],
     ];
     for (const [options, scenarios] of ways) {
-      const { page, fetched } = await openCounting(t, options);
+      const { page, fetched } = await openCounting(t, { ...options, counted: SMALL_FILES });
       await state(page);
       assert.deepEqual(fetched.sort(), [...scenarios, "reader"].sort());
       await page.close();
@@ -159,12 +158,12 @@ describe("the reader's part", { skip: DRAFT }, () => {
     const figure = page.locator("raft-playground");
     await figure.locator("iframe").contentFrame().getByRole("button", { name: "Play: Leader crash" }).click();
     await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
-    assert.deepEqual(fetched.sort(), ["common", "leader-crash", "reader"]);
+    assert.deepEqual(fetched.sort(), ["leader-crash", "reader"]);
   });
 
-  test("has no scenario but the exercises", () => {
-    const parts = readdirSync(DIST).filter((name) => /_(bg|common|reader|reserve)\.wasm$/.test(name)).map((name) => readFileSync(join(DIST, name)));
-    const found = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text) && parts.some((part) => part.includes(text)));
+  test("has no scenario", () => {
+    const parts = readdirSync(DIST).filter((name) => /_(bg|reader)\.wasm$/.test(name)).map((name) => readFileSync(join(DIST, name)));
+    const found = [...shippedScenarios()].filter(([, text]) => parts.some((part) => part.includes(text)));
     assert.deepEqual(found.map(([name]) => name), []);
   });
 
@@ -177,50 +176,64 @@ describe("the reader's part", { skip: DRAFT }, () => {
   });
 
   test("goes through each lesson", LONG, async (t) => {
-    const { page, fetched } = await openCounting(t, { hash: "#lesson=terms" });
+    const { page, fetched } = await openCounting(t, { hash: "#lesson=terms", counted: SMALL_FILES });
     for (const name of lessons()) {
       await hurried(page, "go", `#lesson=${name}`);
       await hurried(page, "learn", 0.3);
     }
-    assert.deepEqual(ofCode(fetched), ["reader"]);
+    assert.deepEqual(ofCode(fetched).sort(), ["course", "reader"]);
   });
 
-  test("is not loaded as a whole for any level, in the page and in a figure", LONG, async (t) => {
+  test("needs only the code of the game for any level, in the page and in a figure", LONG, async (t) => {
     for (const query of ["", "?embed=1"]) {
-      const { page, fetched } = await openCounting(t, { query, hash: "#level=2", plays: true });
+      const { page, fetched } = await openCounting(t, { query, hash: "#level=2", counted: SMALL_FILES });
       for (const [place, [name, moves]] of [...bestMoves()].entries()) {
         for (const [link, presses] of [[`#level=${name}&moves=${moves}`, 4], [`#level=${name}`, 12]]) {
           assert.equal(await hurried(page, "go", link), null);
           await hurried(page, "gamble", 100 + place, presses);
         }
       }
-      assert.deepEqual(ofCode(fetched), ["game"]);
+      assert.deepEqual(ofCode(fetched).sort(), ["game", "reader"]);
     }
   });
 
   test("needs only the code of the game for a level after a link", async (t) => {
-    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, plays: true });
+    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
     await hurried(page, "go", "#level=figure-8");
     await hurried(page, "gamble", 7, 12);
     assert.deepEqual(ofCode(fetched), ["reader", "game"]);
   });
 
-  const waysOut = {
-    "its button": (page) => page.locator(".talk-head > button:last-child").click(),
-    "a link": (page) => openLink(page, SHARE_LINK),
-    "a command": (page) => page.evaluate(() => postMessage({ raftPlayground: 1, type: "load", link: "#demo=figure-7" }, "*")),
+  const loadText = (text) => (page) => page.evaluate((text) => postMessage({ raftPlayground: 1, type: "load", text }, "*"), text);
+  const LESSON = "raft 1\ntitle Mine\nshow copies\nat 0ms stop Look here.\n";
+  const needs = {
+    "the details of a server": ["details", (page) => page.locator("#server-2").click(), ".inspect .facts"],
+    "the details of a client": ["details", (page) => page.locator("#client-1").click(), ".inspect .of-client"],
+    "a text as it stood in a mail": ["details", loadText("> Raft 1;\n> Servers 7;\n"), "#server-7"],
+    "a text with a mistake": ["details", loadText("raft 1\nat 1s crush S1\n"), ".notice:has-text('crush')"],
+    "an exercise": ["course", (page) => openLink(page, "#demo=two-leaders"), ".exercise-task > *"],
+    "a rule to write": ["course", (page) => openLink(page, "#demo=majority"), "#rule-step input"],
+    "an instructor's lesson as a text": ["course", loadText(LESSON), ".talk:has-text('Look here.')"],
+    "an instructor's lesson as a link": ["course", (page) => openLink(page, `#text=${encodeURIComponent(LESSON)}`), ".talk:has-text('Look here.')"],
   };
-  for (const [name, leave] of Object.entries(waysOut)) {
-    test(`comes when a player leaves a level by ${name}, and does not stop the page`, async (t) => {
-      const { page, fetched } = await openCounting(t, { hash: "#level=anyone", plays: true });
-      await makeMoves(page, bestMoves().get("anyone"), (control) => control.click());
-      assert.deepEqual(ofCode(fetched), ["game"]);
-      await leave(page);
-      await page.locator(".app:not([data-layout=level]) .server").first().waitFor();
-      // A visitor at the start can get the tools ahead of time.
-      assert.deepEqual(ofCode(fetched).filter((name) => name !== "tools"), ["game", "reader"]);
+  for (const [name, [file, open, shown]] of Object.entries(needs)) {
+    test(`needs one small file for ${name}, and shows the wait`, async (t) => {
+      const { page, fetched, bring } = await openCounting(t, { hash: SHARE_LINK, held: [file], counted: SMALL_FILES });
+      await open(page);
+      await loading(page).waitFor();
+      bring(file);
+      await page.locator(shown).first().waitFor();
+      assert.deepEqual(ofCode(fetched), ["reader", file]);
     });
   }
+
+  test("has the menu of a server, and its actions, while the details load", async (t) => {
+    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, held: ["details"] });
+    await page.locator("#server-2").click();
+    await page.locator(".menu button", { hasText: "Crash" }).first().click();
+    await page.locator("#server-2", { hasText: /down|crashed/ }).waitFor();
+    assert.deepEqual(fetched, ["reader"]);
+  });
 
   test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
     const { page } = await openCounting(t, { query: "?embed=1" });
@@ -303,7 +316,7 @@ describe("the tools", { skip: DRAFT }, () => {
     await claim(page);
     await page.keyboard.press("?");
     await page.locator("dialog[open]").waitFor();
-    assert.deepEqual(fetched, ["reader", "blocking game", "blocking tools"]);
+    assert.deepEqual(fetched, ["reader", ...[...SMALL_FILES, "tools"].map((name) => `blocking ${name}`)]);
   });
 
   test("stop the page with a message if that request fails", async (t) => {

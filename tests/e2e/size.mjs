@@ -15,24 +15,24 @@ const texts = shippedScenarios();
 const longest = (all) => [...all].reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
 const [demo, lesson] = [longest(texts), longest(course().map(({ name, texts: own }) => [name, [...own.values()].join("")]))];
 const play = (name) => (page) => hurried(page, "playTo", endOf(texts.get(name)), 0.4);
-
-/** The limit of the ways that miss their goal: they must not grow. */
-const TODAY = 710_000;
+const inspect = (page) => page.locator("#server-1").click().then(() => page.locator(".inspect").waitFor());
 
 /** The ways in. A way without an `act` ends with its first picture. */
 const WAYS = [
   { name: "the first picture", limit: 230_000 },
-  { name: "a share link", goal: 550_000, limit: TODAY, hash: SHARE_LINK, act: play("leader-crash") },
-  { name: "a link to the longest scenario", goal: 550_000, limit: TODAY, hash: `#demo=${demo}`, act: play(demo) },
-  { name: "a figure with all parts", goal: 550_000, limit: TODAY, query: "?embed=1&view=all&controls=all", hash: `#demo=${demo}`, act: play(demo) },
-  { name: "the longest lesson", goal: 600_000, limit: TODAY, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
+  { name: "a share link", limit: 550_000, hash: SHARE_LINK, act: play("leader-crash") },
+  { name: "a link to the longest scenario", limit: 550_000, hash: `#demo=${demo}`, act: play(demo) },
+  { name: "a figure with all parts", limit: 550_000, query: "?embed=1&view=all&controls=all", hash: `#demo=${demo}`, act: play(demo) },
+  { name: "the longest lesson", limit: 600_000, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
+  { name: "an exercise", limit: 600_000, hash: "#demo=two-leaders", act: play("two-leaders") },
+  { name: "a link, and a click on a server", limit: 600_000, hash: SHARE_LINK, act: inspect },
   { name: "a level", limit: 600_000, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
 const MODULE_LIMIT = 1_650_000;
 
 const browser = await launch();
-for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit, way.goal);
+for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit);
 await browser.close();
 report("the whole module", readdirSync(DIST).filter((name) => /^playground-.*\.wasm$/.test(name)), MODULE_LIMIT);
 
@@ -43,8 +43,7 @@ async function fetchedBy({ query, hash, act }) {
   const prepare = (page) => (act ? hurry(page) : page.addInitScript(watchPicture));
   const { page, problems, close } = await open(browser, server, { query, hash, layout: "start", prepare, context: { serviceWorkers: "allow" } });
   await act?.(page);
-  // The reserve comes last, and the browser lists a request only when it has ended.
-  await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("_reserve.wasm")));
+  await page.locator("html[data-loaded]").waitFor({ state: "attached" });
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);
   const later = act ? [] : await page.evaluate(afterPicture);
@@ -64,7 +63,7 @@ async function afterPicture() {
   return performance.getEntriesByType("resource").filter(({ startTime }) => startTime >= placed).map(({ name }) => new URL(name).pathname);
 }
 
-function report(title, files, limit, goal = limit) {
+function report(title, files, limit) {
   const sizeOf = (name, ending) => statSync(join(DIST, existsSync(join(DIST, name + ending)) ? name + ending : name)).size;
   const rows = files.map((name) => ({ name, sizes: ["", ".gz", ".br"].map((ending) => sizeOf(name, ending)) }));
   const sums = [0, 1, 2].map((column) => rows.reduce((sum, { sizes }) => sum + sizes[column], 0));
@@ -72,7 +71,6 @@ function report(title, files, limit, goal = limit) {
   print(["bytes", "gzip", "brotli"], title);
   for (const { name, sizes } of rows.sort((a, b) => b.sizes[2] - a.sizes[2])) print(sizes, name);
   const holds = rows.length > 0 && sums[2] <= limit;
-  const missed = sums[2] > goal ? `; the goal of ${goal} is NOT MET` : "";
-  print(sums, `together: ${holds ? "within" : "MORE THAN"} the limit of ${limit}${missed}\n`);
+  print(sums, `together: ${holds ? "within" : "MORE THAN"} the limit of ${limit}\n`);
   if (!holds) process.exitCode = 1;
 }

@@ -14,8 +14,8 @@ const PASSING = ["focus", "blur", "dragover"];
 const EARLY = "[data-early], .boot-stopped";
 
 /**
- * Starts to listen, which must happen before the page listens. `lacksCode(event, target)` is true while an input
- * waits, `isOpening()` while the commands of an embedding page wait, and `ask()` says that somebody waits for code.
+ * Starts to listen, which must happen before the page listens. `lacksCode()` is true while all inputs
+ * wait, `isOpening()` while the commands of an embedding page wait, and `ask()` says that somebody waits for code.
  */
 export function holdInputs({ lacksCode, isOpening, ask }) {
   const held = [];
@@ -24,7 +24,7 @@ export function holdInputs({ lacksCode, isOpening, ask }) {
   function hold(event) {
     const { type, target } = event;
     const isCommand = type === "message" && event.data?.raftPlayground && event.data.type !== "reply";
-    const waits = type === "message" ? isCommand && (lacksCode(event, target) || isOpening() || held.length > 0) : lacksCode(event, target);
+    const waits = type === "message" ? isCommand && (lacksCode() || isOpening() || held.length > 0) : lacksCode();
     const isEarly = target.closest?.(EARLY);
     if (!waits || event === repeated || (isEarly && type === "click")) return;
     event.stopImmediatePropagation();
@@ -33,14 +33,14 @@ export function holdInputs({ lacksCode, isOpening, ask }) {
     if (hasLines || event.dataTransfer?.types.includes("Files")) event.preventDefault();
     if (PASSING.includes(type) || (type === "paste" && !hasLines)) return;
     held.push({ target, event: copyOfInput(event) });
-    if (lacksCode(event, target) && AWAITED.includes(type) && !isEarly && !["Tab", "Shift"].includes(event.key)) ask();
+    if (lacksCode() && AWAITED.includes(type) && !isEarly && !["Tab", "Shift"].includes(event.key)) ask();
   }
 
   /** Repeats the inputs that can run now, or forgets all if they are not wanted any more. */
   async function release(isWanted = true) {
     if (isWanted === false) held.length = 0;
     if (repeated) return;
-    while (held.length > 0 && !lacksCode(held[0].event, held[0].target) && !isOpening()) {
+    while (held.length > 0 && !lacksCode() && !isOpening()) {
       repeated = held[0].event;
       held[0].target.dispatchEvent(repeated);
       // The page updates its elements between two inputs.

@@ -1,7 +1,7 @@
 // The files of the module, for the loader and for `xtask/split`.
 
 /** The numbers of the files. */
-export const [FIRST, COMMON, READER, RESERVE, GAME, TOOLS] = Array(6).keys();
+export const [FIRST, READER, COURSE, GAME, DETAILS, TOOLS] = Array(6).keys();
 
 /**
  * Each file with all files that it needs. It calls the others by a stub, which loads them.
@@ -10,13 +10,14 @@ export const [FIRST, COMMON, READER, RESERVE, GAME, TOOLS] = Array(6).keys();
 export const MODULE_FILES = [
   // The calm start and its first action.
   { name: "wasm", needs: [] },
-  // The code of links, figures and lessons that a level needs, too.
-  { name: "common", needs: [FIRST] },
-  // Their other code: the course, the side panel, the diagram, the menus.
-  { name: "reader", needs: [FIRST, COMMON] },
-  // The code that few runs need, so no picture of a link waits for it.
-  { name: "reserve", needs: [FIRST, COMMON] },
-  { name: "game", needs: [FIRST, COMMON, RESERVE] },
-  // Everything else, and the texts of all scenarios.
-  { name: "tools", needs: [FIRST, COMMON, READER, RESERVE, GAME] },
+  // Links and figures, with their controls and menus. It comes after the first picture, or with an address that needs it.
+  { name: "reader", needs: [FIRST] },
+  // Lessons, exercises and the course "Write Raft".
+  { name: "course", needs: [FIRST, READER] },
+  // Levels.
+  { name: "game", needs: [FIRST, READER] },
+  // The panel "Details", and the repairs of a text that the parser refuses.
+  { name: "details", needs: [FIRST, READER] },
+  // Everything else, and the texts of all scenarios. It comes when somebody opens a tool, or is about to.
+  { name: "tools", needs: [FIRST, READER, COURSE, GAME, DETAILS] },
 ];

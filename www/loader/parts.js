@@ -1,26 +1,22 @@
 // Loads the later parts of a release, and the scenarios of the library. `xtask/split` appends the files of this folder to
 // the module's script, so they cost no request, and a page in one piece does not have them.
 //
-// | part | has the code of | comes |
-// | first | the calm start and its suggested actions | with the page |
-// | reader | links, figures, lessons and exercises | after the first picture; with the page if the address needs it |
-// | game | levels | with a level |
-// | tools | everything else, and the texts of all scenarios | when somebody opens a tool, or is about to |
+// `module-files.mjs` lists the files.
 //
-// The reader's part has three files (`module-files.mjs`). The link of a level opens with only two of them.
-//
-// `data-loaded` of the element `html` is "game", "reader" or "all". `web/src/dom/loading.rs` is the other side.
+// `data-loaded` of the element `html` is "reader" or "all". `web/src/dom/loading.rs` is the other side.
 
 import { fromColumns } from "./columns.mjs";
 import { holdInputs } from "./held-inputs.js";
-import { GAME, MODULE_FILES, READER, RESERVE, TOOLS } from "./module-files.mjs";
+import { MODULE_FILES, READER, TOOLS } from "./module-files.mjs";
 import { createWaiting } from "./waiting.js";
 
 /** The files of the module, each with its bytes, its module and its instance when they exist. */
 const partStates = MODULE_FILES.map((file) => ({ ...file }));
 
-/** The name by which the page asks for the code of the game, and the first word in the file name of a level. */
-const LEVEL = "level";
+const partNamed = (name) => partStates.find((part) => part.name === name);
+
+/** The code that comes with a scenario, by the first word of its file. */
+const CODE_OF_SCENARIO = { lesson: "course", level: "game" };
 
 /** The elements that open a tool. The first two tabs and the first of the ways on are the reader's. */
 const DOORS = ":is(.top, .pops) [aria-haspopup=dialog], [role=search], .tabs > :nth-child(n + 3), .way-on:not(:first-child)";
@@ -50,13 +46,13 @@ export function loadParts(given) {
   const [, kind, linked] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
   // The page reports an unknown name, and asks again for a known one.
   const text = linked && !hasAllTools && loadScenario(kind === "demo" ? linked : `${kind}-${linked}`).catch(loadReader);
-  const needed = [fetchModule("wasm"), hasAllTools ? loadTools() : kind === LEVEL ? loadOnlyGame() : isRead && loadReader(), text];
+  const needed = [fetchModule("wasm"), hasAllTools ? loadTools() : isRead && loadReader(), text];
   const first = Promise.all(needed).then(([bytes]) => new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
 
   const waiting = createWaiting(host);
   let isRunning = false;
   const inputs = holdInputs({
-    lacksCode: (event, target) => isRunning && !hasCodeFor(event, target),
+    lacksCode: () => isRunning && !document.documentElement.dataset.loaded,
     isOpening: () => waiting.has("scenario"),
     ask: () => waiting.has("reader") || waiting.add("reader", loadReader),
   });
@@ -65,28 +61,19 @@ export function loadParts(given) {
   const started = () => {
     isRunning = true;
     readerArrival.then(inputs.release);
-    afterFirstPicture(() => showsLevel() || loadReader().then(() => compilePart(RESERVE)).catch(() => {}));
+    afterFirstPicture(() => loadReader().catch(() => {}));
     if (!embed) watchIntent();
   };
   globalThis.raftLoader = {
-    tools: (then) => waiting.add("tools", loadTools, then),
+    has: (name) => partNamed(name).isReady,
+    code: (name, then) => waiting.add("code", () => loadCode(name), then),
+    codeToOpen: (name, then) => waiting.add("scenario", () => loadCode(name), then),
     scenario: (name, then) => waiting.add("scenario", () => (isLocal() ? loadTools() : loadScenario(name)), then),
     afterReader: (then) => readerArrival.then(then),
     afterScenarios: (then) => waiting.after("scenario", then),
     text: (name) => scenarioTexts.get(name),
   };
   return { first, started };
-}
-
-const showsLevel = () => document.querySelector("[data-layout=level]") !== null;
-
-/** Returns true if the code for an input is here. The code of a level lacks only the ways out of it. */
-function hasCodeFor({ type, data }, target) {
-  const { loaded } = document.documentElement.dataset;
-  if (loaded !== "game") return loaded !== undefined;
-  if (type === "hashchange") return location.hash.startsWith("#level=");
-  if (type === "message") return data.type === "get-state";
-  return showsLevel() && type !== "drop" && !(type === "click" && target.closest?.("header"));
 }
 
 /** Returns true if all parts are on this device: in one file, in one script, or with the page's service worker. */
@@ -121,31 +108,29 @@ function watchIntent() {
 }
 
 async function loadReader() {
-  await Promise.all([compileWithNeeds(READER), host.dress()]);
+  await Promise.all([compilePart(partStates[READER]), host.dress()]);
   const { dataset } = document.documentElement;
   if (dataset.loaded !== "all") dataset.loaded = "reader";
   readerHasArrived();
 }
 
 async function loadTools() {
-  await Promise.all([loadReader(), loadGame(), compilePart(TOOLS)]);
+  await Promise.all([...partStates.slice(READER, TOOLS).map(({ name }) => loadCode(name)), compilePart(partStates[TOOLS])]);
   host.complete();
 }
 
-async function loadGame() {
-  await Promise.all([compileWithNeeds(GAME), host.dress(), host.dress("levels")]);
-  scenarioTexts.set(LEVEL, "");
+/** Loads a file of the module by its name, with all that it needs. */
+async function loadCode(name) {
+  if (name === "tools") return loadTools();
+  await Promise.all([loadReader(), compilePart(partNamed(name)), name === "game" && host.dress("levels")]);
+  partNamed(name).isReady = true;
 }
 
-async function loadOnlyGame() {
-  await loadGame();
-  document.documentElement.dataset.loaded ??= "game";
-}
-
-/** Loads the file of a scenario. It also has the run with its fix. A level comes with the code of the game. */
+/** Loads the file of a scenario. It also has the run with its fix. */
 async function loadScenario(name) {
   const read = async () => (await fetchFile(`${host.files.scenarios}${name}.json`)).json();
-  const [texts] = await Promise.all([name === LEVEL ? {} : read(), name.split("-")[0] === LEVEL && loadGame()]);
+  const code = CODE_OF_SCENARIO[name.split("-")[0]];
+  const [texts] = await Promise.all([read(), code && loadCode(code)]);
   for (const entry of Object.entries(texts)) scenarioTexts.set(...entry);
 }
 
@@ -157,14 +142,11 @@ async function fetchFile(file) {
 
 const fetchModule = async (name) => fromColumns(await (await fetchFile(host.files[name])).arrayBuffer());
 
-const compileWithNeeds = (number) => Promise.all(withNeeds(number).map(compilePart));
-
 /** Returns the later parts that a part needs, and this part. */
 const withNeeds = (number) => [...MODULE_FILES[number].needs.slice(1), number];
 
 /** Fetches and compiles a part once. After a failure, the next call tries again. */
-function compilePart(number) {
-  const part = partStates[number];
+function compilePart(part) {
   const compile = async () => {
     part.bytes = await fetchModule(part.name);
     const module = await WebAssembly.compile(part.bytes);
@@ -204,6 +186,6 @@ function fetchBlocking({ name }) {
     throw new host.Missing(error);
   }
   if (request.status !== 200) throw new host.Missing(request.status);
-  setTimeout({ tools: loadTools, game: loadGame }[name] ?? loadReader);
+  setTimeout(() => loadCode(name));
   return fromColumns(Uint8Array.from(request.responseText, (character) => character.charCodeAt(0)).buffer);
 }

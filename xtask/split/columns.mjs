@@ -1,9 +1,12 @@
 // Sorts the code of a module into columns. www/loader/columns.mjs describes the file, and restores the module.
 
-import { AFTER, BEFORE, COLUMNS_AT, fromColumns, I32, I32_ADDRESS, I32_OFFSET, INSTRUCTION, walkCode } from "../../www/loader/columns.mjs";
+import { AFTER, BEFORE, COLUMNS_AT, fromColumns, GET, GET_FIRST, I32, I32_ADDRESS, I32_OFFSET, INSTRUCTION, PAIRS, VARIABLE, walkCode } from "../../www/loader/columns.mjs";
 import { CODE, Reader, sections } from "./module.mjs";
 
 const I32_ADD = 0x6a;
+
+/** More pairs make the compressed file no smaller. */
+const MOST_PAIRS = 80;
 
 /** The addresses of the module's data, which follows its stack. Other numbers in this range only cost a few bytes. */
 const [FIRST_ADDRESS, LAST_ADDRESS] = [2 ** 20, 2 ** 22];
@@ -28,22 +31,53 @@ function columnsOf(module) {
   const code = sections(module).find(({ id }) => id === CODE).part;
   code.number();
   [columns[BEFORE], columns[AFTER]] = [module.subarray(0, code.at), module.subarray(code.end)];
+  let firstVariable;
   const taking = (read) => (column) => {
     const [from, value] = [code.at, read()];
+    if (column === VARIABLE) firstVariable ??= value;
     for (let at = from; at < code.at; at++) columns[column].push(module[at]);
     return value;
   };
   const instruction = () => {
     const byte = code.byte();
-    columns[INSTRUCTION].push(byte === I32 ? kindOfConstant(new Reader(module, code.at)) : byte);
+    const getsFirst = byte === GET && firstVariable < 128 && module[code.at] === firstVariable;
+    if (getsFirst) code.byte();
+    columns[INSTRUCTION].push(getsFirst ? GET_FIRST : byte === I32 ? kindOfConstant(new Reader(module, code.at)) : byte);
     return columns[INSTRUCTION].at(-1);
   };
   while (code.more) {
     // The size of a function follows from its code.
     code.number();
+    firstVariable = undefined;
     walkCode(instruction, taking(() => code.number()), taking(() => code.byte()));
   }
+  [columns[INSTRUCTION], columns[PAIRS]] = withPairs(Uint8Array.from(columns[INSTRUCTION]));
   return columns;
+}
+
+/**
+ * Replaces the most frequent pair of bytes by an unused byte, again and again. Returns the shorter column and its pairs.
+ * @param {Uint8Array} column
+ * @returns {[Uint8Array, number[]]}
+ */
+function withPairs(column) {
+  const pairs = [];
+  for (const free of [...Array(256).keys()].filter((byte) => !column.includes(byte)).slice(0, MOST_PAIRS)) {
+    const counts = new Int32Array(2 ** 16);
+    for (let at = 1; at < column.length; at++) counts[(column[at - 1] << 8) | column[at]]++;
+    const most = counts.reduce((best, count, pair) => (count > counts[best] ? pair : best), 0);
+    if (counts[most] < 2) break;
+    const [left, right] = [most >> 8, most & 255];
+    let length = 0;
+    for (let at = 0; at < column.length; at++) {
+      const isPair = column[at] === left && column[at + 1] === right;
+      column[length++] = isPair ? free : column[at];
+      if (isPair) at++;
+    }
+    column = column.subarray(0, length);
+    pairs.push(free, left, right);
+  }
+  return [column, pairs];
 }
 
 /**

@@ -38,7 +38,8 @@ export function graphOf(bytes, raw) {
       name: name.replace(/::h[0-9a-f]{16}.*$/, "").replace(/\[[0-9a-f]{8,16}\]/g, ""),
       size,
       calls: [...calls].map((number) => number - imported).filter((number) => number >= 0),
-      things: [...numbers].flatMap(meant),
+      // Only the message of a panic reads a place in the source, and the tools write this message.
+      things: [...numbers].flatMap(meant).filter(({ isSourcePlace }) => !isSourcePlace),
       places: [...numbers].filter((number) => said.has(number)),
     };
   });

@@ -141,8 +141,9 @@ export function segments(bytes) {
 }
 
 /**
- * Returns the linker's knowledge about the data. `things` are `{ from, to, fixed, isScenario, points }`: `fixed` means
- * that nothing writes to the thing, `points` are the things whose addresses it contains, and `calls` are its
+ * Returns the linker's knowledge about the data. `things` are `{ from, to, fixed, isScenario, isSourcePlace, points }`:
+ * `fixed` means that nothing writes to the thing, a source place is a `core::panic::Location`,
+ * `points` are the things whose addresses it contains, and `calls` are its
  * functions, by their position in the table. `loose` are the functions of data that belongs to no thing.
  * `said` are the functions whose addresses the code contains. `named` has the things that the code can mean
  * by an address, and `around(address)` returns those that contain it or end at it.
@@ -155,13 +156,15 @@ export function linked(bytes) {
   const places = segments(bytes);
   if (linking.number() !== 2) throw new Error("a linking section of another version");
   const { fixed, symbols } = tables(linking);
+  const hasAt = ({ segment, offset }, at, text) => String.fromCharCode(...places[segment].bytes.subarray(offset + at, offset + at + text.length)) === text;
   const things = symbols.map(
     (symbol) =>
       symbol && {
         from: places[symbol.segment].at + symbol.offset,
         to: places[symbol.segment].at + symbol.offset + symbol.size,
         fixed: fixed[symbol.segment],
-        isScenario: String.fromCharCode(...places[symbol.segment].bytes.subarray(symbol.offset, symbol.offset + 7)) === "raft 1\n",
+        isScenario: hasAt(symbol, 0, "raft 1\n"),
+        isSourceFile: hasAt(symbol, symbol.size - 4, ".rs\0"),
         points: [],
         calls: [],
       },
@@ -198,6 +201,7 @@ export function linked(bytes) {
       }
     }
   }
+  for (const thing of things) if (thing) thing.isSourcePlace = thing.to - thing.from === 16 && thing.points.length === 1 && thing.points[0].isSourceFile;
   return { things: things.filter(Boolean), named: beginnings(named), around, loose, said };
 }
 

@@ -1,7 +1,7 @@
-// Decides the file of each function. A recording knows only what happened in it, so the reader's part has a reserve:
-// what the recorded functions can reach in the code of readers and in libraries.
+// Decides the file of each function. A recording knows only what happened in it, so each later file has a reserve:
+// what its recorded functions can reach in its own modules and in libraries.
 
-import { COMMON, FIRST, GAME, READER, RESERVE, TOOLS } from "../../www/loader/module-files.mjs";
+import { COURSE, DETAILS, FIRST, GAME, READER, TOOLS } from "../../www/loader/module-files.mjs";
 import { follow, functionAt } from "./graph.mjs";
 
 const anyOf = (...patterns) => new RegExp(patterns.join("|"));
@@ -9,25 +9,22 @@ const modules = (parent, names) => `${parent}::(${names.replaceAll(" ", "|")})`;
 
 /** The code of this project that readers get as far as it is reachable. Of other modules, they get what was recorded. */
 const OF_READERS = anyOf(
-  "raft_(core|paxos|sim_scenario|sim_engine|sim_picture)::",
+  "raft_(core|paxos|sim_engine|sim_picture)::",
+  "raft_sim_scenario::(?!repair::(?!frame))",
   modules("raft_sim_explain", "narration intervals state"),
-  modules("raft_sim_classroom", "lesson mistake level::lines::is_level exercise prediction possible_logs::(?!exam|read|row|table|answer|outlook)"),
-  modules("raft_web", "dom text scene state stage story embed spacetime inspector rules::violation_card rules::ViolationFacts saved::offer_view game::(link|text::no_level)"),
+  modules("raft_sim_classroom", "lesson::lines::is_lesson level::lines::is_level prediction possible_logs::(?!exam|read|row|table|answer|outlook)"),
+  modules("raft_web", "dom text scene state stage story embed spacetime inspector::clients(::|_view::(paint|light)) rules::violation_card rules::ViolationFacts saved::offer_view game::(link|text::no_level)"),
   modules("raft_web::timeline", "scrubber transport landmarks preview"),
-  modules("raft_web::learn", "lesson quiz course found_rules exercise next_step"),
-  modules("raft_web::app", "url pointer commands talk stage notices shell window_events presentation header highlight render play::_*(Exercise|component_exercise)"),
+  modules("raft_web::learn", "lesson_link quiz course:: course_view::(go$|resume|wa) next_step"),
+  modules("raft_web::app", "url pointer commands talk stage notices shell window_events presentation header highlight render start play::_*(Exercise|component_exercise)"),
 );
 
-/** The code that players get in the same way. */
-const OF_PLAYERS = anyOf(modules("raft_sim_classroom", "level game"), modules("raft_web", "app::play game::(?!map_view|share_view)"));
-
-/** The code of readers that no shipped level shows. Of this code, players get what was recorded. */
-const NOT_OF_PLAYERS = anyOf(
-  modules("raft_web", "inspector learn spacetime timeline story rules saved scene::(spacetime|history) stage::(menu|tools|wall|log_keys) embed::raftscope"),
-  modules("raft_web::app", "talk stage presentation"),
-  modules("raft_sim_classroom", "lesson exercise prediction possible_logs"),
-  "::repair::|paxos|share_link::(short|inflate)",
-);
+/** The code that each small file gets in the same way. */
+const OF_SMALL_FILES = new Map([
+  [COURSE, anyOf(modules("raft_sim_classroom", "lesson mistake exercise"), modules("raft_web::learn", "lesson course found_rules exercise"))],
+  [GAME, anyOf(modules("raft_sim_classroom", "level game mistake"), modules("raft_web", "app::play game::(?!map_view|share_view)"))],
+  [DETAILS, anyOf("raft_web::inspector", "raft_sim_scenario::repair")],
+]);
 
 /** The exceptions, also in libraries. They are large, and readers hardly ever run what the recordings did not. */
 const RARE = anyOf(
@@ -38,7 +35,7 @@ const RARE = anyOf(
   // Recordings of programs, and the link to a text of many kilobytes.
   "::programs::|::outside::|deflate::|share_link::deflated",
   // The messages of panics.
-  "fmt::Debug|flt2dec|serde_json",
+  "std::panicking|fmt::Debug|flt2dec|serde_json",
 );
 
 const isLibrary = (name) => !name.includes("raft_") || /^(core::ptr::drop_in_place|raft_core::compact)/.test(name);
@@ -50,8 +47,6 @@ function isWanted(name) {
   if (OF_PROGRAMS.test(name)) return false;
   return isLibrary(name) ? name.startsWith("core::ptr::") || !RARE.test(name) : OF_READERS.test(name) && !RARE.test(name);
 }
-
-const isOfPlayers = (name) => isWanted(name) || (OF_PLAYERS.test(name) && !RARE.test(name));
 
 /** A function of so many bytes weighs little more than the stub that would stand in its place. */
 const SMALL = 100;
@@ -90,14 +85,18 @@ function reach(graph, starts, wants) {
   return reached;
 }
 
-/** Returns the part of each function, by its number. `first`, `reader` and `game` are the numbers that the recordings entered. */
-export function partsOf(graph, { first: visited, reader, game }) {
+/** Returns the part of each function, by its number. `recorded` has the entered functions of each file but the tools. */
+export function partsOf(graph, recorded) {
   // The script calls the exports, and no function does. One of them takes each exception, such as that of a refused storage.
-  const first = withChance(graph, [...visited, ...graph.exported]);
-  const reserve = reach(graph, [...first, ...reader], isWanted);
-  const played = reach(graph, [...game].filter((number) => !reserve.has(number)), isOfPlayers);
-  const isOfLevel = (name) => isOfPlayers(name) && (isLibrary(name) || !NOT_OF_PLAYERS.test(name));
-  const common = new Set([...reach(graph, game, isOfLevel)].filter((number) => reader.has(number)));
-  const parts = [[FIRST, first], [COMMON, common], [READER, reader], [RESERVE, reserve], [GAME, played]];
-  return graph.functions.map((_, number) => parts.find(([, functions]) => functions.has(number))?.[0] ?? TOOLS);
+  const first = withChance(graph, [...recorded[FIRST], ...graph.exported]);
+  const reader = reach(graph, [...first, ...recorded[READER]], isWanted);
+  const small = Array.from(OF_SMALL_FILES, ([part, own]) => {
+    const wants = (name) => isWanted(name) || (own.test(name) && !RARE.test(name));
+    return { part, functions: reach(graph, recorded[part], wants) };
+  });
+  return graph.functions.map((_, number) => {
+    const users = small.filter(({ functions }) => functions.has(number));
+    // No small file needs another one, so the reader's file has what they share.
+    return first.has(number) ? FIRST : reader.has(number) || users.length > 1 ? READER : (users[0]?.part ?? TOOLS);
+  });
 }

@@ -39,21 +39,25 @@ ${Array.from({ length: 26 }, (_, n) => `after 30ms ${n % 3 === 2 ? "read x" : "w
 `;
 
 const OWN_LEVEL = "raft 1\nlevel\nabout Elect.\nservers 3\nrule majority = 1\ngoal leader\nallow 1 crash\n";
+const OWN_LESSON = "raft 1\ntitle Own\nshow copies roles\nat 0ms stop Look.\n";
+const textLink = (text) => `#text=${encodeURIComponent(text)}`;
 
 /** Links with the other parts of a view, and with mistakes. */
 const ODD_LINKS = [
   `${SHARE_LINK}&at=300ms&select=S2&speed=1/20`,
   "#demo=figure-8&event=80&seed=7&servers=7",
-  ...["#lesson=4", "#lesson=99", "#level=99", "#lesson=copies&stop=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
+  ...["#lesson=99", "#level=99", "#demo=none", "#s2.cut", "#s9.later", "#text=raft%201%0Acrush", "#what"],
 ];
 
-/** Returns the numbers of the entered functions, `{ first, reader, game }`, for a page whose module is `marked`. */
+/** Returns the numbers of the entered functions for each file but the tools, from a page whose module is `marked`. */
 export async function record(folder) {
   const [browser, server] = await Promise.all([launch(), servePage({ root: folder })]);
-  /** Lets somebody use a page that never gets these parts. */
-  const use = async (withheld, options, act) => {
+  /** Lets somebody use a page that gets only these later files. */
+  const use = async (given, options, act) => {
+    const withheld = new RegExp(`_(?!${["bg", ...given].join("|")})[a-z]+\\.wasm$`);
     const prepare = (page) => Promise.all([hurry(page, options.clock), exposeMarks(page), page.route(withheld, () => {}), options.prepare?.(page)]);
     const { page, problems, close } = await open(browser, server, { ...options, layout: "start", prepare, allow: /none\.json|ullscreen/ });
+    await page.evaluate(openOnlyWith, given);
     // After a panic, the page answers no more.
     await Promise.race([act(page), new Promise((stopped) => page.once("pageerror", stopped))]);
     const [entered, found] = [await enteredIn(page), await problems()];
@@ -61,7 +65,8 @@ export async function record(folder) {
     await close();
     return entered;
   };
-  const [early, reading] = [/_(reader|tools)\.wasm$/, /_tools\.wasm$/];
+  const [early, reading] = [[], ["reader"]];
+  const [learning, playing, inspecting] = ["course", "game", "details"].map((name) => ["reader", name]);
   // A sample is enough, because `reach.mjs` adds the rest of the simulator. The test of the parts plays all.
   const links = [...shippedScenarios()].filter((_, n) => n % 4 === 0).map(([name, text]) => [`#demo=${name}`, endOf(text)]);
   links.push(...[...SEEDS.map(randomScenario), BUSY].map((text, n) => [asLink(text, n), endOf(text)]));
@@ -70,16 +75,31 @@ export async function record(folder) {
     const first = await inTurns([...VISITS, ...VISITS].map((options, n) => () => use(early, options, (page) => visit(page, n))));
     const reader = await inTurns([
       ...PAGES.map((options, n) => () => use(reading, { ...options, ...STILL, hash: SHARE_LINK }, (page) => read(page, share(links, PAGES.length, n), n))),
-      ...PAGES.map((options, n) => () => use(reading, options, (page) => learn(page, share(lessons(), PAGES.length, n), n))),
+      ...PAGES.map((options, n) => () => use(reading, options, (page) => explore(page, n))),
       () => use(reading, { ...STILL, hash: "#demo=majority" }, knock),
       ...FIGURES.map((more, n) => () => use(reading, figure(more, n), (page) => watch(page, share(links, 30, n), n))),
     ]);
-    const game = await inTurns(PLAYERS.map((options, n) => () => use(reading, { ...options, hash: "#level=1" }, (page) => play(page, n))));
-    return { first, reader, game };
+    const course = await inTurns([
+      ...PAGES.map((options, n) => () => use(learning, options, (page) => learn(page, share(lessons(), PAGES.length, n), n))),
+      ...[0, 1].map((n) => () => use(learning, figure(FIGURES[n], n), learnInFigure)),
+      () => use(learning, { ...STILL, hash: "#demo=majority" }, writeRule),
+    ]);
+    const game = await inTurns(PLAYERS.map((options, n) => () => use(playing, { ...options, hash: "#level=1" }, (page) => play(page, n))));
+    const inspected = [{ ...PAGES[2], hash: SHARE_LINK }, figure(FIGURES[1], 0)];
+    const details = await inTurns(inspected.map((options, n) => () => use(inspecting, options, (page) => inspect(page, share(links, 12, n), n))));
+    return [first, reader, course, game, details];
   } finally {
     await browser.close();
     await server.close();
   }
+}
+
+/** Runs in the page: a run that needs another file does not open. A wait for this file would hold each command back. */
+function openOnlyWith(given) {
+  const { scenario, codeToOpen } = globalThis.raftLoader;
+  const codeOf = (name) => ({ lesson: "course", level: "game" })[name.split("-")[0]] ?? "reader";
+  globalThis.raftLoader.scenario = (name, then) => given.includes(codeOf(name)) && scenario(name, then);
+  globalThis.raftLoader.codeToOpen = (name, then) => given.includes(name) && codeToOpen(name, then);
 }
 
 /** Runs two recordings at a time, and joins their functions. */
@@ -133,8 +153,6 @@ async function read(page, links, seed) {
 
 /** Tries each way to a tool. The code up to the wait for it is the reader's. */
 async function knock(page) {
-  await page.locator("#rule-step .primary").click();
-  await page.locator("#rule-step input").fill("voters +");
   await page.locator("#question").pressSequentially("a b");
   for (const key of ["ArrowDown", "Escape", "Tab", ..."?", "Escape", ..."/!:lrso'[x", "Escape"]) await page.keyboard.press(key);
   await page.evaluate(async () => {
@@ -150,13 +168,45 @@ async function knock(page) {
     await click(".lesson-head .small");
     await window.hurried.go("#logs=1_1");
   });
+  for (const link of ["#demo=two-leaders", "#lesson=terms", "#level=4", ...[OWN_LEVEL, OWN_LESSON].map(textLink)]) await hurried(page, "go", link);
 }
 
-/** Starts at the calm start, and goes through lessons. */
-async function learn(page, names, seed) {
+/** Takes the suggested actions of the calm start, and then the way to the course. */
+async function explore(page, seed) {
   await hurried(page, "ask", "speed", { value: 0.5 });
   await hurried(page, "act", 5, 0);
+  await page.locator(".way-on").first().dispatchEvent("click");
   await hurried(page, "poke", seed, 15);
+}
+
+/** Tries the controls of a step of "Write Raft". */
+async function writeRule(page) {
+  await page.locator("#rule-step .primary").click();
+  await page.locator("#rule-step input").fill("voters +");
+  await page.locator("#rule-step button").evaluateAll((buttons) => buttons.toReversed().forEach((button) => button.click()));
+  await hurried(page, "frames", 3);
+}
+
+async function learnInFigure(page) {
+  await page.evaluate(() => (window.opener = window));
+  await hurried(page, "ask", "load", { link: "#lesson=one-server&stop=3" });
+  await hurried(page, "learn", 1);
+  for (const link of ["#lesson=4", "#lesson=copies&stop=99", textLink(OWN_LESSON), "#demo=two-leaders"]) await hurried(page, "go", link);
+}
+
+/** Selects things in runs, and opens texts with mistakes. */
+async function inspect(page, links, seed) {
+  for (const [n, [link, end]] of links.entries()) {
+    await hurried(page, "go", `${link}&select=S1`);
+    await hurried(page, "playTo", end, 1);
+    await page.locator(".client").evaluateAll((clients) => clients[0]?.dispatchEvent(new MouseEvent("click", { bubbles: true })));
+    await hurried(page, "poke", seed * 1_000 + n, 20);
+  }
+  for (const text of ["wrong", "> Raft 1;\n> at 1,5s crash s1;\n"]) await hurried(page, "ask", "load", { text });
+}
+
+/** Goes through lessons and exercises. */
+async function learn(page, names, seed) {
   for (const [n, name] of names.entries()) {
     await hurried(page, "go", `#lesson=${name}`);
     await hurried(page, "learn", seed === 1 && n === 0 ? null : 0.3);
@@ -184,7 +234,7 @@ async function play(page, n) {
     await hurried(page, "go", `#level=${name}`);
     await hurried(page, "gamble", place, 25);
   }
-  for (const link of ["#level=4&moves=g", "#level=4&moves=q", ...["level own", "level 4"].map((line) => `#text=${encodeURIComponent(OWN_LEVEL.replace("level", line))}`)]) {
+  for (const link of ["#level=4&moves=g", "#level=4&moves=q", ...["level own", "level 4"].map((line) => textLink(OWN_LEVEL.replace("level", line)))]) {
     await hurried(page, "go", link);
   }
   await hurried(page, "gamble", 0, 10);
@@ -217,9 +267,11 @@ async function watch(page, links, seed) {
   }
   const commands = [["load", { text: randomScenario(SEEDS[0]) }], ["step", { n: 3 }], ["seek", { t: 1e6 }], ["load", { text: "wrong" }], ["seek", {}], ["what"]];
   for (const command of commands) await hurried(page, "ask", ...command);
-  await hurried(page, "ask", "load", { link: "#lesson=one-server&stop=3" });
-  await hurried(page, "learn", 1);
   await page.setViewportSize({ width: 700, height: 500 });
-  await page.evaluate(() => (location.hash = `#src=${document.querySelector("script[data-scenarios]").dataset.scenarios}terms.json`));
-  await page.locator(".notice[role=alert]", { hasText: "{" }).waitFor();
+  await page.route("**/own.raft", (route) => route.fulfill({ body: "raft 1\nservers 2\n" }));
+  await hurried(page, "go", "#src=own.raft");
+  for (let turn = 0; (await hurried(page, "ask", "get-state")).servers.length !== 2; turn++) {
+    if (turn > 1_000) throw new Error("a figure does not open its file");
+    await page.waitForTimeout(20);
+  }
 }

@@ -6,7 +6,7 @@ use crate::controls::faults::{NetworkCard, PartitionCard, WriteCard};
 use crate::controls::protocol::ProtocolCard;
 use crate::controls::timing_view::TimingCard;
 use crate::dom::flow::{Anew, When};
-use crate::dom::loading::WithTools;
+use crate::dom::loading::{LateCode, WithCode};
 use crate::dom::widgets::Expander;
 use crate::spacetime::view::{ShowDiagramButton, SpaceTimeDiagram};
 use crate::state::app_state::{Page, use_page};
@@ -83,9 +83,9 @@ fn ActionButtons() -> impl IntoView {
                     .get()
                     .map(|popover| {
                         view! {
-                            <WithTools>
+                            <WithCode of=LateCode::Tools>
                                 <OpenCard popover />
-                            </WithTools>
+                            </WithCode>
                         }
                     })
             } />

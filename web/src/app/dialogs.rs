@@ -9,7 +9,7 @@ use super::teach::{self, TeachDialog};
 use super::url;
 use crate::compare::view::CompareDialog;
 use crate::dom::flow::Anew;
-use crate::dom::loading::WithTools;
+use crate::dom::loading::{LateCode, WithCode};
 use crate::dom::scheduler;
 use crate::exam::sheet_view::SheetDialog;
 use crate::exam::view::{ExamDialog, ExamSettings};
@@ -40,9 +40,9 @@ pub fn Dialogs() -> impl IntoView {
                     .get()
                     .map(|dialog| {
                         view! {
-                            <WithTools>
+                            <WithCode of=LateCode::Tools>
                                 <OpenDialog dialog />
-                            </WithTools>
+                            </WithCode>
                         }
                     })
             } />

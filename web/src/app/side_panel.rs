@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
-use crate::dom::loading::{self, WithTools};
+use crate::dom::loading::{self, LateCode, WithCode};
 use crate::dom::widgets::TabButton;
 use crate::rules::view::RulesPanel;
 use crate::search::view::ViolationSearch;
@@ -64,7 +64,11 @@ pub fn SidePanel() -> impl IntoView {
 }
 
 fn content(panel: &'static Panel) -> AnyView {
-    if panel.id.is_tool() { view! { <WithTools>{(panel.view)()}</WithTools> }.into_any() } else { (panel.view)() }
+    if panel.id == STORY {
+        return (panel.view)();
+    }
+    let of = if panel.id.is_tool() { LateCode::Tools } else { LateCode::Details };
+    view! { <WithCode of>{(panel.view)()}</WithCode> }.into_any()
 }
 
 /// The tab of a panel.

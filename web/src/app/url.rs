@@ -19,11 +19,12 @@ use raft_sim_engine::share_link::{LinkError, Source, View};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{self as scenario, MAX_BYTES, Scenario, text};
+use raft_sim_scenario::{self as scenario, MAX_BYTES, ParseError, Parsed, Scenario, text};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
-use crate::dom::{browser, events, js, loading};
+use crate::dom::loading::{self, LateCode};
+use crate::dom::{browser, events, js};
 use crate::embed::{figure, raftscope_view};
 use crate::exam;
 use crate::game;
@@ -134,12 +135,17 @@ pub fn open(page: Page, text: &str) -> bool {
     }
 }
 
-/// Opens a level of the reader, when the code of the game is there.
+/// Opens a level of the reader.
 fn open_level(page: Page, text: String, moves: String) -> bool {
-    if loading::has_game() {
-        return game::table::open_text(page, &text, &moves);
+    open_with(LateCode::Game, Box::new(move || game::table::open_text(page, &text, &moves)))
+}
+
+/// Opens something when its code is there. Returns false if it is refused at once.
+fn open_with(code: LateCode, open: Box<dyn FnOnce() -> bool>) -> bool {
+    if code.is_loaded() {
+        return open();
     }
-    loading::load_scenario(loading::GAME, move || _ = open_level(page, text, moves));
+    code.load_to_open(move || _ = open());
     true
 }
 
@@ -159,6 +165,11 @@ fn waits_for(page: Page, link: &str, then: impl FnOnce() + 'static) -> bool {
         ["demo", "compare"].iter().any(|word| link.contains(word)).then(|| share_link::decode(link).ok()).flatten();
     if is_of_dialog(link) || decoded.as_ref().is_some_and(|link| link.view.compare.is_some() && !page.embed) {
         loading::with_tools(then);
+        return true;
+    }
+    // A figure must know at once if it refuses the text of its address.
+    if !LateCode::Course.is_loaded() && share_link::text_of(link).is_some_and(|text| is_lesson(&text)) {
+        LateCode::Course.load_to_open(then);
         return true;
     }
     if let Some(file) = game::link::shipped(link).map(|name| ["level-", name].concat()) {
@@ -245,13 +256,27 @@ pub fn open_text(page: Page, text: &str, view: View) -> bool {
         return open_level(page, text.into(), String::new());
     }
     if is_lesson(text) {
-        return course_view::open_text(page, text);
+        let text = text.to_owned();
+        return open_with(LateCode::Course, Box::new(move || course_view::open_text(page, &text)));
     }
+    if let Ok(parsed) = scenario::parse(text) {
+        return open_parsed(page, text, Ok(parsed), view);
+    }
+    let text = text.to_owned();
+    open_with(LateCode::Details, Box::new(move || open_repaired(page, &text, view)))
+}
+
+/// Opens a text that the parser refuses, if its meaning is clear.
+fn open_repaired(page: Page, text: &str, view: View) -> bool {
     let repaired = scenario::repaired(text);
     let text = repaired.as_deref().unwrap_or(text);
+    open_parsed(page, text, scenario::read(text).map_err(|mut mistakes| mistakes.swap_remove(0)), view)
+}
+
+fn open_parsed(page: Page, text: &str, parsed: Result<Parsed, ParseError>, view: View) -> bool {
     editor::view::came_as(page, text);
-    let shown = scenario::read(text)
-        .map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)))
+    let shown = parsed
+        .map_err(LinkError::Scenario)
         .and_then(|parsed| show(page, parsed.scenario, view, view.at.is_none() && view.event.is_none()));
     match shown {
         Ok(()) => true,

@@ -1,9 +1,9 @@
 //! Waiting for the parts of a release that load later, without blocking the page.
 //!
 //! The build splits the module into three parts: the first visit, the reader of a link, figure or lesson, and the tools.
-//! A level has the code of the game and some of the reader's, and its ways out wait for the rest.
+//! The code that only some readers need has small files of its own: see [`LateCode`].
 //! Any function can call any other one, but a call into a missing part stops the page until this part is there. So each
-//! way to a tool goes through [`with_tools`] or [`WithTools`]. The loader (`www/loader`) shows the wait and a failure,
+//! way to a tool goes through [`with_tools`] or [`WithCode`]. The loader (`www/loader`) shows the wait and a failure,
 //! and it holds inputs back until the reader's part is there.
 
 use leptos::prelude::*;
@@ -16,10 +16,45 @@ use super::{browser, js};
 /// The attribute of the element `html` that names the loaded parts.
 const LOADED: &str = "data-loaded";
 
-/// The name by which the loader brings only the code of the game.
-pub const GAME: &str = "level";
+/// A file with code that loads on demand, as in `www/loader/module-files.mjs`.
+#[derive(Clone, Copy)]
+pub enum LateCode {
+    /// Lessons, exercises and the course "Write Raft". It also comes with the text of each lesson.
+    Course,
+    /// Levels. It also comes with the text of each level.
+    Game,
+    /// The panel "Details", and the repairs of a text that the parser refuses.
+    Details,
+    /// Everything else. It brings the other files.
+    Tools,
+}
 
-/// Returns true if the code for links, figures and lessons is loaded, or all of it that the open level needs.
+impl LateCode {
+    fn name(self) -> JsValue {
+        JsValue::from(match self {
+            LateCode::Course => "course",
+            LateCode::Game => "game",
+            LateCode::Details => "details",
+            LateCode::Tools => "tools",
+        })
+    }
+
+    /// Returns true if this code can run without a wait.
+    pub fn is_loaded(self) -> bool {
+        has_tools() || ask("has", &[self.name()]).is_truthy()
+    }
+
+    /// Loads this code, and then calls a function that opens a run. The wait counts as one for a scenario.
+    pub fn load_to_open(self, open: impl FnOnce() + 'static) {
+        ask("codeToOpen", &[self.name(), callback(Box::new(|_| open()))]);
+    }
+
+    fn then(self, run: Box<dyn FnOnce()>) {
+        if self.is_loaded() { run() } else { _ = ask("code", &[self.name(), callback(Box::new(|_| run()))]) }
+    }
+}
+
+/// Returns true if the code for links and figures is loaded.
 pub fn has_reader() -> bool {
     browser::root().has_attribute(LOADED)
 }
@@ -36,25 +71,17 @@ pub fn has_tools() -> bool {
     browser::root().get_attribute(LOADED).as_deref() == Some("all")
 }
 
-/// Returns true if the code of the game is loaded. It comes with each level, and as the scenario [`GAME`].
-pub fn has_game() -> bool {
-    has_tools() || scenario_text(GAME).is_some()
-}
-
 /// Calls a function when the tools are loaded: at once if they are, and never if the reader gives up.
 pub fn with_tools(run: impl FnOnce() + 'static) {
-    fn erased(run: Box<dyn FnOnce()>) {
-        if has_tools() { run() } else { _ = ask("tools", &[callback(Box::new(|_| run()))]) }
-    }
-    erased(Box::new(run));
+    LateCode::Tools.then(Box::new(run));
 }
 
-/// Shows its children when the tools are loaded.
+/// Shows its children when their code is loaded.
 #[component]
-pub fn WithTools(children: ChildrenFn) -> impl IntoView {
-    let are_here = RwSignal::new(false);
-    with_tools(move || _ = are_here.try_set(true));
-    view! { <When holds=move || are_here.get()>{children()}</When> }
+pub fn WithCode(of: LateCode, children: ChildrenFn) -> impl IntoView {
+    let is_here = RwSignal::new(false);
+    of.then(Box::new(move || _ = is_here.try_set(true)));
+    view! { <When holds=move || is_here.get()>{children()}</When> }
 }
 
 /// Loads a scenario of the library and its fix, and then calls a function, unless the reader gives up.

@@ -8,7 +8,8 @@ use leptos::prelude::*;
 use super::exercise::{Attempt, Standing};
 use super::exercise_text as words;
 use super::writing_view::MomentMark;
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
+use crate::dom::loading::{LateCode, WithCode};
 use crate::dom::signal::react;
 use crate::dom::take_away::{COPIED, copy};
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -19,9 +20,22 @@ use crate::text::language::t;
 #[derive(Default)]
 struct CurrentAttempt(RefCell<Option<Attempt>>);
 
-/// The card with the task of an exercise, or with its result.
+/// The card of the open scenario, if it is an exercise.
 #[component]
 pub fn ExerciseCard() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <When holds=move || page.watch(|playback| !playback.scenario().goals.is_empty())>
+            <WithCode of=LateCode::Course>
+                <AttemptCard />
+            </WithCode>
+        </When>
+    }
+}
+
+/// The card with the task of an exercise, or with its result.
+#[component]
+fn AttemptCard() -> impl IntoView {
     let page = use_page();
     let standing = Memo::new(move |_| look(page));
     let card = move || {

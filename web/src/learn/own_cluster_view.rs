@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::own_cluster_text as words;
 use crate::dom::fields::{Labelled, NumberField};
 use crate::dom::flow::{Anew, When};
-use crate::dom::loading::WithTools;
+use crate::dom::loading::{LateCode, WithCode};
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::SetIfNew as _;
@@ -66,9 +66,9 @@ pub fn OwnClusterCard() -> impl IntoView {
                     <CloseButton name=words::CLOSE close=move || is_closed.set(true) />
                 </div>
                 <When holds=move || is_open.get()>
-                    <WithTools>
+                    <WithCode of=LateCode::Tools>
                         <OwnClusterForm />
-                    </WithTools>
+                    </WithCode>
                 </When>
             </section>
         })

@@ -10,7 +10,7 @@ use raft_library::search::Library;
 use super::question::{Offer, Opens, offers};
 use super::{answer_view, own_cluster_view, question_text as words};
 use crate::dom::flow::{Anew, When};
-use crate::dom::loading::{self, WithTools};
+use crate::dom::loading::{self, LateCode, WithCode};
 use crate::dom::signal::react;
 use crate::dom::{browser, js};
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -67,9 +67,9 @@ pub fn SearchField(
                 on:blur=move |_| asked.update(|asked| asked.is_open = false)
             />
             <When holds=move || asked.with(|asked| asked.is_open && !asked.text.is_empty())>
-                <WithTools>
+                <WithCode of=LateCode::Tools>
                     <SearchResults asked id />
-                </WithTools>
+                </WithCode>
             </When>
         </div>
     }

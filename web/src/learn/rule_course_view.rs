@@ -17,8 +17,9 @@ use super::{library_text, rule_course_text as says};
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
+use crate::dom::loading::{self, LateCode, WithCode};
 use crate::dom::widgets::{CloseButton, Prose};
-use crate::dom::{browser, loading, scheduler};
+use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::progress::{add, done};
 use crate::state::quiz::Mark;
@@ -72,10 +73,27 @@ pub fn go(page: Page, step: usize) {
 #[component]
 pub fn RuleStepCard() -> impl IntoView {
     let page = use_page();
+    let has_task = move |name| {
+        page.shipped(name).and_then(|it| parse(it.text).ok()).is_some_and(|it| !it.scenario.rules_to_write.is_empty())
+    };
+    let is_step = move || !page.embed && page.study.get().is_some_and(has_task);
+    view! {
+        <When holds=is_step>
+            <WithCode of=LateCode::Course>
+                <RuleStep />
+            </WithCode>
+        </When>
+    }
+}
+
+/// The task of the open step, and the reader's work on it.
+#[component]
+fn RuleStep() -> impl IntoView {
+    let page = use_page();
     let card = move || {
         let study = page.study.get()?;
         let course = Course::rules();
-        let number = course.number(study).filter(|_| !page.embed)?;
+        let number = course.number(study)?;
         let given = parse(page.shipped(study)?.text).ok()?.scenario;
         let rule = *given.rules_to_write.first()?;
         if work(page).with_untracked(|work| work.step != study) {

@@ -111,7 +111,7 @@ fn packed_files(folder: &Path) -> Result<String, String> {
     ];
     files.extend(NAMED.map(|(name, kind)| (name, folder.join(name), kind)));
     // Only a release has these five.
-    for part in ["common.wasm", "reader.wasm", "reserve.wasm", "game.wasm", "tools.wasm"] {
+    for part in ["reader.wasm", "course.wasm", "game.wasm", "details.wasm", "tools.wasm"] {
         files.extend(find(folder, &format!(r"playground-\w+_{part}")).map(|path| (part, path, MODULE)));
     }
     files.extend(find(folder, r"licences\.txt").map(|path| ("licences.txt", path, TEXT)));

@@ -81,7 +81,7 @@ try {
   await Promise.all([run(at("film.js")), run(at("search/search.js"))]);
   if (unpacked.has("licences.txt")) document.documentElement.dataset.licences = at("licences.txt");
   // Only a release has its module in parts.
-  const names = ["common", "reader", "reserve", "game", "tools"];
+  const names = ["reader", "course", "game", "details", "tools"];
   const parts = unpacked.has("tools.wasm") && Object.fromEntries(names.map((name) => [name, at(`${name}.wasm`)]));
   await run(at("boot.js"), { js: at("page.js"), wasm: at("page.wasm"), later: at("later.css"), levels: at("levels.css"), ...parts });
 } catch (error) {
