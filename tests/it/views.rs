@@ -179,8 +179,8 @@ fn the_state_of_the_page_is_in_its_context() {
 
 #[test]
 fn no_style_makes_the_browser_search_the_page_for_each_new_element() {
-    // With a state or an attribute inside `:has()`, Chromium cannot tell which new elements matter. A seek adds many.
-    let asks_too_much = |rest: &&str| rest.replace(":is(", "").split(')').next().unwrap().contains([':', '[']);
+    // With a state, an attribute or `*` in `:has()`, Chromium cannot tell which new elements matter. A seek adds many.
+    let asks_too_much = |rest: &&str| rest.replace(":is(", "").split(')').next().unwrap().contains([':', '[', '*']);
     for (path, styles) in files("www", &[".css"]) {
         let found: Vec<&str> = styles.split(":has(").skip(1).filter(asks_too_much).map(|rest| &rest[..30]).collect();
         assert!(found.is_empty(), "{path}: give the element a class: {found:?}");
