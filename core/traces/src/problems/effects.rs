@@ -627,7 +627,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This matters only if it uses Consul, as Nomad does to find its servers. Start that agent and check \
             its address and token, or name the servers in retry_join.",
         overrides: Some("refused"),
-        phrases: "dial tcp 127.0.0.1:8500|unable to query consul datacenters|error looking up nomad servers",
+        phrases: "dial tcp 127.0.0.1:8500|unable to query consul datacenters",
         ..OUTSIDE
     },
     Problem {

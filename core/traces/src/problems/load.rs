@@ -120,7 +120,7 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "unknown-fatal",
-        means: "a server exits with an error that is not a known problem",
+        means: "a program exits with an error that is not a known problem",
         advice: "Start with this line: its last part is the innermost error. Failed connections and elections around \
             it may only be effects.",
         anchor: "fatal",

@@ -11,9 +11,24 @@ pub(super) const ROWS: &[Problem] = &[
             backup, an earlier installation or another cluster in the same database needs the token of that data.",
         phrases: "encrypted with different token|token ca hash does not match|token is required to join a cluster|\
             failed to normalize*token|invalid token format|failed to validate token*401|v1-k3s/*401 unauthorized|\
-            v1-k3s/*not authorized|router connection closed: authentication|rid:*authentication error|\
-            rid:*authorization violation|rid:*authorization error|bootstrap data encrypted with empty string|\
-            found multiple bootstrap keys",
+            v1-k3s/*not authorized|bootstrap data encrypted with empty string|found multiple bootstrap keys",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "route-password",
+        means: "a server of NATS does not accept the user or password of a route",
+        advice: "Compare them in the addresses of the routes and in the authorization of the block cluster, on all \
+            servers. The address of a route needs the password itself, and not its hash.",
+        phrases: "router connection closed: authentication|rid:*authentication error|rid:*authorization violation|\
+            rid:*authorization error",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "route-protocol",
+        means: "a server of NATS does not understand what comes over a route",
+        advice: "Compare the versions: servers before 2.0 and later ones cannot form one cluster. Also check that each \
+            route names the port of the cluster, and not that for clients.",
+        phrases: "route error*unknown protocol operation",
         ..OUTSIDE
     },
     Problem {
