@@ -180,9 +180,14 @@ impl Cluster<'_> {
             _ => false,
         };
         let index = (1..=leader.log().last_index().0).rev().take(LATEST_ENTRIES).find(is_it);
+        // A majority alone does not commit an entry of an older term: Figure 8.
+        let is_old = index.is_some_and(|index| leader.log().term(Index(index)) < Some(leader.term()));
         let (write, commit, leader) = (Text::verbatim(&call.operation), leader.commit().0, leader.id);
         Some(match index {
             None => text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader),
+            Some(index) if index > commit && is_old => {
+                text!("{leader} has {write} from an older term. {client} waits for its commit.", leader, write, client)
+            }
             Some(index) if index > commit => {
                 text!(
                     "{leader} has stored {write}. {client} waits until a majority has confirmed it.",

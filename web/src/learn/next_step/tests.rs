@@ -142,3 +142,13 @@ fn after_all_deeds_come_the_course_and_sharing() {
     assert_eq!(hint(playback.world(), tried).deed, Deed::Course);
     assert_eq!(hint(playback.world(), Tried { course: true, ..tried }).deed, Deed::Share);
 }
+
+#[test]
+fn a_write_of_an_older_term_is_not_said_to_wait_for_a_majority() {
+    let text = scenarios::find("figure-8").expect("a scenario").text;
+    let mut playback = Playback::new(raft_sim_scenario::parse(text).expect("a scenario").scenario);
+    assert!(playback.seek(Time::millis(400)));
+    let says = hint(playback.world(), Tried::default()).says.to_string();
+    assert_eq!(says, "S1 has x=2 from an older term. C1 waits for its commit.");
+    check_truth(&says, playback.world());
+}
