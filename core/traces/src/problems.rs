@@ -12,7 +12,7 @@
 //! concerns no server of the cluster comes last.
 
 mod harmless;
-mod known_bugs;
+mod systems;
 mod machine;
 mod data;
 mod security;
@@ -35,10 +35,8 @@ use raft_sim_scenario::text::Text;
 
 pub(crate) use evidence::LogEvidence;
 
-/// The parts of the table.
-static TABLE: [&[Problem]; 14] = [
-    harmless::ROWS,
-    known_bugs::ROWS,
+/// The general causes.
+static CAUSES: [&[Problem]; 10] = [
     machine::ROWS,
     data::ROWS,
     security::ROWS,
@@ -49,8 +47,6 @@ static TABLE: [&[Problem]; 14] = [
     majorities::ROWS,
     network::ROWS,
     joins::ROWS,
-    effects::ROWS,
-    routine::ROWS,
 ];
 
 const TROUBLE: Problem = Problem {
@@ -171,7 +167,17 @@ pub(crate) enum Sign {
 
 /// Returns all known problems, those that explain most first.
 pub fn all() -> impl Iterator<Item = &'static Problem> {
-    TABLE.iter().copied().flatten()
+    (harmless::ROWS.iter())
+        .chain(systems::ALL.iter().flat_map(|system| system.causes))
+        .chain(CAUSES.iter().copied().flatten())
+        .chain(systems::ALL.iter().flat_map(|system| system.symptoms))
+        .chain(effects::ROWS)
+        .chain(routine::ROWS)
+}
+
+/// Returns all problems, and then all clues.
+fn all_with_clues() -> impl Iterator<Item = &'static Problem> {
+    all().chain(clues::ROWS).chain(systems::ALL.iter().flat_map(|system| system.clues))
 }
 
 impl Problem {
@@ -221,7 +227,7 @@ impl Default for Phrases {
             let phrase = move |text: &'static str| Some(Phrase { start: start(text.as_bytes())?, rank, text, problem });
             problem.phrases.split('|').filter_map(phrase)
         };
-        let mut phrases: Vec<Phrase> = all().chain(clues::ROWS).enumerate().flat_map(of).collect();
+        let mut phrases: Vec<Phrase> = all_with_clues().enumerate().flat_map(of).collect();
         phrases.sort_unstable_by_key(|phrase| (phrase.start, phrase.rank, phrase.text));
         Phrases(phrases)
     }

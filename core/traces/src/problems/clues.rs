@@ -116,7 +116,7 @@ pub(super) const ROWS: &[Problem] = &[
     clue("forced-out", "force leaving node|eventmemberleave (forced)"),
 ];
 
-const fn clue(name: &'static str, phrases: &'static str) -> Problem {
+pub(super) const fn clue(name: &'static str, phrases: &'static str) -> Problem {
     Problem { name, phrases, kind: Kind::Clue, ..TROUBLE }
 }
 

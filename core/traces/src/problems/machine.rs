@@ -5,6 +5,15 @@ use super::{OUTSIDE, Problem, Sign};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
+        name: "32-bits",
+        means: "a server meets a limit of its processor architecture",
+        advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
+            an unaligned atomic operation. Use a supported 64-bit system and build.",
+        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture|atomic/asm_386.s|\
+            atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64",
+        ..OUTSIDE
+    },
+    Problem {
         name: "disk-full",
         means: "a disk is full",
         advice: "Make room on this disk, or enlarge it. Delete no file of the data directory: the server needs them \

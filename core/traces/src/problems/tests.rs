@@ -7,8 +7,10 @@ use super::*;
 fn each_phrase_names_its_own_problem() {
     let phrases = Phrases::default();
     let mut wrong = Vec::new();
+    for row in all_with_clues() {
+        assert_eq!(all_with_clues().filter(|other| other.name == row.name).count(), 1, "{}", row.name);
+    }
     for problem in all() {
-        assert_eq!(all().filter(|other| other.name == problem.name).count(), 1, "{}", problem.name);
         assert!(problem.overrides.is_none_or(|name| all().any(|other| other.name == name)), "{}", problem.name);
         for phrase in problem.phrases.split_terminator('|') {
             let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase());
@@ -122,9 +124,21 @@ fn a_conclusion_or_a_line_that_can_be_normal_has_no_last_resort() {
     }
 }
 
-/// Returns the logs of `combinations.txt`, each with the name of its first problem.
+/// Returns the logs of the text files, each with the name of its first problem.
 fn combinations() -> impl Iterator<Item = (&'static str, &'static str)> {
-    include_str!("combinations.txt").split("\n\n").skip(1).map(|case| case.split_once('\n').expect("a name and a log"))
+    let files = [
+        include_str!("combinations.txt"),
+        include_str!("systems/etcd.txt"),
+        include_str!("systems/k3s.txt"),
+        include_str!("systems/consul.txt"),
+        include_str!("systems/nomad.txt"),
+        include_str!("systems/vault.txt"),
+        include_str!("systems/nats.txt"),
+    ];
+    files
+        .into_iter()
+        .flat_map(|file| file.split("\n\n").skip(1))
+        .map(|case| case.split_once('\n').expect("a name and a log"))
 }
 
 /// Returns the first problem that the check of some files reports, with its line.
@@ -149,7 +163,7 @@ fn the_search_and_the_check_of_a_log_draw_the_same_conclusion_from_several_lines
 #[test]
 fn each_combination_has_an_example_and_names_only_known_lines() {
     let is_known = |name: &str| {
-        all().any(|row| row.name == name && !row.phrases.is_empty())
+        all_with_clues().any(|row| row.name == name && !row.phrases.is_empty())
             || include_str!("clues.rs").contains(&alloc::format!("\"{name}\""))
     };
     for problem in all() {
