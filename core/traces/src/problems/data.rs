@@ -18,17 +18,18 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually a server was downgraded, skipped a version, or is older than the others. Compare the \
             versions of all servers with the steps of an upgrade that their documentation allows. Check that the data \
             directory has no files of other programs.",
-        phrases: "cluster cannot be downgraded|incompatible with current running cluster|version incompatibility|\
-            local version is too low|unsupported snapshot version|snapshot version not supported|\
-            not supported with current protocol version|rpc does not have a header|\
-            because protocol version(s) are wrong|remote version is too low|\
+        phrases: "incompatible with current running cluster|version incompatibility|local version is too low|\
+            unsupported snapshot version|snapshot version not supported|not supported with current protocol version|\
+            rpc does not have a header|because protocol version(s) are wrong|remote version is too low|\
             version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
             downgrading raft is not supported|failed version compatibility check|unrecognized log type|\
             unrecognized msg type|panic: failed to apply request|detected unsupported stream|\
             incompatible protocol version|raft_protocol*not supported|panic: not implemented|\
             failed to restore snapshot*msgpack decode|unsupported raft protocol|unrecognized snapshot type|\
             ignoring unknown message type|detected unsupported consumer|unsupported protocol version|\
-            cannot detect storage schema version|raft protocol version*not supported|version bytes mis-match",
+            raft protocol version*not supported|version bytes mis-match|incomptible with current|\
+            server version incompatible|running cluster version*cluster version*supported|unsupported storage version|\
+            cannot create migration plan",
         ..OUTSIDE
     },
     Problem {
@@ -54,16 +55,16 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a backup of etcd has no checksum",
         advice: "It is a copy of member/snap/db, or its download was cut off. Use etcdctl snapshot save. A complete \
             copy can be restored with --skip-hash-check, but may lack the last writes.",
-        phrases: "snapshot missing hash",
+        phrases: "snapshot missing hash|sha256 checksum not found",
         ..OUTSIDE
     },
     Problem {
         name: "bad-backup",
         means: "a backup cannot be restored",
         advice: "Usually the file is incomplete, because its creation or download was cut off, or it is compressed or \
-            at another path. The line says which check failed. etcd restores only into a new directory.",
-        phrases: "expected sha256|data-dir*not empty or could not be read|error: data-dir*exists|\
-            failed to read snapshot file|failed to decompress snapshot|snapshot path does not exist",
+            at another path. The line says which check failed.",
+        phrases: "expected sha256|failed to read snapshot file|failed to decompress snapshot|\
+            snapshot path does not exist|snapshot file integrity check failed|snapshot path must be a file",
         ..OUTSIDE
     },
     Problem {
@@ -102,7 +103,8 @@ pub(super) const ROWS: &[Problem] = &[
         last_resort: Some(LastResort::Replace),
         phrases: "snapshot file doesn't exist|failed to find database snapshot file|\
             failed to recover v3 backend from snapshot|recovering backend from snapshot error|\
-            database file*does not match with snapshot|database file*is missing|failed to find [snapshot-index]",
+            database file*does not match with snapshot|database file*is missing|failed to find [snapshot-index]|\
+            database snapshot file path error",
         ..TROUBLE
     },
     Problem {
@@ -120,9 +122,8 @@ pub(super) const ROWS: &[Problem] = &[
             disk, or a copy. If this began with an upgrade, or on all servers at once, suspect the new version \
             instead, and keep the files. If no healthy server is left, you need a backup.",
         last_resort: Some(LastResort::Replace),
-        phrases: "crc mismatch|failed to get all reachable pages|invalid freelist page|wal: file not found|\
-            wal: max entry size limit exceeded|panic: page*already freed|panic: assertion failed: page|\
-            corrupt state file|wal: snapshot not found|wal: snapshot mismatch|wal: conflicting metadata found|\
+        phrases: "crc mismatch|failed to get all reachable pages|invalid freelist page|panic: page*already freed|\
+            panic: assertion failed: page|corrupt state file|wal: snapshot mismatch|wal: conflicting metadata found|\
             crc checksum failed|cannot open database*invalid database|failed to open database*invalid database|\
             failed to read wal|read wal error|wal: slice bounds out of range|do not increase continuously|\
             bolt file: invalid database|bolt file: checksum error|start raft: invalid database|but self identifies as|\
@@ -137,7 +138,14 @@ pub(super) const ROWS: &[Problem] = &[
             failed to repair wal|wal: corrupt|verification checksum failed|failed to unmarshal mvccpb|\
             unmarshal should never fail|proto: illegal wiretype|failed to start: log not found|\
             bolt file: file size too small|unable to recover message store|\
-            failed to restore from snapshot*unexpected eof|error unmarshalling*metafile|data corruption detected",
+            failed to restore from snapshot*unexpected eof|error unmarshalling*metafile|data corruption detected|\
+            wal] max entry size limit exceeded|wal error*cannot be repaired|unexpected block type|\
+            snap file is corrupt|failed to read empty snapshot|unexpected empty snapshot|failed to unmarshal snappb|\
+            put' with an unexpected smaller revision|cannot unmarshal event|failed to unmarshal lease proto|\
+            pgid*above high water mark|invalid meta pages|cannot free page 0 or 1|invalid page allocation|\
+            misplaced bucket header|put: zero-length old key|inline bucket non-zero page|page*unreachable unfreed|\
+            page*: multiple references|open database*checksum error|open database*file size too small|\
+            storage endpoint*file is not a database",
         ..TROUBLE
     },
     Problem {
@@ -167,7 +175,9 @@ pub(super) const ROWS: &[Problem] = &[
         last_resort: Some(LastResort::Replace),
         phrases: "found data inconsistency|etcdserver: corrupt cluster|alarm:corrupt|found different hash values|\
             detected compaction hash mismatch|range failed to find revision pair|range cannot find rev|\
-            failed to apply request*is a future revision|failed to apply request*revision in header is old",
+            failed to apply request*is a future revision|failed to apply request*revision in header is old|\
+            found hash mismatch|mismatched hashes * for revision|same compact revision then hashes must match|\
+            alarm corrupt raised|alarm\":\"corrupt|alarm on etcd member*corrupt",
         ..TROUBLE
     },
     Problem {
@@ -222,7 +232,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a member of etcd has used its discovery token before, and has no data",
         advice: "If the cluster never formed, for example because this member restarted while it waited for the \
             others, give all members a new token. Otherwise look for its old data directory.",
-        phrases: "has previously registered with discovery",
+        phrases: "has previously registered with discovery|member has been registered with discovery|\
+            discovery: found duplicate id",
         ..TROUBLE
     },
     Problem {

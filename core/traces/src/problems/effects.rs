@@ -63,7 +63,7 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Slow,
         phrases: "apply entries took too long|took too long to execute|took too long (|server is likely overloaded|\
             waiting for the applied index took too long|avoid queries with large range|apply request took too long|\
-            range request took too long",
+            range request took too long|tick missed to fire|timed out sending read state",
         ..TROUBLE
     },
     Problem {
@@ -315,7 +315,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal for a moment while it starts or stops. If it stays so, it was usually added to a \
             cluster and then started without --initial-cluster-state existing, or with an old data directory. \
             Otherwise the peer was removed and still runs.",
-        phrases: "failed to find member * in cluster|failed to find remote peer in cluster|fail to find sender",
+        phrases: "failed to find member * in cluster|failed to find remote peer in cluster|fail to find sender|\
+            could not recognize local member",
         ..TROUBLE
     },
     Problem {
@@ -602,7 +603,8 @@ pub(super) const ROWS: &[Problem] = &[
             failed to check local etcd status|waiting for etcd server to become|\
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
             authentication handshake failed: context deadline|failed to get etcd status|\
-            client: endpoint * exceeded header timeout|etcd cluster is unavailable",
+            client: endpoint * exceeded header timeout|etcd cluster is unavailable|health false; range fail|\
+            health false; qget fails|health error; qget failed",
         ..TROUBLE
     },
     Problem {
@@ -618,7 +620,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a member of etcd does not know the token of a client",
         advice: "A simple token expires, and a member that has restarted or is new does not have it. Let the client \
             log in again, or use JWT tokens.",
-        phrases: "auth: invalid auth token|auth/store.go*invalid auth token",
+        phrases: "auth: invalid auth token|auth/store.go*invalid auth token|etcdserver: invalid auth token",
         ..TROUBLE
     },
     Problem {

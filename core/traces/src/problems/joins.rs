@@ -28,7 +28,8 @@ pub(super) const ROWS: &[Problem] = &[
             the learner does not run, or the leader cannot reach its peer address, or its disk or network is too slow \
             for the snapshot.",
         phrases: "can only promote a learner member|rpc not supported for learner|learner is not ready|\
-            not yet been promoted from learner|learner * stalled at",
+            not yet been promoted from learner|learner * stalled at|removed learner * from etcd cluster|\
+            snapshot: not supported for learner",
         ..TROUBLE
     },
     Problem {
@@ -80,7 +81,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "etcd cluster join failed|etcd join failed|failed to get ca certs|\
             failed to get member list from etcd|cannot fetch cluster info from peer urls|\
             could not retrieve cluster information|join cluster failed|retry join failed|join failed*retrying|\
-            failed to get bootstrap data|failed to bootstrap cluster data|failed to get memberlist",
+            failed to get bootstrap data|failed to bootstrap cluster data|failed to get memberlist|\
+            waiting to retrieve etcd cluster member list|failed to get raft cluster member",
         ..TROUBLE
     },
     Problem {

@@ -11,9 +11,9 @@ pub(super) const ROWS: &[Problem] = &[
             Nomad, very many allocations at once make such entries.",
         phrases: "etcdserver: request is too large|received message larger than max|\
             put failed due to value being too large|maximum payload violation|maximum payload exceeded|\
-            send message larger than max|attempting to apply large raft entry|exceeded recommended request limit|\
-            entry value is too large|value exceeds * byte limit|request body*too large, max size|\
-            request entity too large|too many operations in txn",
+            send message larger than max|attempting to apply large raft entry|entry value is too large|\
+            value exceeds * byte limit|request body*too large, max size|request entity too large|\
+            too many operations in txn|rafthttp: error limit exceeded",
         ..OUTSIDE
     },
     Problem {

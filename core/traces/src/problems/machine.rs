@@ -9,8 +9,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server meets a limit of its processor architecture",
         advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
             an unaligned atomic operation. Use a supported 64-bit system and build.",
-        phrases: "panic: unaligned|etcd on unsupported platform|etcd on unsupported architecture|atomic/asm_386.s|\
-            atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64",
+        phrases: "panic: unaligned|atomic/asm_386.s|atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64",
         ..OUTSIDE
     },
     Problem {
@@ -81,7 +80,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "open-files",
         means: "a process has too many open files",
         advice: "Raise its limit (ulimit -n), or find the clients that leave connections open.",
-        phrases: "too many open files|of file descriptors are used|of the file descriptor limit is used",
+        phrases: "too many open files|of file descriptors are used|of the file descriptor limit is used|\
+            file descriptor limit*of etcd process is too low",
         ..OUTSIDE
     },
     Problem {
@@ -101,9 +101,9 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "open /*: permission denied|cannot access data directory*denied|mkdir *: permission denied|\
             stat /*: permission denied|bolt file*permission denied|chmod /*not permitted|\
             chown*operation not permitted|data dir*permission denied|storage directory is not writable|\
-            without desired file permission|file system permission denied|\
-            unable to open * for writing*permission denied|open *.db: permission denied|open *: access is denied|\
-            rename *: permission denied|failed to setup node id*permission denied",
+            file system permission denied|unable to open * for writing*permission denied|open *.db: permission denied|\
+            open *: access is denied|rename *: permission denied|failed to setup node id*permission denied|\
+            cannot write to * directory*permission denied",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -135,7 +135,7 @@ pub(super) const ROWS: &[Problem] = &[
             out what deleted it, such as a cleaner of /tmp or a second server with the same directory.",
         phrases: "bolt file*no such file|open *raft/*: no such file|open *jetstream*: no such file|\
             open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file|\
-            status=200/chdir",
+            status=200/chdir|failed to get etcd-snapshot-dir*no such file|failed to get the snapshot dir*no such file",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },

@@ -101,7 +101,8 @@ pub(super) const ROWS: &[Problem] = &[
             change, wait some seconds.",
         phrases: "not enough started members|etcdserver: unhealthy cluster|not healthy for reconfigure|\
             rejecting member add|removing a majority of servers|too many dead servers|rejecting member remove|\
-            reconfigure breaks active quorum",
+            reconfigure breaks active quorum|member request: the number of started member|\
+            rejecting member promote*quorum|rejecting member promote*not enough healthy",
         ..TROUBLE
     },
 ];

@@ -107,7 +107,8 @@ pub(super) const ROWS: &[Problem] = &[
             service has publishNotReadyAddresses. The server may also no longer exist.",
         sign: Sign::Unreachable,
         phrases: "no such host|server misbehaving|temporary failure in name resolution|dial tcp: lookup|\
-            lookup * on *:53|name does not resolve|failed to resolve*to match --initial",
+            lookup * on *:53|name does not resolve|failed to resolve*to match --initial|failed to resolve url host|\
+            failed resolving host",
         minor_if: &[SameLine("side-traffic"), Then("has-meta-leader")],
         ..OUTSIDE
     },

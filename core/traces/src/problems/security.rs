@@ -9,9 +9,9 @@ pub(super) const ROWS: &[Problem] = &[
         means: "the token or password of a server is missing, or is not accepted",
         advice: "Give it the server token of the servers that already run, and not that of an agent. Data from a \
             backup, an earlier installation or another cluster in the same database needs the token of that data.",
-        phrases: "encrypted with different token|token ca hash does not match|token is required to join a cluster|\
-            failed to normalize*token|invalid token format|failed to validate token*401|v1-k3s/*401 unauthorized|\
-            v1-k3s/*not authorized|bootstrap data encrypted with empty string|found multiple bootstrap keys",
+        phrases: "token is required to join a cluster|failed to normalize*token|invalid token format|\
+            failed to validate token*401|v1-k3s/*401 unauthorized|v1-k3s/*not authorized|\
+            found multiple bootstrap keys|v1-rke2/*401 unauthorized",
         ..OUTSIDE
     },
     Problem {
@@ -45,7 +45,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "k3s runs without etcd",
         advice: "It uses SQLite or an external database. Snapshots and further members of etcd need a first server \
             with --cluster-init.",
-        phrases: "etcd datastore disabled|managed etcd database has not been initialized",
+        phrases: "etcd datastore disabled|managed etcd database has not been initialized|\
+            etcd snapshot on non-etcd system",
         ..OUTSIDE
     },
     Problem {
@@ -134,7 +135,7 @@ pub(super) const ROWS: &[Problem] = &[
             restart the server.",
         phrases: "tls: expired certificate|certificate has expired|x509: |tls: failed to verify|\
             tls: private key does not match|tls: revoked certificate|tls: failed to find any pem data|\
-            tls: failed to parse",
+            tls: failed to parse|transport: certificate serial*revoked",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -142,7 +143,7 @@ pub(super) const ROWS: &[Problem] = &[
         name: "no-certificate",
         means: "a server gets a TLS connection, and has no certificate",
         advice: "Give it cert_file and key_file. In Consul, a ca_file alone can switch TLS on between the servers.",
-        phrases: "tls: no certificates configured|cannot listen on tls for",
+        phrases: "tls: no certificates configured",
         ..OUTSIDE
     },
     Problem {

@@ -50,8 +50,9 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "has conflicting node id|node name*is reserved by node|remote server has a duplicate name|\
             found duplicate id in configuration|found duplicate address in configuration|member id already exist|\
             has duplicate url|name conflict for|two member with same name|duplicate server name|\
-            node password rejected|server with duplicate address|unable to verify hash for node|\
-            error while renaming node id|would require removal of too many servers|aliases existing node",
+            server with duplicate address|error while renaming node id|would require removal of too many servers|\
+            aliases existing node|member with duplicated name has|discovery: found duplicate name|\
+            member exists with identical id|two members with the given name",
         ..OUTSIDE
     },
     Problem {
@@ -68,10 +69,10 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "--initial-cluster must have this server with its --name and its advertised peer URL, and exactly the \
             members of the cluster, also dead ones. To join, run member add first, and use the settings that it \
             prints.",
-        phrases: "member count is unequal|error validating peerurls|unmatched member while checking peerurls|\
-            has*but missing from --initial|initial-cluster has*but missing from|couldn't find local name|\
-            advertise urls of*do not match|initial-cluster must include|peerurls: no match found|\
-            forgot to set --initial|cannot find local etcd member|has different advertised urls",
+        phrases: "error validating peerurls|unmatched member while checking peerurls|has*but missing from --initial|\
+            initial-cluster has*but missing from|couldn't find local name|advertise urls of*do not match|\
+            initial-cluster must include|peerurls: no match found|forgot to set --initial|\
+            cannot find local etcd member|has different advertised urls|initial cluster unset and no discovery",
         ..OUTSIDE
     },
     Problem {
@@ -104,8 +105,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The line names the setting, such as bootstrap_expect, the datacenter or the name of the cluster. \
             Give it the same value on all servers, and check that this server joins the right cluster.",
         phrases: "has a conflicting expect value|cluster name*does not match|cluster name*conflicts|\
-            critical configuration value mismatch|critical configuration mismatch|part of wrong datacenter|\
-            has a conflicting datacenter",
+            part of wrong datacenter|has a conflicting datacenter",
         ..OUTSIDE
     },
     Problem {
@@ -160,15 +160,18 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server rejects its own settings",
         advice: "The line names the flag or the file. Compare it with the documentation of the version that runs.",
         phrases: "flag provided but not defined|error verifying flags|failed to verify flags|\
-            error loading configuration from|conflicting environment variable|expected ip in url for binding|\
-            should be at least as 5 times as|cannot be larger than heartbeat timeout|\
-            must be equal or greater than heartbeat timeout|error setting up initial cluster|\
-            advertise-client-urls is required|url scheme must be|url address does not have the form|\
-            is too long, and should be set less|multiple discovery or bootstrap flags|is not a valid flag|\
-            invalid flag use|invalid retry_join|error in retry_join|bootstrap_expect > 0' requires|\
-            bootstrap_expect > 0' and|bootstrap requires server mode|solicited routes require cluster|\
-            unknown or unsupported field retry_join|cannot have separate ha storage|raft storage is not in use|\
-            failed to parse retry_join|both member and proxy directories",
+            error loading configuration from|expected ip in url for binding|should be at least as 5 times as|\
+            cannot be larger than heartbeat timeout|must be equal or greater than heartbeat timeout|\
+            error setting up initial cluster|advertise-client-urls is required|url scheme must be|\
+            url address does not have the form|is too long, and should be set less|\
+            multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|invalid retry_join|\
+            error in retry_join|bootstrap_expect > 0' requires|bootstrap_expect > 0' and|\
+            bootstrap requires server mode|solicited routes require cluster|unknown or unsupported field retry_join|\
+            cannot have separate ha storage|raft storage is not in use|failed to parse retry_join|\
+            both member and proxy directories|discovery url should not be set when joining|\
+            unknown auto-compaction-mode|error parsing compactionretention|unexpected tls cipher suite|\
+            logger=capnslog is removed|unknown log-output|given member urls are invalid|invalid cluster-cidr|\
+            invalid service-cidr",
         ..OUTSIDE
     },
     Problem {
@@ -208,7 +211,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "discovery token was already used|do not reuse discovery token|discovery: cluster is full|\
             error querying dns srv|addresses from auto-join metadata|cannot discover address|no servers to join|\
             no nomad servers advertising|bad discovery cluster|could not find valid cluster configuration|\
-            discovery: cluster status check|error discovering nomad servers*no nomad",
+            discovery: cluster status check|error discovering nomad servers*no nomad|discovery: too many retries|\
+            discovery cluster is full|discovery cluster full|srv discovery failed",
         ..OUTSIDE
     },
 ];
