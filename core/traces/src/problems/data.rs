@@ -29,7 +29,8 @@ pub(super) const ROWS: &[Problem] = &[
             ignoring unknown message type|detected unsupported consumer|unsupported protocol version|\
             raft protocol version*not supported|version bytes mis-match|incomptible with current|\
             server version incompatible|running cluster version*cluster version*supported|unsupported storage version|\
-            cannot create migration plan",
+            cannot create migration plan|is not a supported transaction operation|unsupported transaction operation|\
+            unknown meta entry op type|unknown group entry op type|stopping unsupported stream",
         ..OUTSIDE
     },
     Problem {
@@ -112,7 +113,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "JetStream cannot decrypt its files",
         advice: "Probably its encryption key or cipher has changed, so the files only look damaged. Start the server \
             with the old key, or give that key as prev_key.",
-        phrases: "unable to recover keys|error decrypting our",
+        phrases: "unable to recover keys|error decrypting our|encrypted store encountered with no main key",
         ..OUTSIDE
     },
     Problem {
@@ -130,22 +131,24 @@ pub(super) const ROWS: &[Problem] = &[
             invalid page type|freelist.go:|panic: log not found|start raft: log not found|\
             put with unexpected smaller revision|message block data missing|failed to get last log at index|\
             failed to load current term|missing log entry|database disk image is malformed|corrupt wal|misaligned wal|\
-            snapshot corrupt|metafile*checksums do not match|stream*could not be recovered|need non-empty snapshot|\
-            malformed or corrupt message|indexcachebuf corrupt|could not load * from wal|bbolt.(*db).loadfreelist|\
-            bbolt.(*db).freepages|bbolt.(*freelist).read|sequence numbers for cache load did not match|\
-            error opening msg block file|snap.broken|failed to read a snap file|corrupted snapshot file|\
-            load closed segment|mdb_corrupted|mdb_page_notfound|missing consumer metafile|missing stream metafile|\
-            failed to repair wal|wal: corrupt|verification checksum failed|failed to unmarshal mvccpb|\
-            unmarshal should never fail|proto: illegal wiretype|failed to start: log not found|\
-            bolt file: file size too small|unable to recover message store|\
-            failed to restore from snapshot*unexpected eof|error unmarshalling*metafile|data corruption detected|\
-            wal] max entry size limit exceeded|wal error*cannot be repaired|unexpected block type|\
-            snap file is corrupt|failed to read empty snapshot|unexpected empty snapshot|failed to unmarshal snappb|\
-            put' with an unexpected smaller revision|cannot unmarshal event|failed to unmarshal lease proto|\
-            pgid*above high water mark|invalid meta pages|cannot free page 0 or 1|invalid page allocation|\
-            misplaced bucket header|put: zero-length old key|inline bucket non-zero page|page*unreachable unfreed|\
-            page*: multiple references|open database*checksum error|open database*file size too small|\
-            storage endpoint*file is not a database",
+            snapshot corrupt|metafile*checksums do not match|need non-empty snapshot|malformed or corrupt message|\
+            indexcachebuf corrupt|could not load * from wal|bbolt.(*db).loadfreelist|bbolt.(*db).freepages|\
+            bbolt.(*freelist).read|sequence numbers for cache load did not match|error opening msg block file|\
+            snap.broken|failed to read a snap file|corrupted snapshot file|load closed segment|mdb_corrupted|\
+            mdb_page_notfound|missing consumer metafile|missing stream metafile|failed to repair wal|wal: corrupt|\
+            verification checksum failed|failed to unmarshal mvccpb|unmarshal should never fail|\
+            proto: illegal wiretype|failed to start: log not found|bolt file: file size too small|\
+            unable to recover message store|failed to restore from snapshot*unexpected eof|\
+            error unmarshalling*metafile|data corruption detected|wal] max entry size limit exceeded|\
+            wal error*cannot be repaired|unexpected block type|snap file is corrupt|failed to read empty snapshot|\
+            unexpected empty snapshot|failed to unmarshal snappb|put' with an unexpected smaller revision|\
+            cannot unmarshal event|failed to unmarshal lease proto|pgid*above high water mark|invalid meta pages|\
+            cannot free page 0 or 1|invalid page allocation|misplaced bucket header|put: zero-length old key|\
+            inline bucket non-zero page|page*unreachable unfreed|page*: multiple references|\
+            open database*checksum error|open database*file size too small|storage endpoint*file is not a database|\
+            corrupted data, expected crc|unexpected eof for file|corrupted record in file|\
+            unable to verify file version|unable to recover * file*eof|raft: corrupt peer state|\
+            missing stream checksum|missing consumer checksum|error proto unmarshaling log data",
         ..TROUBLE
     },
     Problem {
@@ -195,7 +198,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "the snapshot of NATS Streaming names messages that its store lacks",
         advice: "The server must fetch them from a leader, and cannot start without one. This follows a lost, shared \
             or in-memory store. Start the servers with complete stores first, and check their routes.",
-        phrases: "unable to restore messages",
+        phrases: "unable to restore messages|was not able to restore from the leader",
         ..TROUBLE
     },
     Problem {
@@ -290,7 +293,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually its disk is full, or max_file_store or max_memory_store is reached. Any other failed write \
             causes the same line, so read the error before it. Restart the server after the repair.",
         phrases: "jetstream out of*resources|not switching to candidate, no resources|\
-            not processing inbound, no resources",
+            not processing inbound, no resources|jetstream out of space",
         ..OUTSIDE
     },
     Problem {

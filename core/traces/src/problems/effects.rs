@@ -116,9 +116,9 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "expired-messages",
-        means: "a replica of a stream and the snapshot of its leader begin at different messages",
-        advice: "Usually messages have expired while the server was down. Early releases of NATS 2.9 and older ones \
-            then reset the replica and copy all of it again. Upgrade.",
+        means: "JetStream discards a replica of a stream, and copies it again",
+        advice: "Up to early releases of NATS 2.9, messages have usually expired while the server was down. Later \
+            ones, up to 2.10.14, report this mismatch when the replica repeatedly fails to catch up. Upgrade.",
         phrases: "first sequence mismatch",
         ..TROUBLE
     },
@@ -127,15 +127,14 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a replica of a stream does not match its leader, or does not catch up",
         advice: "This often follows a hard stop, a lost volume or a broken route, and many versions of NATS had bugs \
             here. Upgrade to the newest patch release, and stop servers gracefully, one at a time.",
-        phrases: "last sequence mismatch|resetting stream cluster state|detected bad stream state|cluster node skew|\
-            catchup for stream*stalled|catchup for stream*errored|expected first catchup entry|wrong index, ae is|\
-            got an error loading * index|resetting wal state|critical write error|error storing entry to wal|\
-            error applying*entries to|stream state outdated|stream state encountered internal inconsistency|\
-            detected another leader with higher term|appendentry did not match|jetstream failed to store a msg|\
-            error recreating stream|consumer create failed, could not locate stream|\
-            error on store update from snapshot|cluster detected*remapping|detected duplicate assignment|\
-            error loading message for catchup|catchup for stream*resetting first|stream state detected prior state|\
-            jetstream cluster could not decode|catchup may be stalled|placed an entry at the wrong index",
+        phrases: "last sequence mismatch|resetting stream cluster state|detected bad stream state|\
+            catchup for stream*errored|expected first catchup entry|got an error loading * index|resetting wal state|\
+            error storing entry to wal|error applying*entries to|stream state encountered internal inconsistency|\
+            appendentry did not match|jetstream failed to store a msg|consumer create failed, could not locate stream|\
+            error on store update from snapshot|error loading message for catchup|catchup for stream*resetting first|\
+            jetstream cluster could not decode|got stream sequence mismatch|expected sequence does not match store|\
+            requested sequence*was larger th|could not find a starting entry for catchup|\
+            request from follower for*index|wrong sequence for skipped msg",
         ..TROUBLE
     },
     Problem {
@@ -279,9 +278,11 @@ pub(super) const ROWS: &[Problem] = &[
             failed to contact: |failed to contact * in |failed to heartbeat|failed to pipeline appendentries|\
             failed to appendentries to|failed to make requestvote rpc|error trying to connect to route|\
             failed to confirm peer status for|failed to reach member|cannot get the version of member|\
-            failed to dial * on stream|stream is offline|failed to get cluster response|\
-            could not get cluster response|lead thread didn't get connection|did not receive all*info results|\
-            the connection to peer * is unhealthy|snapshot failed, resumed sending",
+            failed to dial * on stream|failed to get cluster response|could not get cluster response|\
+            lead thread didn't get connection|did not receive all*info results|the connection to peer * is unhealthy|\
+            snapshot failed, resumed sending|did not receive stream info results|\
+            did not receive consumer info results|error connecting to*plicit gateway|\
+            error trying to connect as leafnode",
         ..TROUBLE
     },
     Problem {
@@ -365,7 +366,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Another server has started an election: it was cut off, or the leader was. Its log says when it \
             heard the leader last.",
         phrases: "has newer term, stopping replication|new leader elected, stepping down|\
-            msgappresp message with higher term",
+            msgappresp message with higher term|detected another leader with higher term",
         ..TROUBLE
     },
     Problem {
@@ -407,7 +408,7 @@ pub(super) const ROWS: &[Problem] = &[
             with JetStream, and that their routes connect all of them. One server alone elects nobody, so Kubernetes \
             must start the pods in parallel.",
         phrases: "no metadata leader|has not established contact with a meta leader|\
-            jetstream system temporarily unavailable|no cluster meta leader found|waiting for meta leader",
+            jetstream system temporarily unavailable|no cluster meta leader found",
         minor_if: &[Then("has-meta-leader")],
         ..TROUBLE
     },

@@ -23,7 +23,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The disk is too slow, throttled, or shared with other work. Each write waits for it, so requests \
             time out and leaders change. Give the server a fast SSD of its own.",
         sign: Sign::Slow,
-        phrases: "slow fdatasync|sync duration of |writefullstate took",
+        phrases: "slow fdatasync|sync duration of ",
         ..TROUBLE
     },
     Problem {
@@ -99,7 +99,7 @@ pub(super) const ROWS: &[Problem] = &[
             leader falling behind|quorum paused, falling behind|internal subscription on*took too long|\
             readloop processing time|metalayer*snapshot took|handler queue full, dropping message|\
             too many pending push/pull requests|queue depth*exceeds limit|failed to be placed on internal channel|\
-            lease count exceeds warning|rate limit exceeded, try|dropping messages due to excessive",
+            rate limit exceeded, try|dropping messages due to excessive|metalayer log size has exceeded",
         ..TROUBLE
     },
     Problem {

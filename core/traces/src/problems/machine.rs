@@ -46,7 +46,7 @@ pub(super) const ROWS: &[Problem] = &[
             account limits exceeded|account resources exceeded|server resources exceeded|\
             no suitable peers for placement*insufficient storage|due to insufficient resources|\
             nats: insufficient resources|maximum ha assets limit|insufficient resources (10023|exceeds max ha asset|\
-            exceeds available * storage",
+            exceeds available * storage|exceeds account limit max stream bytes",
         ..OUTSIDE
     },
     Problem {
@@ -103,7 +103,7 @@ pub(super) const ROWS: &[Problem] = &[
             chown*operation not permitted|data dir*permission denied|storage directory is not writable|\
             file system permission denied|unable to open * for writing*permission denied|open *.db: permission denied|\
             open *: access is denied|rename *: permission denied|failed to setup node id*permission denied|\
-            cannot write to * directory*permission denied",
+            cannot write to * directory*permission denied|filesystem permission denied",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },

@@ -117,7 +117,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server of Vault is sealed",
         advice: "It does not vote, and no server can join it, until you unseal it. Each server needs this after each \
             start, and the first one must be initialised before. If it should unseal itself, check its key service.",
-        phrases: "vault is sealed|waiting for unseal keys|raft storage is sealed",
+        phrases: "vault is sealed|waiting for unseal keys|raft storage is sealed|raft storage backend is sealed",
         minor_if: &[Then("unsealed")],
         ..OUTSIDE
     },

@@ -55,7 +55,9 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The data was probably encrypted with another key. Give all servers the same seal, key or token as \
             when the cluster began, also after a restore, and use the unseal keys of this cluster.",
         phrases: "cipher: message authentication failed|failed to decrypt encrypted stored keys|\
-            error decrypting challenge|mismatching seal types|invalid answer given|unseal failed, invalid key",
+            error decrypting challenge|invalid answer given|unseal failed, invalid key|\
+            recovery key does not match submitted|neither the old nor new seal can read|\
+            no decryption key available for term",
         ..OUTSIDE
     },
     Problem {

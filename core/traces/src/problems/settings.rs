@@ -151,7 +151,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Check its scheme and its port. An IPv6 address needs brackets, which the auto-join of some versions \
             leaves out.",
         phrases: "too many colons in address|missing port in address|first path segment in url cannot contain|\
-            unsupported protocol scheme",
+            unsupported protocol scheme|redirect address must include scheme|redirect address is not valid url|\
+            error parsing cluster address",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -167,11 +168,12 @@ pub(super) const ROWS: &[Problem] = &[
             multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|invalid retry_join|\
             error in retry_join|bootstrap_expect > 0' requires|bootstrap_expect > 0' and|\
             bootstrap requires server mode|solicited routes require cluster|unknown or unsupported field retry_join|\
-            cannot have separate ha storage|raft storage is not in use|failed to parse retry_join|\
-            both member and proxy directories|discovery url should not be set when joining|\
+            failed to parse retry_join|both member and proxy directories|discovery url should not be set when joining|\
             unknown auto-compaction-mode|error parsing compactionretention|unexpected tls cipher suite|\
             logger=capnslog is removed|unknown log-output|given member urls are invalid|invalid cluster-cidr|\
-            invalid service-cidr",
+            invalid service-cidr|failed to decode retry_join|cannot provide both a leader_api_addr|\
+            used for both api and cluster addresses|only valid if at least one retry_join|min_quorum must be set when|\
+            shamir seals cannot be set disabled|unknown storage type|require a system account to also be configured",
         ..OUTSIDE
     },
     Problem {
@@ -190,7 +192,9 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually an address to join has the wrong port, or only one end uses TLS or the gossip key. A health \
             check or a port scanner causes the same line.",
         phrases: "unrecognized rpc byte|received invalid msgtype|unknown rpc type|attempted to connect to route port|\
-            attempted to connect to wrong port|connection closed: incorrect port|route parser error",
+            attempted to connect to wrong port|connection closed: incorrect port|route parser error|\
+            from gateway*on the route port|from gateway*on the leafnode port|attempted to connect to leaf node port|\
+            attempted to connect to gateway port",
         ..OUTSIDE
     },
     Problem {
