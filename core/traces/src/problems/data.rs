@@ -19,18 +19,19 @@ pub(super) const ROWS: &[Problem] = &[
             versions of all servers with the steps of an upgrade that their documentation allows. Check that the data \
             directory has no files of other programs.",
         phrases: "incompatible with current running cluster|version incompatibility|local version is too low|\
-            unsupported snapshot version|snapshot version not supported|not supported with current protocol version|\
-            rpc does not have a header|because protocol version(s) are wrong|remote version is too low|\
-            version of remote member is not compatible|invalid downgrade|cannot downgrade storage|\
-            downgrading raft is not supported|failed version compatibility check|unrecognized log type|\
-            unrecognized msg type|panic: failed to apply request|detected unsupported stream|\
+            unsupported snapshot version|snapshot version not supported|rpc does not have a header|\
+            remote version is too low|version of remote member is not compatible|invalid downgrade|\
+            cannot downgrade storage|downgrading raft is not supported|failed version compatibility check|\
+            unrecognized log type|unrecognized msg type|panic: failed to apply request|detected unsupported stream|\
             incompatible protocol version|raft_protocol*not supported|panic: not implemented|\
             failed to restore snapshot*msgpack decode|unsupported raft protocol|unrecognized snapshot type|\
             ignoring unknown message type|detected unsupported consumer|unsupported protocol version|\
             raft protocol version*not supported|version bytes mis-match|incomptible with current|\
             server version incompatible|running cluster version*cluster version*supported|unsupported storage version|\
             cannot create migration plan|is not a supported transaction operation|unsupported transaction operation|\
-            unknown meta entry op type|unknown group entry op type|stopping unsupported stream",
+            unknown meta entry op type|unknown group entry op type|stopping unsupported stream|\
+            raft_protocol must be 3|protocol version (*) is incompatible|deprecated data folder found|\
+            must have raft_protocol set to 3|snapshot version for * not supported",
         ..OUTSIDE
     },
     Problem {
@@ -65,7 +66,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually the file is incomplete, because its creation or download was cut off, or it is compressed or \
             at another path. The line says which check failed.",
         phrases: "expected sha256|failed to read snapshot file|failed to decompress snapshot|\
-            snapshot path does not exist|snapshot file integrity check failed|snapshot path must be a file",
+            snapshot path does not exist|snapshot file integrity check failed|snapshot path must be a file|\
+            failed checking integrity of snapshot|unread uncompressed bytes remain",
         ..OUTSIDE
     },
     Problem {
@@ -148,7 +150,9 @@ pub(super) const ROWS: &[Problem] = &[
             open database*checksum error|open database*file size too small|storage endpoint*file is not a database|\
             corrupted data, expected crc|unexpected eof for file|corrupted record in file|\
             unable to verify file version|unable to recover * file*eof|raft: corrupt peer state|\
-            missing stream checksum|missing consumer checksum|error proto unmarshaling log data",
+            missing stream checksum|missing consumer checksum|error proto unmarshaling log data|wal is corrupt|\
+            unsealed segment is not at tail|sealed segment has no index block|failed to get last log: log not found|\
+            recovery failed: failed to get log at index",
         ..TROUBLE
     },
     Problem {

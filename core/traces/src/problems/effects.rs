@@ -81,7 +81,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server of Nomad has not yet applied the entries that its work needs",
         advice: "After a start, it still restores its snapshot and catches up. Otherwise its disk or processor is too \
             slow for the number of writes.",
-        phrases: "timeout waiting for raft index|timed out after*waiting for index",
+        phrases: "timeout waiting for raft index|timed out after*waiting for index|sync wait timeout reached|\
+            unable to catch up to last eval",
         ..TROUBLE
     },
     Problem {
@@ -194,7 +195,7 @@ pub(super) const ROWS: &[Problem] = &[
             appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|\
             i/o deadline reached|yamux: keepalive failed|router connection closed: stale connection|\
             error getting server health*deadline exceeded|failed retrieving server health|\
-            last request still outstanding",
+            last request still outstanding|connection write timeout",
         ..TROUBLE
     },
     Problem {
@@ -277,12 +278,11 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "became inactive|prober detected unhealthy status|health check for peer|failed to reach the peer|\
             failed to contact: |failed to contact * in |failed to heartbeat|failed to pipeline appendentries|\
             failed to appendentries to|failed to make requestvote rpc|error trying to connect to route|\
-            failed to confirm peer status for|failed to reach member|cannot get the version of member|\
-            failed to dial * on stream|failed to get cluster response|could not get cluster response|\
-            lead thread didn't get connection|did not receive all*info results|the connection to peer * is unhealthy|\
-            snapshot failed, resumed sending|did not receive stream info results|\
-            did not receive consumer info results|error connecting to*plicit gateway|\
-            error trying to connect as leafnode",
+            failed to reach member|cannot get the version of member|failed to dial * on stream|\
+            failed to get cluster response|could not get cluster response|lead thread didn't get connection|\
+            did not receive all*info results|the connection to peer * is unhealthy|snapshot failed, resumed sending|\
+            did not receive stream info results|did not receive consumer info results|\
+            error connecting to*plicit gateway|error trying to connect as leafnode|failed to confirm peer status",
         ..TROUBLE
     },
     Problem {
@@ -638,7 +638,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "an agent knows no server of its cluster or region",
         advice: "Check its addresses to join, the name of the datacenter or region, the ports, and the addresses that \
             the servers advertise.",
-        phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers",
+        phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers|\
+            no path found to region|rpc request for region*no path found|remote dc has no server currently reachable",
         ..TROUBLE
     },
     Problem {

@@ -82,7 +82,8 @@ pub(super) const ROWS: &[Problem] = &[
             failed to get member list from etcd|cannot fetch cluster info from peer urls|\
             could not retrieve cluster information|join cluster failed|retry join failed|join failed*retrying|\
             failed to get bootstrap data|failed to bootstrap cluster data|failed to get memberlist|\
-            waiting to retrieve etcd cluster member list|failed to get raft cluster member",
+            waiting to retrieve etcd cluster member list|failed to get raft cluster member|max join retry exhausted|\
+            joiner: join failed",
         ..TROUBLE
     },
     Problem {

@@ -103,7 +103,8 @@ pub(super) const ROWS: &[Problem] = &[
             chown*operation not permitted|data dir*permission denied|storage directory is not writable|\
             file system permission denied|unable to open * for writing*permission denied|open *.db: permission denied|\
             open *: access is denied|rename *: permission denied|failed to setup node id*permission denied|\
-            cannot write to * directory*permission denied|filesystem permission denied",
+            cannot write to * directory*permission denied|filesystem permission denied|\
+            permission denied for data folder",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -153,7 +154,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually another process has it: the server runs twice, or two servers share a volume. If lsof shows \
             none, a network file system has kept an old lock, or a very large file on a slow disk causes the timeout.",
         phrases: "file already locked|db file is flocked by another process|another etcd process is using|\
-            bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout",
+            bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout|\
+            is another nomad process accessing data_dir",
         ..OUTSIDE
     },
     Problem {

@@ -51,7 +51,7 @@ pub(super) const ROWS: &[Problem] = &[
         name: "snapshot-waits",
         means: "a snapshot waits for the next write",
         advice: "After a start or a membership change, there is no snapshot until a further entry is applied.",
-        phrases: "cannot take snapshot now|nothing new to snapshot",
+        phrases: "cannot take snapshot now|nothing new to snapshot|cannot restore snapshot now",
         ..ROUTINE
     },
     Problem {

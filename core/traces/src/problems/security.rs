@@ -72,16 +72,16 @@ pub(super) const ROWS: &[Problem] = &[
         name: "no-keyring",
         means: "the leader of Nomad has not created its keyring",
         advice: "This is normal for a moment in a new cluster. During an upgrade, it waits until all servers have \
-            version 1.4 or later, in early releases also those of other regions.",
+            version 1.4 or later, in Nomad 1.4.1 also those of other regions.",
         phrases: "keyring has not been initialized",
         ..TROUBLE
     },
     Problem {
         name: "missing-key",
         means: "a server of Nomad lacks a key of its keyring",
-        advice: "This is normal for a moment after a start. If it stays so, no server may have its file: a snapshot \
-            was restored without the keystore, or the key was rotated away or lost in an upgrade. Restore that \
-            directory, and look for this bug in the notes of newer versions.",
+        advice: "This is normal for a moment after a start. If it stays so, a snapshot from before Nomad 1.9 was \
+            restored without the keystore: restore that directory. Otherwise a bug has lost the key or stopped its \
+            replication, as in 1.4.0 to 1.4.2: upgrade, and rotate the key.",
         phrases: "failed to fetch key from|no such key * in keyring",
         ..TROUBLE
     },
@@ -111,7 +111,8 @@ pub(super) const ROWS: &[Problem] = &[
             that is known by a name can be dialled by its IP address, or come through NAT.",
         phrases: "certificate is valid for|doesn't contain any ip sans|not valid for any names|\
             relies on legacy common name|invalid role or region for certificate|certificate is only valid for|\
-            unauthorized raft connection|certificate with a commonname of|failed certificate validation",
+            unauthorized raft connection|certificate with a commonname of|failed certificate validation|\
+            invalid certificate*not in *.nomad",
         ..OUTSIDE
     },
     Problem {
@@ -177,7 +178,7 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "first record does not look like a tls handshake|server gave http response to https client|\
             tls: oversized record received|tls: protocol version not supported|tls: no cipher suite supported|\
             client sent an http request to an https server|malformed http response|non-tls connection attempted|\
-            server not configured for tls|packet with unacceptable label",
+            server not configured for tls",
         minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },

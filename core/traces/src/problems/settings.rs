@@ -28,8 +28,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Usually the machine got a new address or name, or chose another network interface. Give the server \
             its old address again, or change the address in both places. Use addresses or names that stay. Two servers \
             with the same name or id cause this, too.",
-        phrases: "not a member of the etcd cluster. found|conflicting address for|rejected ip update from|\
-            server with duplicate id",
+        phrases: "not a member of the etcd cluster. found|conflicting address for|server with duplicate id",
         ..OUTSIDE
     },
     Problem {
@@ -50,9 +49,9 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "has conflicting node id|node name*is reserved by node|remote server has a duplicate name|\
             found duplicate id in configuration|found duplicate address in configuration|member id already exist|\
             has duplicate url|name conflict for|two member with same name|duplicate server name|\
-            server with duplicate address|error while renaming node id|would require removal of too many servers|\
-            aliases existing node|member with duplicated name has|discovery: found duplicate name|\
-            member exists with identical id|two members with the given name",
+            server with duplicate address|error while renaming node id|aliases existing node|\
+            member with duplicated name has|discovery: found duplicate name|member exists with identical id|\
+            two members with the given name",
         ..OUTSIDE
     },
     Problem {
@@ -105,7 +104,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The line names the setting, such as bootstrap_expect, the datacenter or the name of the cluster. \
             Give it the same value on all servers, and check that this server joins the right cluster.",
         phrases: "has a conflicting expect value|cluster name*does not match|cluster name*conflicts|\
-            part of wrong datacenter|has a conflicting datacenter",
+            part of wrong datacenter|has a conflicting datacenter|with unacceptable label|part of wrong segment",
         ..OUTSIDE
     },
     Problem {
@@ -117,7 +116,8 @@ pub(super) const ROWS: &[Problem] = &[
             cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
             advertise address cannot be|failed to get*advertise address|empty address in configuration|\
             cluster_addr config not set|multiple private ips found|missing api address|no valid advertise addresses|\
-            no default interface found|no default routes found",
+            no default interface found|no default routes found|advertise wan address cannot be|\
+            multiple public ipv6 addresses found|no public ipv6 address found",
         ..OUTSIDE
     },
     Problem {
@@ -173,7 +173,13 @@ pub(super) const ROWS: &[Problem] = &[
             logger=capnslog is removed|unknown log-output|given member urls are invalid|invalid cluster-cidr|\
             invalid service-cidr|failed to decode retry_join|cannot provide both a leader_api_addr|\
             used for both api and cluster addresses|only valid if at least one retry_join|min_quorum must be set when|\
-            shamir seals cannot be set disabled|unknown storage type|require a system account to also be configured",
+            shamir seals cannot be set disabled|unknown storage type|require a system account to also be configured|\
+            data_dir cannot be empty|must specify data directory|must specify either server, client or dev mode|\
+            must be given as an absolute path|bootstrap = true' requires|not allowed in dev mode|\
+            join*cannot both be defined|raft_multiplier cannot be|can only be used on a client|\
+            can only be used on a server|error parsing *.hcl: |error parsing *.json: invalid character|\
+            invalid config key|unsupported raft log store backend|number of schedulers should be between|\
+            is incompatible with 'connect.|should only be configured in a secondary|unsupported tls cipher",
         ..OUTSIDE
     },
     Problem {
@@ -194,7 +200,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "unrecognized rpc byte|received invalid msgtype|unknown rpc type|attempted to connect to route port|\
             attempted to connect to wrong port|connection closed: incorrect port|route parser error|\
             from gateway*on the route port|from gateway*on the leafnode port|attempted to connect to leaf node port|\
-            attempted to connect to gateway port",
+            attempted to connect to gateway port|yamux: invalid protocol version|\
+            memberlist: msg type (*) not supported|unrecognized first rpc byte",
         ..OUTSIDE
     },
     Problem {
@@ -214,9 +221,9 @@ pub(super) const ROWS: &[Problem] = &[
             needs a new one. For auto-join, check the tags, the permissions in the cloud, and the DNS records.",
         phrases: "discovery token was already used|do not reuse discovery token|discovery: cluster is full|\
             error querying dns srv|addresses from auto-join metadata|cannot discover address|no servers to join|\
-            no nomad servers advertising|bad discovery cluster|could not find valid cluster configuration|\
-            discovery: cluster status check|error discovering nomad servers*no nomad|discovery: too many retries|\
-            discovery cluster is full|discovery cluster full|srv discovery failed",
+            bad discovery cluster|could not find valid cluster configuration|discovery: cluster status check|\
+            discovery: too many retries|discovery cluster is full|discovery cluster full|srv discovery failed|\
+            discovering join addresses failed|determining join addresses failed",
         ..OUTSIDE
     },
 ];
