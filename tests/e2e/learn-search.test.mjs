@@ -94,6 +94,7 @@ test("a pasted log is found by the line that says most, and can be checked", asy
   const log = `S1 became follower at term 5\n${LINE}\nS1 became leader at term 6`;
   await paste(page, log);
   assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused/);
+  assert.deepEqual(await answers.locator("code").allInnerTexts(), [LINE], "the line behind the answer");
   await answers.getByRole("option", { name: "Check this log for violations" }).click();
   await page.getByRole("dialog", { name: "Check your own Raft's log" }).waitFor();
 });

@@ -37,9 +37,6 @@ Examples:
   raftlab find \"why does my leader change when the disk is slow\"
   raftlab find \"tocommit(3730) is out of range [lastIndex(0)]\"";
 
-/// The most characters of a quoted line.
-const QUOTED: usize = 400;
-
 const NOTHING: &str = "nothing fits: no answer or known problem matches this. Try fewer words, a name such as \
     nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log";
 
@@ -77,17 +74,8 @@ fn problem(hit: &Hit<'_>, log: &str) -> String {
     let Some(problem) = hit.problem else { return String::new() };
     let advice = Some(problem.advice()).filter(|advice| !advice.is_empty());
     let advice = advice.map(|advice| format!("  {advice}\n")).unwrap_or_default();
-    let line = hit.line.and_then(|number| quoted_line(log, number)).unwrap_or_default();
-    format!("The log says: {}.\n{advice}{line}", problem.means)
-}
-
-/// Returns a line of a log with its number, unless it is the only line.
-fn quoted_line(log: &str, number: u64) -> Option<String> {
-    log.trim().lines().nth(1)?;
-    let line = log.lines().nth(number as usize - 1)?.trim();
-    let mut characters = line.chars().map(|character| if character.is_control() { ' ' } else { character });
-    let start: String = characters.by_ref().take(QUOTED).collect();
-    Some(format!("  line {number}: {start}{}\n", if characters.next().is_some() { "…" } else { "" }))
+    let line = hit.line.zip(hit.quoted_line(log)).map(|(number, line)| format!("  line {number}: {line}\n"));
+    format!("The log says: {}.\n{advice}{}", problem.means, line.unwrap_or_default())
 }
 
 fn as_text(found: &Found<'_>, address: Option<&str>) -> String {

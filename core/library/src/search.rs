@@ -4,6 +4,7 @@
 //! A line of a log meets the exact phrases of known problems first. Only a text without such a phrase is compared by
 //! its words, in the [`Index`]. If nothing fits, there is no result.
 
+mod complaints;
 mod index;
 
 use raft_sim_traces::problems::{Phrases, Problem};
@@ -20,6 +21,9 @@ const MOST_LINES: usize = 10_000;
 
 /// The maximum number of lines of a question. A longer text is a log.
 const QUESTION_LINES: usize = 3;
+
+/// The most characters of a quoted line.
+const QUOTED: usize = 400;
 
 /// The marks of a line that a server wrote, in small letters.
 const LOG_MARKS: [&str; 11] =
@@ -101,17 +105,7 @@ impl Library {
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
         let problems = self.phrases.of_lines(text.lines().take(MOST_LINES));
         if problems.is_empty() && text.trim().lines().count() <= QUESTION_LINES {
-            // A scenario shows one cause of a failure, and shared words do not show that it is the reader's cause.
-            let small = text.to_lowercase();
-            let (is_log, is_report) = (has_any(&small, &LOG_MARKS), fails(&small) && has_any(&small, &SERVERS));
-            let demand = demand(&small);
-            let hit = |Ranked { place, answer, fits, sameness, shared }| {
-                let is_same = sameness >= demand.sameness && shared >= demand.shared;
-                let answer = answer.filter(|_| !is_log && is_same);
-                let fits = fits && is_same && (answer.is_some() || !is_log && !is_report);
-                Hit { problem: None, line: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
-            };
-            return self.index.hits(text.trim(), |_| true).into_iter().map(hit).collect();
+            return self.by_words(text.trim());
         }
         let hit = |(problem, line)| Hit {
             problem: Some(problem),
@@ -122,8 +116,33 @@ impl Library {
         problems.into_iter().map(hit).collect()
     }
 
+    /// Returns the scenarios with the words of a text. If none fits, the answer to its complaint comes first.
+    fn by_words(&self, text: &str) -> Vec<Hit<'_>> {
+        // A scenario shows one cause of a failure, and shared words do not show that it is the reader's cause.
+        let small = text.to_lowercase();
+        let (is_log, is_report) = (has_any(&small, &LOG_MARKS), fails(&small) && has_any(&small, &SERVERS));
+        let demand = demand(&small);
+        let hit = |Ranked { place, answer, fits, sameness, shared }| {
+            let is_same = sameness >= demand.sameness && shared >= demand.shared;
+            let answer = answer.filter(|_| !is_log && is_same);
+            let fits = fits && is_same && (answer.is_some() || !is_log && !is_report);
+            Hit { problem: None, line: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
+        };
+        let mut hits: Vec<Hit<'_>> = self.index.hits(text, |_| true).into_iter().map(hit).collect();
+        let is_open = !is_log && !hits.first().is_some_and(|hit| hit.fits);
+        if is_open && let Some(found) = complaints::answer_name(&small).and_then(|name| self.answer(name)) {
+            hits.retain(|hit| hit.found.is_none_or(|other| other.entry.shipped.name != found.entry.shipped.name));
+            hits.insert(0, Hit { problem: None, line: None, found: Some(found), fits: true });
+        }
+        hits
+    }
+
     fn answer_to(&self, problem: &Problem) -> Option<Found<'_>> {
-        let answer = self.index.answer(problem.answer?)?;
+        self.answer(problem.answer?)
+    }
+
+    fn answer(&self, name: &str) -> Option<Found<'_>> {
+        let answer = self.index.answer(name)?;
         let entry = self.entries.iter().find(|entry| answer.shown_by(entry.shipped.name))?;
         Some(Found { entry, answer: Some(answer) })
     }
@@ -161,6 +180,20 @@ fn has_any(text: &str, words: &[&str]) -> bool {
 impl Default for Library {
     fn default() -> Library {
         Library::new()
+    }
+}
+
+impl Hit<'_> {
+    /// Returns the line of a log that shows the problem, unless it is the only line. A long line loses its middle,
+    /// because the innermost error stands at its end.
+    pub fn quoted_line(&self, log: &str) -> Option<String> {
+        log.trim().lines().nth(1)?;
+        let line = log.lines().nth(self.line? as usize - 1)?.trim();
+        let line: Vec<char> = line.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
+        Some(match line.len() > QUOTED {
+            true => line[..QUOTED / 2].iter().chain(&['…']).chain(&line[line.len() - QUOTED / 2..]).collect(),
+            false => line.iter().collect(),
+        })
     }
 }
 

@@ -30,6 +30,8 @@ pub struct Offer {
     pub title: Text,
     /// The answer, or what the scenario shows. Only the first row has a complete answer.
     pub text: Text,
+    /// The line of the reader's log on which the answer rests.
+    pub line: Option<String>,
     /// The thing that it opens.
     pub opens: Opens,
 }
@@ -58,7 +60,8 @@ pub enum Opens {
 /// Returns the rows for a text, the best first. No row means that nothing was found.
 pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
     let text = text.trim();
-    let of_reader = |title: &'static str, opens: Opens| Offer { title: title.into(), text: Text::default(), opens };
+    let of_reader =
+        |title: &'static str, opens: Opens| Offer { title: title.into(), text: Text::default(), line: None, opens };
     let is_link =
         !matches!(share_link::decode(text), Err(LinkError::Unknown(_) | LinkError::Empty | LinkError::TooLong));
     if is_link || scenario::has_opening(text) {
@@ -71,7 +74,8 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
             let advice = if is_first { problem.advice() } else { Text::default() };
             // The run of its answer, or the log with the lines about it.
             let opens = problem.answer.map_or_else(|| Opens::Log(text.into()), Opens::Answer);
-            offers.push(Offer { title: Text::from(problem.means).capital(), text: advice, opens });
+            let line = hit.quoted_line(text).filter(|_| is_first);
+            offers.push(Offer { title: Text::from(problem.means).capital(), text: advice, line, opens });
             continue;
         }
         let Some(found) = hit.found else { continue };
@@ -88,7 +92,7 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
             Some(answer) => Opens::Answer(answer.name),
             None => Opens::Scenario(found.entry.shipped.name),
         };
-        offers.push(Offer { title: title.to_owned().into(), text, opens });
+        offers.push(Offer { title: title.to_owned().into(), text, line: None, opens });
     }
     if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
         offers.insert(0, of_reader(words::OWN_RAFT, Opens::Program));

@@ -17,7 +17,7 @@ use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::scenarios;
 use crate::state::side_panel::PROGRAM;
 use crate::state::tasks::Task;
-use crate::text::language::t;
+use crate::text::language::{t, verbatim};
 
 /// The question of the reader, and the offers of the page.
 #[derive(Clone, PartialEq, Eq, Default)]
@@ -145,7 +145,7 @@ fn key(page: Page, asked: RwSignal<Inquiry>, event: &Event) {
 #[component]
 fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl IntoView {
     let page = use_page();
-    let row = move |(place, Offer { title, text, opens })| {
+    let row = move |(place, Offer { title, text, line, opens })| {
         view! {
             <li
                 role="option"
@@ -157,6 +157,7 @@ fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl IntoView {
             >
                 <b>{t(title)}</b>
                 {(!text.is_empty()).then(|| view! { <span>{t(text)}</span> })}
+                {line.map(|line| view! { <code>{verbatim(line)}</code> })}
             </li>
         }
     };

@@ -1,0 +1,63 @@
+//! The frequent complaints of operators, in their own words: "the servers won't elect a leader".
+//!
+//! A complaint names an effect with several causes, and a scenario shows only one of them. So each has an answer that
+//! lists what to check, and claims no cause.
+
+/// The most words between two parts of a wording.
+const GAP: usize = 2;
+
+/// The words that say that something does not succeed. `t` is the end of `won't`.
+const FAILS: &str = "no|not|never|cannot|cant|unable|t|fail*";
+const OFTEN: &str = "frequent*|constant*|continu*|repeated*|often|keep*|flap*|unstable|instability";
+const SERVER: &str = "server*|node*|member*|master*|follower*|peer*|cluster|raft";
+
+/// The name of each answer, with its wordings. A wording is a sequence of parts, and a part has one of several words.
+/// `*` stands for any ending.
+const COMPLAINTS: [(&str, &[&[&str]]); 3] = [
+    (
+        "leader-changes",
+        &[
+            &[OFTEN, "election*|reelection*|leadership"],
+            &[OFTEN, "leader", "chang*|switch*"],
+            &[OFTEN, "chang*|switch*|losing|loses", "leader*"],
+            &["leader*", "chang*|switch*|election*|lost|loss", "frequently|constantly|repeatedly|often|every"],
+            &["chang*|switch*|losing|loses", "leader*", "frequently|constantly|repeatedly|often|every"],
+            &["leader*", "flap*|unstable|instability"],
+            &["leader*", "keeps", "chang*|switch*"],
+        ],
+    ),
+    (
+        "no-leader",
+        &[
+            &[FAILS, "elect|elects|electing|elected|reelect"],
+            &["leader", "election", "fail*|never|stuck"],
+            &["no|without|lost|loses|losing", "quorum"],
+            &["cluster", "no|without", "leader"],
+        ],
+    ),
+    ("cannot-join", &[&[SERVER, FAILS, "join*|rejoin*"], &[FAILS, "join|rejoin", SERVER], &[SERVER, "join*", "fail*"]]),
+];
+
+/// The words of elections and joins that are not those of Raft.
+const OTHER_SUBJECTS: &str = "agent*|client*|worker*|leaf*|lock*|session*|lease*|controller*|scheduler|wan";
+
+/// Returns the name of the answer to the complaint in a text with small letters.
+pub(super) fn answer_name(small: &str) -> Option<&'static str> {
+    let words: Vec<&str> = small.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    if words.iter().any(|word| is_one_of(word, OTHER_SUBJECTS)) {
+        return None;
+    }
+    let has = |wording: &&[&str]| has_wording(&words, wording, words.len());
+    COMPLAINTS.iter().find(|(_, wordings)| wordings.iter().any(has)).map(|(name, _)| *name)
+}
+
+/// Returns true if a wording starts after at most `gap` words.
+fn has_wording(words: &[&str], wording: &[&str], gap: usize) -> bool {
+    let Some((part, rest)) = wording.split_first() else { return true };
+    let starts = |(at, word): (usize, &&str)| is_one_of(word, part) && has_wording(&words[at + 1..], rest, GAP);
+    words.iter().enumerate().take(gap + 1).any(starts)
+}
+
+fn is_one_of(word: &str, part: &str) -> bool {
+    part.split('|').any(|other| other.strip_suffix('*').map_or(word == other, |start| word.starts_with(start)))
+}
