@@ -162,16 +162,17 @@ fn print(report: &Report, is_calm: bool, out: &mut impl Write) -> io::Result<()>
         (0, unclear) => format!("no violation is certain, {unclear}{more} unclear"),
         (wrong, _) => format!("{}{more}", count(wrong as u64, "violation")),
     };
+    // Real servers commit without a line about it.
+    let commit = if report.commit > 0 { format!(", commit index {}", report.commit) } else { String::new() };
     writeln!(
         out,
-        "{verdict}: {} of {} on {} ({}, {} skipped), {} with a leader, commit index {}",
+        "{verdict}: {} of {} on {} ({}, {} skipped), {} with a leader{commit}",
         count(report.events, "event"),
         count(report.servers as u64, "server"),
         count(report.lines, "line"),
         report.format.name(),
         report.passed,
         count(report.leaders as u64, "term"),
-        report.commit
     )?;
     report.notes.iter().try_for_each(|note| writeln!(out, "note: {note}"))
 }

@@ -329,11 +329,11 @@ fn lacking(reader: &LogReader) -> Vec<Text> {
 
 /// Returns the reason why nothing was checked.
 pub(crate) fn nothing(reader: &LogReader) -> String {
-    let mut out =
-        vec![String::from("nothing was checked: no line says that a server votes, leads or stores an entry in a term")];
+    let reason = "no line says that a server votes, leads or stores an entry in a term";
     if !reader.sightings.is_empty() {
-        return out.concat();
+        return format!("the log has known problems, but the rules of Raft were not checked: {reason}");
     }
+    let mut out = vec![format!("nothing was checked: {reason}")];
     out.extend(lacking(reader).iter().map(Text::to_string));
     out.extend(reader.cut.map(|line| format!("Line {} is incomplete.", reader.shown(line))));
     if reader.unknown.is_empty() && reader.tests > 0 {

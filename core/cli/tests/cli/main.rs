@@ -636,6 +636,20 @@ fn find_names_the_cause_that_two_lines_show_and_quotes_the_first() {
 }
 
 #[test]
+fn find_quotes_the_innermost_error_of_a_long_line() {
+    let log = format!("starting\nlevel=fatal {}the moon is full", "ä step failed: ".repeat(60));
+    let out = raftlab(&["find", &log], "").out;
+    assert!(out.contains("line 2: level=fatal ä") && out.contains('…') && out.ends_with("the moon is full\n"), "{out}");
+}
+
+#[test]
+fn trace_says_which_check_an_excerpt_without_terms_gets() {
+    let Answer { code, out, err } = raftlab(&["trace", "-"], "etcd: slow fdatasync\n");
+    assert!(out.starts_with("-:1: a write to disk took too long"), "{out}");
+    assert!(code == 2 && err.contains("has known problems, but the rules of Raft were not checked"), "{err}");
+}
+
+#[test]
 fn a_new_cluster_is_forced_also_after_the_loss_of_entries_that_a_snapshot_has() {
     let scenario = "raft 1\nservers 3\nset snapshot-margin 5\nat 0ms timeout S1\nat 200ms write x=1\n\
         at 400ms write x=2\nat 600ms snapshot S1\nat 700ms crash S2\nat 700ms crash S3\nat 800ms lose S1 last 2\n\
