@@ -21,3 +21,6 @@ export const MODULE_FILES = [
   // Everything else, and the texts of all scenarios. It comes when somebody opens a tool, or is about to.
   { name: "tools", needs: [FIRST, READER, COURSE, GAME, DETAILS] },
 ];
+
+/** The code that comes with a scenario, by the first word of its file. */
+export const CODE_OF_SCENARIO = { lesson: "course", level: "game" };

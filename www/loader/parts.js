@@ -7,16 +7,13 @@
 
 import { fromColumns } from "./columns.mjs";
 import { holdInputs } from "./held-inputs.js";
-import { MODULE_FILES, READER, TOOLS } from "./module-files.mjs";
+import { CODE_OF_SCENARIO, MODULE_FILES, READER, TOOLS } from "./module-files.mjs";
 import { createWaiting } from "./waiting.js";
 
 /** The files of the module, each with its bytes, its module and its instance when they exist. */
 const partStates = MODULE_FILES.map((file) => ({ ...file }));
 
 const partNamed = (name) => partStates.find((part) => part.name === name);
-
-/** The code that comes with a scenario, by the first word of its file. */
-const CODE_OF_SCENARIO = { lesson: "course", level: "game" };
 
 /** The elements that open a tool. The first two tabs and the first of the ways on are the reader's. */
 const DOORS = ":is(.top, .pops) [aria-haspopup=dialog], [role=search], .tabs > :nth-child(n + 3), .way-on:not(:first-child)";

@@ -5,6 +5,7 @@ import { endOf, hurried, hurry } from "../../tests/e2e/lib/hurried.mjs";
 import { asLink, randomScenario, SHARE_LINK } from "../../tests/e2e/lib/random-scenarios.mjs";
 import { servePage } from "../../tests/e2e/lib/server.mjs";
 import { bestMoves, lessons, shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
+import { CODE_OF_SCENARIO } from "../../www/loader/module-files.mjs";
 import { enteredIn, exposeMarks } from "./marks.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
@@ -57,7 +58,7 @@ export async function record(folder) {
     const withheld = new RegExp(`_(?!${["bg", ...given].join("|")})[a-z]+\\.wasm$`);
     const prepare = (page) => Promise.all([hurry(page, options.clock), exposeMarks(page), page.route(withheld, () => {}), options.prepare?.(page)]);
     const { page, problems, close } = await open(browser, server, { ...options, layout: "start", prepare, allow: /none\.json|ullscreen/ });
-    await page.evaluate(openOnlyWith, given);
+    await page.evaluate(openOnlyWith, { given, codes: CODE_OF_SCENARIO });
     // After a panic, the page answers no more.
     await Promise.race([act(page), new Promise((stopped) => page.once("pageerror", stopped))]);
     const [entered, found] = [await enteredIn(page), await problems()];
@@ -95,9 +96,9 @@ export async function record(folder) {
 }
 
 /** Runs in the page: a run that needs another file does not open. A wait for this file would hold each command back. */
-function openOnlyWith(given) {
+function openOnlyWith({ given, codes }) {
   const { scenario, codeToOpen } = globalThis.raftLoader;
-  const codeOf = (name) => ({ lesson: "course", level: "game" })[name.split("-")[0]] ?? "reader";
+  const codeOf = (name) => codes[name.split("-")[0]] ?? "reader";
   globalThis.raftLoader.scenario = (name, then) => given.includes(codeOf(name)) && scenario(name, then);
   globalThis.raftLoader.codeToOpen = (name, then) => given.includes(name) && codeToOpen(name, then);
 }
