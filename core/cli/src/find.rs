@@ -5,10 +5,12 @@ use std::io::Write;
 use clap::Args;
 use raft_library::scenarios::fix_of;
 use raft_library::search::{Found, Hit, Library};
+use raft_sim_traces::problems::LogDiagnosis;
 use serde_json::{Value, json};
 
 use crate::arguments::count;
 use crate::convert::{LOCAL, base};
+use crate::log_file::read_log;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
 
@@ -16,7 +18,7 @@ use crate::output::{Output, note};
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Find {
-    /// A question, a name of the paper, a symptom or a line of a log
+    /// A question, a name of the paper, a symptom or lines of a log, or - for standard input
     #[arg(required = true, value_name = "WORDS")]
     words: Vec<String>,
     /// Print at most this many results
@@ -35,7 +37,8 @@ const EXAMPLES: &str = "\
 Examples:
   raftlab find nextIndex
   raftlab find \"why does my leader change when the disk is slow\"
-  raftlab find \"tocommit(3730) is out of range [lastIndex(0)]\"";
+  raftlab find \"tocommit(3730) is out of range [lastIndex(0)]\"
+  journalctl -u etcd | raftlab find -";
 
 const NOTHING: &str = "nothing fits: no answer or known problem matches this. Try fewer words, a name such as \
     nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log";
@@ -44,7 +47,7 @@ impl Find {
     /// Prints the results that fit, the best first.
     pub fn run(self, out: &mut Output) -> Outcome {
         let library = Library::new();
-        let question = self.words.join(" ");
+        let question = if self.words == ["-"] { read_log("-")? } else { self.words.join(" ") };
         let hits: Vec<Hit<'_>> = library.search(&question).into_iter().take(self.limit as usize).collect();
         let address = self.url.map(base).transpose()?;
         if hits.is_empty() {
@@ -71,11 +74,11 @@ impl Find {
 
 /// Returns the meaning of a known line of a log, and what to do.
 fn problem(hit: &Hit<'_>, log: &str) -> String {
-    let Some(problem) = hit.problem else { return String::new() };
+    let Some(LogDiagnosis { problem, line: number, meaning, .. }) = &hit.diagnosis else { return String::new() };
     let advice = Some(problem.advice()).filter(|advice| !advice.is_empty());
     let advice = advice.map(|advice| format!("  {advice}\n")).unwrap_or_default();
-    let line = hit.line.zip(hit.quoted_line(log)).map(|(number, line)| format!("  line {number}: {line}\n"));
-    format!("The log says: {}.\n{advice}{}", problem.means, line.unwrap_or_default())
+    let line = hit.quoted_line(log).map(|line| format!("  line {number}: {line}\n"));
+    format!("The log says: {meaning}.\n{advice}{}", line.unwrap_or_default())
 }
 
 fn as_text(found: &Found<'_>, address: Option<&str>) -> String {
@@ -109,8 +112,8 @@ fn as_json(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> Value {
         })
     });
     let problem = hit
-        .problem
-        .map(|problem| json!({"name": problem.name, "text": problem.means, "advice": problem.advice().as_str()}));
+        .diagnosis.as_ref()
+        .map(|LogDiagnosis { problem, meaning, .. }| json!({"name": problem.name, "text": meaning.as_str(), "advice": problem.advice().as_str()}));
     json!({
         "name": name,
         "title": entry.title,

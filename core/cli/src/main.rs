@@ -15,6 +15,7 @@ mod find;
 mod grade;
 mod input;
 mod lab;
+mod log_file;
 mod logs;
 mod new;
 mod open;

@@ -1,24 +1,21 @@
 //! `raftlab trace`: checks the log of another implementation for violations.
 
 use std::io;
-use std::io::{BufWriter, Read, Write};
+use std::io::{BufWriter, Write};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueHint};
-use flate2::read::MultiGzDecoder;
 use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario as scenario;
-use raft_sim_traces as foreign_traces;
-use raft_sim_traces::decode::decode;
 use raft_sim_traces::{
     Cause, Failure, Finding, Format, Gap, LeaderInterval, Leadership, Loss, Reading, Reason, Report, Sighting,
     TraceError,
 };
 use serde_json::{Value, json};
 
-use crate::input::read_bytes;
+use crate::log_file::read_log;
 use crate::outcome::{Outcome, verdict};
-use crate::output::{Output, note};
+use crate::output::Output;
 
 /// So many causes are shown before the result. The table of leaders has all of them.
 const CAUSES: usize = 3;
@@ -55,10 +52,7 @@ impl Trace {
     pub fn run(self, out: &mut Output) -> Outcome {
         let mut texts = Vec::new();
         for file in &self.files {
-            // In UTF-16 a log has twice as many bytes.
-            let bytes = read_bytes(file, 2 * foreign_traces::MOST_BYTES).map_err(|error| format!("{file}: {error}"))?;
-            let bytes = unpacked(file, bytes)?;
-            texts.push((file.clone(), decode(&bytes).0.into_owned()));
+            texts.push((file.clone(), read_log(file)?));
         }
         let (report, sightings) = check(texts, self.format);
         if report.is_err() && !self.json && !self.scenario {
@@ -88,25 +82,6 @@ impl Trace {
         out.flush()?;
         Ok(verdict(report.findings.is_empty() && report.failure.is_none()))
     }
-}
-
-/// Unpacks a log that was rotated, such as `etcd.log.1.gz`.
-fn unpacked(file: &str, bytes: Vec<u8>) -> Result<Vec<u8>, String> {
-    if !bytes.starts_with(b"\x1F\x8B") {
-        return Ok(bytes);
-    }
-    let (most, mut out) = (2 * foreign_traces::MOST_BYTES, Vec::new());
-    let unpacked = MultiGzDecoder::new(&*bytes).take(most as u64 + 1).read_to_end(&mut out);
-    match unpacked {
-        // A packed file can be cut, too.
-        Err(error) if out.is_empty() => return Err(format!("{file}: {error}")),
-        Err(error) => note(format!("{file} is damaged: {error}. Only its beginning is checked")),
-        Ok(_) => note(format!("{file} was unpacked")),
-    }
-    if out.len() > most {
-        return Err(format!("{file}: longer than {} KiB when it is unpacked, the most that is read", most / 1024));
-    }
-    Ok(out)
 }
 
 /// Checks a log. Its known problems are there also if it has nothing to check.
@@ -272,6 +247,7 @@ fn to_json(report: &Report, sightings: &[Sighting]) -> Value {
             "count": sighting.count,
             "line": first_line(sighting, &report.files),
             "peers": sighting.peers,
+            "hasEnded": sighting.has_ended,
         })
     };
     let failure = report.failure.as_ref();

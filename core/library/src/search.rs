@@ -7,7 +7,7 @@
 mod complaints;
 mod index;
 
-use raft_sim_traces::problems::{Phrases, Problem};
+use raft_sim_traces::problems::{LogDiagnosis, Phrases, Problem};
 
 use crate::answers::{Answer, first_sentence};
 use crate::catalogue::{Entry, entries};
@@ -15,9 +15,6 @@ use crate::words::denies;
 
 pub use index::Index;
 use index::Ranked;
-
-/// The maximum number of lines of a log that the search reads.
-const MOST_LINES: usize = 10_000;
 
 /// The maximum number of lines of a question. A longer text is a log.
 const QUESTION_LINES: usize = 3;
@@ -74,13 +71,11 @@ pub struct Found<'a> {
 
 /// A result of the search: a known problem, a scenario, or both.
 #[doc(hidden)]
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Hit<'a> {
     /// The problem that a line of the text names.
-    pub problem: Option<&'static Problem>,
-    /// The number of the first line that shows the problem.
-    pub line: Option<u64>,
+    pub diagnosis: Option<LogDiagnosis>,
     /// The scenario. A problem outside Raft has none.
     pub found: Option<Found<'a>>,
     /// False if the scenario has only some words of the question.
@@ -103,14 +98,13 @@ impl Library {
     /// Returns the known problems that the lines of a text name, or else the scenarios that fit its words.
     #[doc(hidden)]
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
-        let problems = self.phrases.of_lines(text.lines().take(MOST_LINES));
+        let problems = self.phrases.of_lines(text.lines());
         if problems.is_empty() && text.trim().lines().count() <= QUESTION_LINES {
             return self.by_words(text.trim());
         }
-        let hit = |(problem, line)| Hit {
-            problem: Some(problem),
-            line: Some(line),
-            found: self.answer_to(problem),
+        let hit = |diagnosis: LogDiagnosis| Hit {
+            found: self.answer_to(diagnosis.problem),
+            diagnosis: Some(diagnosis),
             fits: true,
         };
         problems.into_iter().map(hit).collect()
@@ -126,13 +120,13 @@ impl Library {
             let is_same = sameness >= demand.sameness && shared >= demand.shared;
             let answer = answer.filter(|_| !is_log && is_same);
             let fits = fits && is_same && (answer.is_some() || !is_log && !is_report);
-            Hit { problem: None, line: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
+            Hit { diagnosis: None, found: Some(Found { entry: &self.entries[place], answer }), fits }
         };
         let mut hits: Vec<Hit<'_>> = self.index.hits(text, |_| true).into_iter().map(hit).collect();
         let is_open = !is_log && !hits.first().is_some_and(|hit| hit.fits);
         if is_open && let Some(found) = complaints::answer_name(&small).and_then(|name| self.answer(name)) {
             hits.retain(|hit| hit.found.is_none_or(|other| other.entry.shipped.name != found.entry.shipped.name));
-            hits.insert(0, Hit { problem: None, line: None, found: Some(found), fits: true });
+            hits.insert(0, Hit { diagnosis: None, found: Some(found), fits: true });
         }
         hits
     }
@@ -188,7 +182,7 @@ impl Hit<'_> {
     /// because the innermost error stands at its end.
     pub fn quoted_line(&self, log: &str) -> Option<String> {
         log.trim().lines().nth(1)?;
-        let line = log.lines().nth(self.line? as usize - 1)?.trim();
+        let line = log.lines().nth(self.diagnosis.as_ref()?.line as usize - 1)?.trim();
         let line: Vec<char> = line.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).collect();
         Some(match line.len() > QUOTED {
             true => line[..QUOTED / 2].iter().chain(&['…']).chain(&line[line.len() - QUOTED / 2..]).collect(),

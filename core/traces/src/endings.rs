@@ -139,7 +139,7 @@ struct Since {
 impl<'a> Reign<'a> {
     /// Returns the time of its end, the end, and the line that explains it. `None` if the log shows no end.
     pub(crate) fn end(&self) -> Option<(Moment, Ending, Option<Odd>)> {
-        let no_leader = self.later().find(|fact| self.start.term() == Term(0) && fact.event == Event::NoLeader);
+        let no_leader = self.missed().filter(|_| self.start.term() == Term(0));
         let own = self.step_down(self.next.map_or(i64::MAX, |next| next.at.0));
         let first = [own, self.winning_candidacy(), no_leader].into_iter().flatten().min_by_key(|fact| fact.at);
         let seen = first.or(self.next)?;
@@ -255,6 +255,15 @@ impl<'a> Reign<'a> {
     fn until(&self, until: i64) -> impl DoubleEndedIterator<Item = &'a Fact> + use<'a> {
         let line = self.start.line;
         between(self.facts, |fact| fact.at, self.start.at.0, until).iter().filter(move |fact| fact.line > line)
+    }
+
+    /// Returns the first line in which a server that knew this leader knows none.
+    fn missed(&self) -> Option<&'a Fact> {
+        let mut knew = BTreeSet::from([self.start.origin]);
+        self.later().find(|fact| {
+            knew.extend(matches!(fact.event, Event::Leads(_)).then_some(fact.origin));
+            fact.event == Event::NoLeader && knew.contains(&fact.origin)
+        })
     }
 
     /// Returns the first line of the leader that shows that it leads no longer.

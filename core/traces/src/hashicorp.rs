@@ -27,6 +27,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
     let node = word(line, "Node at ").or(reader.home()).map(ToString::to_string);
     let (Some(role), Some(node)) = (role, node.as_deref()) else { return false };
+    follow_address(node, reader);
     match role {
         "follower" | "Follower" => {
             if let Some(leader) = word(line, "leader-address=").or_else(|| word(line, "leader=")) {
@@ -45,6 +46,14 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
             reader.tell_early(node, Event::Leads(term))
         }
         _ => false,
+    }
+}
+
+/// Takes a new own address in the file of a server for another name of this server.
+fn follow_address(node: &str, reader: &mut LogReader) {
+    let Some((_, port)) = node.rsplit_once(':').filter(|_| reader.has_several_files) else { return };
+    if let Some(old) = reader.addresses.insert((reader.origin, port.into()), node.into()) {
+        reader.names.join(&old, node);
     }
 }
 

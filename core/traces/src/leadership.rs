@@ -194,9 +194,14 @@ fn by_term(facts: &[Fact]) -> Vec<&Fact> {
 fn without_terms(facts: &[Fact]) -> Vec<&Fact> {
     let mut begun: Vec<&Fact> = Vec::new();
     let mut lost = false;
+    // Only a server that knew a leader can lose it.
+    let mut known: BTreeMap<usize, ServerId> = BTreeMap::new();
     for fact in facts {
+        if fact.event == Event::Leads(None) {
+            known.insert(fact.origin, fact.server);
+        }
         match fact.event {
-            Event::NoLeader => lost = true,
+            Event::NoLeader => lost |= known.get(&fact.origin) == begun.last().map(|last| &last.server),
             Event::Leads(None) if lost || begun.last().is_none_or(|last| last.server != fact.server) => {
                 begun.push(fact);
                 lost = false;

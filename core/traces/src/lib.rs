@@ -37,6 +37,7 @@ mod maelstrom;
 mod names;
 mod nats;
 mod origin;
+mod peer_names;
 mod peers;
 mod quantities;
 mod records;
@@ -344,7 +345,7 @@ impl<T: AsRef<str>> Reading<T> {
             (None, _) => false,
         };
         let etcd = interaction.then(etcd::InteractionTest::default);
-        let reader = LogReader { only: format, ..LogReader::default() };
+        let reader = LogReader { only: format, has_several_files: files.len() > 1, ..LogReader::default() };
         Ok(Reading { files, file: 0, at: 0, etcd, reader, keeps: false, judge: None })
     }
 
@@ -439,6 +440,9 @@ pub(crate) struct LogReader {
     events: BTreeMap<Format, u64>,
     /// The format, if the caller chose one.
     only: Option<Format>,
+    has_several_files: bool,
+    /// The last own address of each program with hashicorp/raft, by its writer and its port.
+    addresses: BTreeMap<(usize, String), String>,
     /// The server whose lines contain no name.
     home: Option<String>,
     /// The programs that wrote the log, and the one of the current line.
@@ -1015,9 +1019,11 @@ impl LogReader {
         // Two clusters can run the same program. They seldom have the same regions or queues.
         let one_group = || group != 0 && !self.programs.contains(&group);
         let one_family = || !self.names.are_apart(first.0, second.0);
-        self.peers.are_joined(group, first.0, second.0)
-            || one_program() && one_family()
-            || alike() && (one_group() || self.names.are_alike(first.0, second.0) && one_family())
+        let look_alike = || {
+            one_program() && one_family()
+                || alike() && (one_group() || self.names.are_alike(first.0, second.0) && one_family())
+        };
+        self.peers.are_joined(group, first.0, second.0) || !self.evidence.has_several_clusters() && look_alike()
     }
 
     /// Records that a line connects two servers.

@@ -28,12 +28,14 @@ mod routine;
 
 mod clues;
 mod evidence;
-
-use alloc::vec::Vec;
+mod phrases;
+mod recovery;
+mod stack_traces;
 
 use raft_sim_scenario::text::Text;
 
 pub(crate) use evidence::LogEvidence;
+pub use phrases::{LogDiagnosis, Phrases};
 
 /// The general causes.
 static CAUSES: [&[Problem]; 10] = [
@@ -67,9 +69,6 @@ const OUTSIDE: Problem = Problem { kind: Kind::Outside, ..TROUBLE };
 const ROUTINE: Problem = Problem { kind: Kind::Routine, ..TROUBLE };
 const HARMLESS: Problem = Problem { kind: Kind::Harmless, ..TROUBLE };
 
-/// The number of bytes of a line that are read.
-const LONGEST: usize = 4_000;
-
 /// A known problem.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Problem {
@@ -86,7 +85,8 @@ pub struct Problem {
     pub(crate) sign: Sign,
     /// An earlier problem whose phrase means less in a line that also has one of these phrases.
     overrides: Option<&'static str>,
-    /// Its phrases in small letters, with `|` between them. A phrase starts with a word, and `*` stands for any text.
+    /// Its phrases in small letters, with `|` between them. A phrase starts with a word, `*` stands for any text,
+    /// and `$` for the end of the line.
     phrases: &'static str,
     /// The names of problems and clues, with `|` between them, whose lines show this problem if they have its context.
     anchor: &'static str,
@@ -110,6 +110,23 @@ enum LineContext {
     NotInLine(&'static str),
     /// None of them is in the same line or near it.
     Without(&'static str),
+    /// No leader follows soon, and an earlier one is lost.
+    Leaderless,
+}
+
+impl LineContext {
+    fn names(self) -> &'static str {
+        use LineContext::{After, Leaderless, Near, NotInLine, SameLine, Then, Without};
+        match self {
+            Near(names) | SameLine(names) | Then(names) | After(names) | NotInLine(names) | Without(names) => names,
+            Leaderless => "has-leader",
+        }
+    }
+}
+
+/// Returns true if a name is among some names with `|` between them.
+fn has_name(names: &str, name: &str) -> bool {
+    names.split('|').any(|other| other == name)
 }
 
 /// Advice that can destroy data. Its text has the condition and a warning.
@@ -206,97 +223,6 @@ impl LastResort {
             ),
         }
     }
-}
-
-/// All phrases, sorted by their first bytes and then by their ranks.
-pub struct Phrases(Vec<Phrase>);
-
-struct Phrase {
-    start: [u8; 3],
-    /// Of the phrases in a line, the one with the lowest rank counts.
-    rank: usize,
-    text: &'static str,
-    problem: &'static Problem,
-}
-
-impl Default for Phrases {
-    fn default() -> Phrases {
-        let of = |(place, problem): (usize, &'static Problem)| {
-            let overridden = problem.overrides.and_then(|name| all().position(|other| other.name == name));
-            let rank = overridden.map_or(2 * place + 1, |place| 2 * place);
-            let phrase = move |text: &'static str| Some(Phrase { start: start(text.as_bytes())?, rank, text, problem });
-            problem.phrases.split('|').filter_map(phrase)
-        };
-        let mut phrases: Vec<Phrase> = all_with_clues().enumerate().flat_map(of).collect();
-        phrases.sort_unstable_by_key(|phrase| (phrase.start, phrase.rank, phrase.text));
-        Phrases(phrases)
-    }
-}
-
-impl Phrases {
-    /// Returns the problems and clues whose phrases a line has, in the order of their ranks.
-    fn of_line(&self, line: &str) -> Vec<&'static Problem> {
-        let line = &line.as_bytes()[..line.len().min(LONGEST)];
-        let mut found: Vec<&Phrase> = Vec::new();
-        let mut in_word = false;
-        for (at, byte) in line.iter().enumerate() {
-            let was_in_word = core::mem::replace(&mut in_word, byte.is_ascii_alphanumeric());
-            let Some(first) = (in_word && !was_in_word).then(|| start(&line[at..])).flatten() else { continue };
-            let alike = self.0[self.0.partition_point(|phrase| phrase.start < first)..].iter();
-            for phrase in alike.take_while(|phrase| phrase.start == first) {
-                if let Err(place) = found.binary_search_by_key(&phrase.rank, |other| other.rank)
-                    && begins_with(&line[at..], phrase.text)
-                {
-                    found.insert(place, phrase);
-                }
-            }
-        }
-        found.iter().map(|phrase| phrase.problem).collect()
-    }
-
-    /// Returns the problems that some lines show, the one that explains most first, each with the number of its first
-    /// line. Lines that a healthy cluster writes count only if there are no others.
-    pub fn of_lines<'a>(&self, lines: impl Iterator<Item = &'a str>) -> Vec<(&'static Problem, u64)> {
-        let (mut named, mut unknown, mut has_unknown_error) = (Vec::new(), 0, false);
-        let mut evidence = LogEvidence::default();
-        for (line, number) in lines.zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
-            match evidence.read(self, &super::tidy(line), (0, number)) {
-                Some(problem) => named.push((problem, number)),
-                None => (unknown, has_unknown_error) = (unknown + 1, has_unknown_error || is_error(line)),
-            }
-        }
-        // "This is normal" must not hide what the other lines say.
-        let is_calm = !has_unknown_error && unknown <= 2 * named.len();
-        named.extend(all().filter_map(|problem| Some((problem, evidence.anchors(problem).first()?.1))));
-        let has = |is: fn(&Problem) -> bool| named.iter().any(|(problem, _)| is(problem));
-        let (has_trouble, has_routine) = (has(Problem::is_trouble), has(|problem| problem.kind == Kind::Routine));
-        let counts = |problem: &&Problem| match problem.kind {
-            Kind::Outside | Kind::Trouble => true,
-            Kind::Routine => !has_trouble,
-            Kind::Harmless | Kind::Clue => !has_trouble && !has_routine && is_calm && !problem.means.is_empty(),
-        };
-        let first = |problem: &Problem| named.iter().find(|(other, _)| other.name == problem.name).copied();
-        evidence.ranking().filter(counts).filter_map(first).collect()
-    }
-}
-
-/// Returns true if a line reports an error or a warning.
-fn is_error(line: &str) -> bool {
-    let small = line.to_ascii_lowercase();
-    ["err", "warn", "wrn", "fail", "fatal", "ftl", "panic"].iter().any(|mark| small.contains(mark))
-}
-
-fn start(text: &[u8]) -> Option<[u8; 3]> {
-    text.first_chunk().map(|first: &[u8; 3]| first.map(|byte| byte.to_ascii_lowercase()))
-}
-
-/// Returns true if a text starts with a phrase, in any case.
-fn begins_with(mut text: &[u8], phrase: &str) -> bool {
-    phrase.split('*').enumerate().all(|(nth, part)| {
-        let places = text.windows(part.len()).take(if nth == 0 { 1 } else { usize::MAX });
-        let end = places.into_iter().position(|words| words.eq_ignore_ascii_case(part.as_bytes()));
-        end.map(|at| text = &text[at + part.len()..]).is_some()
-    })
 }
 
 #[cfg(test)]

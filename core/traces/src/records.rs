@@ -28,7 +28,9 @@ pub(crate) fn sentence(value: &Value<'_>) -> Option<String> {
 
 /// Returns true for a line of etcd that does not come from its raft library.
 pub(crate) fn is_of_server(line: &str) -> bool {
-    ["local-member-id", "etcdserver: ", "etcdserver/membership: "].iter().any(|sign| line.contains(sign))
+    ["local-member-id", "etcdserver: ", "etcdserver/membership: ", "] received MsgTimeoutNow "]
+        .iter()
+        .any(|sign| line.contains(sign))
 }
 
 /// Reads a message of etcd or its raft library. Returns true if it contains a fact.

@@ -7,6 +7,7 @@ use raft_sim_scenario::text::Text;
 
 use super::LogReader;
 use super::problems::Problem;
+use super::signals::Signal;
 
 /// The maximum number of named peers.
 const PEERS: usize = 4;
@@ -21,16 +22,19 @@ pub struct Sighting {
     pub count: usize,
     /// The file of its first line, from 0.
     pub file: usize,
-    /// The number of its first line in that file.
+    /// The number of its first line in that file. Lines whose trouble has ended count only if there are no others.
     pub line: u64,
     /// The first other servers that its lines name.
     pub peers: Vec<String>,
+    /// True if later lines show that the trouble of all its lines is over.
+    pub has_ended: bool,
+    meaning: Text,
 }
 
 impl Sighting {
     /// Returns the problem with its count and its peers.
     pub fn sentence(&self) -> Text {
-        let what = Text::from(self.problem.means);
+        let what = self.meaning.clone();
         let lines = if self.count == 1 { text!("1 line") } else { text!("{n} lines", n = self.count) };
         match self.peers.is_empty() {
             true => text!("{what} ({lines})", what, lines),
@@ -47,10 +51,14 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
     let sighting = |problem: &'static Problem| {
         let lines = || reader.signals.iter().filter(|signal| signal.problem.name == problem.name);
         let anchors = reader.evidence.anchors(problem);
-        let first = lines().min_by_key(|signal| signal.at).map(|signal| (signal.source, signal.line));
+        let is_over = |signal: &Signal| reader.evidence.has_ended((signal.source, signal.line));
+        let first =
+            lines().min_by_key(|signal| (is_over(signal), signal.at)).map(|signal| (signal.source, signal.line));
         let (file, line) = first.or(anchors.first().copied())?;
+        let (has_ended, meaning) =
+            (reader.evidence.has_ended((file, line)), reader.evidence.meaning(problem, (file, line)));
         let mut peers: Vec<String> = Vec::new();
-        for peer in lines().filter_map(|signal| signal.peer.as_deref()) {
+        for peer in lines().filter(|signal| is_over(signal) == has_ended).filter_map(|signal| signal.peer.as_deref()) {
             let known = reader.names.known(peer).filter(|id| reader.names.ids().any(|other| other == *id));
             let name = known.map_or(peer, |id| reader.names.name(id));
             if peers.len() < PEERS && peers.iter().all(|other| other != name) {
@@ -58,7 +66,10 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
             }
         }
         let line = line - reader.sources.get(file).map_or(0, |file| file.before);
-        Some(Sighting { problem, count: lines().count() + anchors.len(), file, line, peers })
+        Some(Sighting { problem, count: lines().count() + anchors.len(), file, line, peers, has_ended, meaning })
     };
-    reader.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect()
+    let mut all: Vec<Sighting> =
+        reader.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();
+    all.sort_by_key(|sighting| sighting.has_ended);
+    all
 }

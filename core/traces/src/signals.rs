@@ -6,7 +6,7 @@ use raft_sim_scenario::characters::shown;
 
 use super::problems::Problem;
 use super::time_stamps::Moment;
-use super::{LogReader, quantities};
+use super::{LogReader, peer_names, quantities};
 
 /// A line that names a known problem.
 #[derive(Clone, Debug)]
@@ -51,20 +51,6 @@ const SERVERS: [&str; 12] = [
     "[INF]   Name:",
 ];
 
-/// Words before the other server of a line. A server's name is better than its address.
-const PEERS: [&str; 10] = [
-    "peer-id\":\"",
-    "remote-member-id\":\"",
-    "server-id=",
-    "{Voter ",
-    "{Nonvoter ",
-    "peer=",
-    "peer ",
-    "ailed to contact ",
-    "->",
-    "dial tcp ",
-];
-
 /// Words before the duration of something slow.
 const DURATIONS: [&str; 6] =
     ["\"took\":\"", "\"exceeded-duration\":\"", "took too long (", "sync duration of ", "timeout for ", "time: "];
@@ -80,8 +66,9 @@ pub(crate) fn read(text: &str, reader: &mut LogReader) {
         reader.election_timeout = duration(&ELECTION_TIMEOUT).or(reader.election_timeout);
     }
     let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
-    if let Some(problem) = reader.evidence.read(&reader.phrases, text, (source, line)) {
-        let (peer, took) = (peer(text).map(shown), duration(&DURATIONS));
+    let writer = reader.origins.get(origin).and_then(|program| program.prefix.as_deref());
+    if let Some(problem) = reader.evidence.read(&reader.phrases, writer, text, (source, line)) {
+        let (peer, took) = (peer_names::of(text).map(shown), duration(&DURATIONS));
         let (at, probe) = (Moment::default(), probe_report(text));
         reader.signals.push(Signal { line, at, slack: 0, source, origin, problem, peer, took, probe });
     }
@@ -93,14 +80,4 @@ fn probe_report(line: &str) -> Option<ProbeReport> {
         false => line.split_once("prober detected unhealthy status")?.1.contains("error"),
     };
     Some(if has_error { ProbeReport::Failed } else { ProbeReport::Pending })
-}
-
-/// Returns the other server of a line: `peer 8e9e…`, `"remote-peer-id":"8e9e…"`, `server-id=10.0.1.3:8300`.
-fn peer(line: &str) -> Option<&str> {
-    PEERS.iter().find_map(|label| {
-        let name = line.split_once(label)?.1.split([' ', '"', ',', '}', ')', '\\']).next()?.trim_end_matches(':');
-        // In `peer became inactive`, a word follows the label.
-        let is_word = label.ends_with([' ', '>']) && !label.starts_with('{') && !name.contains(char::is_numeric);
-        (!name.is_empty() && !is_word).then_some(name)
-    })
 }

@@ -70,12 +70,13 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
     let mut offers: Vec<Offer> = Vec::new();
     for hit in library.search(text).into_iter().take(MOST) {
         let is_first = offers.is_empty();
-        if let Some(problem) = hit.problem.filter(|problem| !problem.advice().is_empty()) {
+        if let Some(diagnosis) = hit.diagnosis.as_ref().filter(|found| !found.problem.advice().is_empty()) {
+            let problem = diagnosis.problem;
             let advice = if is_first { problem.advice() } else { Text::default() };
             // The run of its answer, or the log with the lines about it.
             let opens = problem.answer.map_or_else(|| Opens::Log(text.into()), Opens::Answer);
             let line = hit.quoted_line(text).filter(|_| is_first);
-            offers.push(Offer { title: Text::from(problem.means).capital(), text: advice, line, opens });
+            offers.push(Offer { title: diagnosis.meaning.clone().capital(), text: advice, line, opens });
             continue;
         }
         let Some(found) = hit.found else { continue };
@@ -138,7 +139,10 @@ mod tests {
     fn a_cause_outside_raft_has_its_advice_and_no_run() {
         let line = "x509: certificate has expired";
         let [row] = &*offers(&Library::new(), line) else { panic!("one row") };
-        assert_eq!((row.title.as_str(), &row.opens), ("A TLS certificate is rejected", &Opens::Log(line.into())));
+        assert_eq!(
+            (row.title.as_str(), &row.opens),
+            ("A TLS certificate has expired, or is not yet valid", &Opens::Log(line.into()))
+        );
         assert!(row.text.starts_with("This is no fault of Raft."), "{row:?}");
     }
 

@@ -643,6 +643,14 @@ fn find_quotes_the_innermost_error_of_a_long_line() {
 }
 
 #[test]
+fn find_reads_a_whole_log_from_standard_input_and_puts_ended_trouble_last() {
+    let log = format!("vault is sealed\nvault is unsealed\n{}No cluster leader\n", "a request\n".repeat(20_000));
+    let out = raftlab(&["find", "-"], &log).out;
+    assert!(out.starts_with("The log says: a server knows no leader.") && out.contains("line 20003: "), "{out}");
+    assert!(out.contains("is sealed, but later lines suggest that this has ended."), "{out}");
+}
+
+#[test]
 fn trace_says_which_check_an_excerpt_without_terms_gets() {
     let Answer { code, out, err } = raftlab(&["trace", "-"], "etcd: slow fdatasync\n");
     assert!(out.starts_with("-:1: a write to disk took too long"), "{out}");

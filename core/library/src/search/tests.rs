@@ -126,7 +126,7 @@ fn the_first_result_answers_the_question_or_there_is_none() {
     for line in include_str!("printed.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (question, right) = line.split_once('\t').expect("a tab");
         let printed = match library.search(&question.replace("\\n", "\n")).first() {
-            Some(Hit { problem: Some(problem), .. }) => format!("problem {}", problem.name),
+            Some(Hit { diagnosis: Some(found), .. }) => format!("problem {}", found.problem.name),
             Some(Hit { fits: false, .. }) => "near".to_owned(),
             Some(Hit { found: Some(Found { answer: Some(answer), .. }), .. }) => format!("answer {}", answer.name),
             Some(Hit { found: Some(found), .. }) => format!("scenario {}", found.entry.shipped.name),

@@ -20,7 +20,7 @@ const MANY_TERMS: u64 = 10;
 const HOUR: i64 = 3_600_000_000;
 
 /// The clues that count only in a line that names no problem.
-pub(super) const UNKNOWN_ERRORS: [&str; 3] = ["fatal", "part-of-etcd", "error-of-raft"];
+pub(super) const UNKNOWN_ERRORS: [&str; 4] = ["fatal", "panics", "part-of-etcd", "error-of-raft"];
 
 pub(super) const ROWS: &[Problem] = &[
     clue("member-list", "initial configuration*suffrage:"),
@@ -29,7 +29,7 @@ pub(super) const ROWS: &[Problem] = &[
     clue("first-entries-only", "logterm: 1, index*] sent "),
     clue("campaigns", "is starting a new election|entering candidate state"),
     clue("vote-refused", "rejection from|rejected msgvote|rejected msgprevote|rejected vote from"),
-    clue("vote-request-fails", "failed to make requestvote"),
+    clue("vote-request-fails", "failed to make requestvote|requestvote rpc"),
     clue(
         "has-leader",
         "became leader|elected leader|entering leader state|election won|new leader elected|\
@@ -47,16 +47,21 @@ pub(super) const ROWS: &[Problem] = &[
     clue("joined-vault", "successfully joined the raft cluster"),
     clue(
         "listens-locally",
-        "listening for peers on http://localhost|listening for peers on http://127.|listener_address=127.",
+        "listening for peers on http://localhost|listening for peers on http://127.|listener_address=127.|\
+        listening for route connections on 127.|peer listeners*://127.|peer listeners*://localhost",
     ),
     clue("known-locally", "node at 127.0.0.1|address:127.0.0.1|voter 127.0.0.1|vote:*address=127.0.0.1"),
-    clue("known-by-nat", "node at 10.0.2.15:|node at 172.17.0.1:|addr: 10.0.2.15:|addr: 172.17.0.1:|10.0.2.15:2380"),
+    clue(
+        "known-by-nat",
+        "node at 10.0.2.15:|node at 172.17.0.1:|addr: 10.0.2.15:|addr: 172.17.0.1:|10.0.2.15:2380|\
+        voter 10.0.2.15:",
+    ),
     clue("reads-range", "range_response_count:"),
     clue("restores-snapshot", "size-in-bytes"),
     clue("installs-snapshot", "installed remote snapshot"),
     clue("compacts", "finished scheduled compaction"),
     clue("defragments", "finished defragmenting"),
-    clue("in-store", "bbolt.(|bolt.("),
+    clue("in-store", "bbolt.(|bolt.(|raft-boltdb"),
     clue("in-state-machine", "nomadfsm).|fsm).apply|fsm).restore"),
     clue("in-scheduler", "nomad/scheduler"),
     clue("recovers-peers", "found peers.json|raft recovery initiated"),
@@ -64,7 +69,6 @@ pub(super) const ROWS: &[Problem] = &[
     clue("jetstream-stops", "initiating jetstream shutdown"),
     clue("server-stops", "server exiting"),
     clue("removes-self", "removed ourself"),
-    clue("stack-trace", "goroutine * [running]"),
     clue("panics", "panic: "),
     clue("steps-down", "cluster leadership lost|leadership lost, stopping|server lost leadership"),
     clue("drains", "to drain rpc traffic"),
@@ -77,7 +81,8 @@ pub(super) const ROWS: &[Problem] = &[
     clue(
         "fatal",
         "level=fatal|level=panic|level\":\"fatal|level\":\"panic|fata[|ftl] |error starting agent: |\
-        error initializing storage|error initializing core",
+        error initializing storage|error initializing core|error initializing listener|stream: failed to start|\
+        starting kubernetes: preparing server",
     ),
     clue("part-of-etcd", "etcdmain: |etcdserver: |mvcc: |membership: "),
     clue("error-of-raft", "err] raft: |error] raft: |error] *.raft: |error] *.fsm: |err] *.fsm: |err] raft ["),
@@ -114,6 +119,23 @@ pub(super) const ROWS: &[Problem] = &[
         failed to pull image|fingerprint",
     ),
     clue("forced-out", "force leaving node|eventmemberleave (forced)"),
+    clue("joins-gossip", "failed to join *dial tcp|failed to resolve *: lookup|joiner: join failed"),
+    clue("joined-gossip", "join cluster completed|join lan completed|join completed"),
+    clue("first-entries-missing", "previous-index=* last-index=1 "),
+    clue("found-peers", "found expected number of peers"),
+    clue("replicates", "pipelining replication"),
+    clue("promotes", "promoting server|promoting * to voter"),
+    clue("races", "fatal error: concurrent map|warning: data race|panic: send on closed|panic: close of closed"),
+    clue("bus-error", "signal sigbus"),
+    clue("asks-health", "error getting server health"),
+    clue(
+        "member-at-other-port",
+        "suffrage:*:8500}|suffrage:*:8301}|suffrage:*:4646}|suffrage:*:4648}|suffrage:*:8200}",
+    ),
+    clue("removes-peer", "removed peer*stopping replication"),
+    clue("leader-replaced", "changed leader from"),
+    clue("pre-vote-lost", "pre-vote campaign failed"),
+    clue("group-file-missing", "resource not found: open*/s-r|resource not found: open*/c-r"),
 ];
 
 pub(super) const fn clue(name: &'static str, phrases: &'static str) -> Problem {
@@ -174,6 +196,11 @@ impl ClueReader {
             "adds-nomad-server" => {
                 let region = line.split_once(" (Addr")?.0.rsplit_once('.')?.1;
                 (self.region.replace(region.into())? != region).then_some("several-regions")
+            }
+            "leader-replaced" => (word("raft.node")? == word("changed leader from")?).then_some("own-replacement"),
+            "follower-behind" => {
+                let asked = number("previous-index").or(number("previous log"))?;
+                (number("last-index").or(number("(last"))? > asked).then_some("longer-log")
             }
             "part-of-etcd" => line.contains(" C | ").then_some("fatal"),
             "lost-entries" => {

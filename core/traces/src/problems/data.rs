@@ -31,7 +31,7 @@ pub(super) const ROWS: &[Problem] = &[
             cannot create migration plan|is not a supported transaction operation|unsupported transaction operation|\
             unknown meta entry op type|unknown group entry op type|stopping unsupported stream|\
             raft_protocol must be 3|protocol version (*) is incompatible|deprecated data folder found|\
-            must have raft_protocol set to 3|snapshot version for * not supported",
+            must have raft_protocol set to 3|snapshot version for * not supported|panic: failed to decode request",
         ..OUTSIDE
     },
     Problem {
@@ -135,9 +135,9 @@ pub(super) const ROWS: &[Problem] = &[
             failed to load current term|missing log entry|database disk image is malformed|corrupt wal|misaligned wal|\
             snapshot corrupt|metafile*checksums do not match|need non-empty snapshot|malformed or corrupt message|\
             indexcachebuf corrupt|could not load * from wal|bbolt.(*db).loadfreelist|bbolt.(*db).freepages|\
-            bbolt.(*freelist).read|sequence numbers for cache load did not match|error opening msg block file|\
-            snap.broken|failed to read a snap file|corrupted snapshot file|load closed segment|mdb_corrupted|\
-            mdb_page_notfound|missing consumer metafile|missing stream metafile|failed to repair wal|wal: corrupt|\
+            bbolt.(*freelist).read|sequence numbers for cache load did not match|snap.broken|\
+            failed to read a snap file|corrupted snapshot file|load closed segment|mdb_corrupted|mdb_page_notfound|\
+            missing consumer metafile|missing stream metafile|failed to repair wal|wal: corrupt|\
             verification checksum failed|failed to unmarshal mvccpb|unmarshal should never fail|\
             proto: illegal wiretype|failed to start: log not found|bolt file: file size too small|\
             unable to recover message store|failed to restore from snapshot*unexpected eof|\
@@ -152,7 +152,7 @@ pub(super) const ROWS: &[Problem] = &[
             unable to verify file version|unable to recover * file*eof|raft: corrupt peer state|\
             missing stream checksum|missing consumer checksum|error proto unmarshaling log data|wal is corrupt|\
             unsealed segment is not at tail|sealed segment has no index block|failed to get last log: log not found|\
-            recovery failed: failed to get log at index",
+            recovery failed: failed to get log at index|mdb_page_full|store for*unexpected record type",
         ..TROUBLE
     },
     Problem {
@@ -163,6 +163,14 @@ pub(super) const ROWS: &[Problem] = &[
         anchor: "crashed",
         context: &[Then("in-store")],
         ..TROUBLE
+    },
+    Problem {
+        name: "mapped-file",
+        means: "a server crashes with a bus error",
+        advice: "Usually the file of its store, which is mapped into memory, is cut off or damaged, or its disk has \
+            failed. Look at the log of the kernel, and check the file with bbolt check.",
+        anchor: "bus-error",
+        ..OUTSIDE
     },
     Problem {
         name: "unreadable-snapshot",
@@ -184,7 +192,7 @@ pub(super) const ROWS: &[Problem] = &[
             detected compaction hash mismatch|range failed to find revision pair|range cannot find rev|\
             failed to apply request*is a future revision|failed to apply request*revision in header is old|\
             found hash mismatch|mismatched hashes * for revision|same compact revision then hashes must match|\
-            alarm corrupt raised|alarm\":\"corrupt|alarm on etcd member*corrupt",
+            alarm corrupt raised|alarm\":\"corrupt|alarm on etcd member*corrupt|auth revision is less than current",
         ..TROUBLE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! Effects with several possible causes.
 
-use super::LineContext::{After, Near, SameLine, Then, Without};
+use super::LineContext::{After, Leaderless, Near, SameLine, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -30,7 +30,6 @@ pub(super) const ROWS: &[Problem] = &[
             found each other, or none has this setting: check that number, the addresses to join, and the ports. If \
             the cluster worked before, its servers left it when they stopped, and do not bootstrap again.",
         phrases: "no known peers|enablesinglenode disabled",
-        minor_if: &[Then("has-leader")],
         ..TROUBLE
     },
     Problem {
@@ -41,7 +40,12 @@ pub(super) const ROWS: &[Problem] = &[
             or its list has old addresses or members that never started. Slow and failed requests can be an effect of \
             this. Compare its list of members with the servers that run.",
         anchor: "campaigns",
-        context: &[Then("campaigns"), Near("asks-for-vote"), Without("has-leader|vote-refused|leader-not-heard")],
+        context: &[
+            Then("campaigns"),
+            Near("asks-for-vote"),
+            Leaderless,
+            Without("vote-refused|leader-not-heard|hangs-up"),
+        ],
         ..TROUBLE
     },
     Problem {
@@ -51,7 +55,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "It probably reaches no majority. Usually members are down, or one was added and never started: one \
             of two is not enough. If all run, check their peer addresses and port 2380.",
         anchor: "many-terms",
-        context: &[Without("has-leader|vote-refused|leader-not-heard")],
+        context: &[Leaderless, Without("vote-refused|leader-not-heard|hangs-up")],
         ..TROUBLE
     },
     Problem {
@@ -105,8 +109,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "snapshot-fails",
         means: "a snapshot is not transferred or not installed",
-        advice: "Often a large snapshot meets a timeout, because the network or the disk of the receiver is slow. The \
-            log of the receiver says more. If only the restore fails, suspect another version or a bug.",
+        advice: "The end of the line and the log of the receiver say why. A closed connection often means that a \
+            large snapshot has met a timeout, on a slow network or disk. For other errors, suspect the disk of the \
+            receiver, another version or a bug.",
         phrases: "failed to install snapshot|failed to send snapshot to|failed to receive whole snapshot|\
             failed to send database snapshot|failed to copy snapshot|failed to restore snapshot|\
             snapshotting taking too long|failed to save incoming database snapshot|failed to send merged snapshot|\
@@ -126,8 +131,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "replica-differs",
         means: "a replica of a stream does not match its leader, or does not catch up",
-        advice: "This often follows a hard stop, a lost volume or a broken route, and many versions of NATS had bugs \
-            here. Upgrade to the newest patch release, and stop servers gracefully, one at a time.",
+        advice: "Usually a bug of this version has put its sequence numbers or its log out of step with the leader, \
+            often after a restart, a hard stop or a rejected message. Upgrade to the newest patch release. A lost \
+            volume or a broken route causes this, too.",
         phrases: "last sequence mismatch|resetting stream cluster state|detected bad stream state|\
             catchup for stream*errored|expected first catchup entry|got an error loading * index|resetting wal state|\
             error storing entry to wal|error applying*entries to|stream state encountered internal inconsistency|\
@@ -282,7 +288,8 @@ pub(super) const ROWS: &[Problem] = &[
             failed to get cluster response|could not get cluster response|lead thread didn't get connection|\
             did not receive all*info results|the connection to peer * is unhealthy|snapshot failed, resumed sending|\
             did not receive stream info results|did not receive consumer info results|\
-            error connecting to*plicit gateway|error trying to connect as leafnode|failed to confirm peer status",
+            error connecting to*plicit gateway|error trying to connect as leafnode|failed to confirm peer status|\
+            heartbeat time out peer|failed to get version*remote-member-id",
         ..TROUBLE
     },
     Problem {
@@ -300,6 +307,14 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "These lines do not say why. Look at the log of that server at the same time.",
         sign: Sign::Closed,
         phrases: "lost tcp streaming connection|lost the tcp streaming connection|router connection closed",
+        ..TROUBLE
+    },
+    Problem {
+        name: "member-readdressed",
+        means: "the leader gives a member another address",
+        advice: "This is normal if that server has moved. Otherwise two servers have the same node id, and replace \
+            each other in the list of members.",
+        phrases: "raft: updating peer: ",
         ..TROUBLE
     },
     Problem {
@@ -345,6 +360,15 @@ pub(super) const ROWS: &[Problem] = &[
             its data directory, or messages to it get lost.",
         anchor: "append-rejected",
         context: &[Then("append-rejected")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "follower-ahead",
+        means: "a follower has a longer log than its leader expects, and lacks an earlier entry",
+        advice: "The follower has already replaced them by a snapshot. If this repeats, it has probably kept its old \
+            data while the others began a new cluster or were restored, or it meets a bug of old versions. Compare \
+            the last indexes, and copy its files before any repair.",
+        anchor: "longer-log",
         ..TROUBLE
     },
     Problem {
@@ -396,7 +420,7 @@ pub(super) const ROWS: &[Problem] = &[
             the port of its routes, and that the others run: Kubernetes must start the pods in parallel, and publish \
             their names before they are ready.",
         phrases: "waiting for routing to be established",
-        minor_if: &[Then("has-route|has-meta-leader")],
+        minor_if: &[Then("has-route")],
         ..TROUBLE
     },
     Problem {
@@ -409,7 +433,6 @@ pub(super) const ROWS: &[Problem] = &[
             must start the pods in parallel.",
         phrases: "no metadata leader|has not established contact with a meta leader|\
             jetstream system temporarily unavailable|no cluster meta leader found",
-        minor_if: &[Then("has-meta-leader")],
         ..TROUBLE
     },
     Problem {
@@ -435,6 +458,15 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Start with this line: its last part is the innermost error. Look for these words in the notes of \
             newer versions.",
         anchor: "error-of-raft",
+        ..TROUBLE
+    },
+    Problem {
+        name: "votes-refused",
+        means: "a server repeatedly gets no pre-votes, and no line shows a failed connection",
+        advice: "Probably the others have a leader that does not reach this server: a firewall blocks its port of \
+            Raft in one direction, or the list of members lacks its address. The log of the leader says which.",
+        anchor: "pre-vote-lost",
+        context: &[Then("pre-vote-lost"), Leaderless, Without("vote-request-fails|unknown-member")],
         ..TROUBLE
     },
     Problem {
@@ -605,7 +637,7 @@ pub(super) const ROWS: &[Problem] = &[
             retrying of unary invoker failed*context deadline exceeded|unhealthy: failed to commit proposal|\
             authentication handshake failed: context deadline|failed to get etcd status|\
             client: endpoint * exceeded header timeout|etcd cluster is unavailable|health false; range fail|\
-            health false; qget fails|health error; qget failed",
+            health false; qget fails|health error; qget failed|error creating storage factory: context deadline",
         ..TROUBLE
     },
     Problem {

@@ -1,40 +1,63 @@
 //! The problems that several lines of a log show together.
 
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::LineContext::{After, Near, NotInLine, SameLine, Then, Without};
+use raft_sim_scenario::characters::shown;
+use raft_sim_scenario::text::Text;
+
+use super::LineContext::{After, Leaderless, Near, NotInLine, SameLine, Then, Without};
 use super::clues::{self, ClueReader};
-use super::{Kind, LineContext, Phrases, Problem, all};
+use super::recovery::OpenTrouble;
+use super::{Kind, LineContext, Phrases, Problem, all, has_name, stack_traces};
 
 /// The greatest distance between lines that belong together. A long log has many incidents.
 pub(super) const NEAR: u64 = 100;
 
+/// The problems that say no more than that a program has crashed.
+pub(super) const CRASHES: &str = "crashed|panic|data-race|crash-on-entry|crash-in-scheduler";
+
 /// The file of a line, from 0, and its number.
-pub(super) type LinePlace = (usize, u64);
+pub(crate) type LinePlace = (usize, u64);
 
 /// The problems and clues in the lines of a log.
 #[derive(Default)]
 pub(crate) struct LogEvidence {
     /// The lines of each problem and clue, in their order.
     lines: Vec<(&'static str, Vec<LinePlace>)>,
+    /// The lines whose trouble has ended. They are no evidence for anything.
+    ended: BTreeSet<LinePlace>,
+    /// The first crash, and the function that its stack trace starts with.
+    crash: Option<(LinePlace, Option<String>)>,
     clues: ClueReader,
+    /// The trouble of each writer of this file.
+    open: BTreeMap<Option<String>, OpenTrouble>,
     file: usize,
 }
 
 impl LogEvidence {
     /// Records the next line, and returns the problem that it names. Of several, the first one in the table counts,
     /// unless another overrides it.
-    pub(crate) fn read(&mut self, phrases: &Phrases, line: &str, place: LinePlace) -> Option<&'static Problem> {
+    pub(crate) fn read(
+        &mut self,
+        phrases: &Phrases,
+        writer: Option<&str>,
+        line: &str,
+        place: LinePlace,
+    ) -> Option<&'static Problem> {
         if core::mem::replace(&mut self.file, place.0) != place.0 {
-            self.clues = ClueReader::default();
+            (self.clues, self.open) = Default::default();
         }
-        let found = phrases.of_line(line);
+        let mut found = phrases.of_line(line);
+        self.read_crash(&found, line, place);
         let first = *found.first()?;
-        let counts = |row: &&&Problem| {
+        self.open.entry(writer.map(String::from)).or_default().read(&found, line, place, &mut self.ended);
+        found.retain(|row| {
             let is_explained = first.kind != Kind::Clue && clues::UNKNOWN_ERRORS.contains(&row.name);
             first.kind != Kind::Harmless && first.overrides != Some(row.name) && !is_explained
-        };
-        for row in found.iter().filter(counts) {
+        });
+        for row in found {
             for name in [Some(row.name), self.clues.read(row.name, line)].into_iter().flatten() {
                 match self.lines.iter_mut().find(|(other, _)| *other == name) {
                     Some((_, lines)) => lines.push(place),
@@ -43,6 +66,39 @@ impl LogEvidence {
             }
         }
         (first.kind != Kind::Clue).then_some(first)
+    }
+
+    fn read_crash(&mut self, found: &[&Problem], line: &str, place: LinePlace) {
+        if found.iter().any(|row| has_name("crashed|panics", row.name)) {
+            self.crash.get_or_insert((place, None));
+        }
+        if let Some(((file, start), function @ None)) = &mut self.crash
+            && place <= (*file, *start + NEAR)
+        {
+            *function = stack_traces::function(line).map(shown);
+        }
+    }
+
+    /// Returns true if a later line shows that the trouble of a line is over.
+    pub(crate) fn has_ended(&self, line: LinePlace) -> bool {
+        self.ended.contains(&line)
+    }
+
+    /// Returns true if servers reject each other as members of another cluster.
+    pub(crate) fn has_several_clusters(&self) -> bool {
+        self.lines.iter().any(|(name, _)| *name == "other-cluster")
+    }
+
+    /// Returns the meaning of a problem, with what the lines after its line add to it.
+    pub(crate) fn meaning(&self, problem: &Problem, line: LinePlace) -> Text {
+        let what = Text::from(problem.means);
+        match &self.crash {
+            _ if self.has_ended(line) => text!("{what}, but later lines suggest that this has ended", what),
+            Some((start, Some(function))) if *start == line && has_name(CRASHES, problem.name) => {
+                text!("{what}, in {function}", what, function = Text::verbatim(function))
+            }
+            _ => what,
+        }
     }
 
     /// Returns the anchors of a problem that have its context, in their order.
@@ -68,23 +124,32 @@ impl LogEvidence {
 
     /// Returns the test of a line for a condition.
     fn meets(&self, context: LineContext) -> impl Fn(&LinePlace) -> bool + use<> {
-        let (Near(names) | SameLine(names) | Then(names) | After(names) | NotInLine(names) | Without(names)) = context;
-        let others = self.lines_of(names);
+        let others = self.lines_of(context.names());
+        let losses = if context == Leaderless { self.lines_of("campaigns|no-majority") } else { Vec::new() };
         move |&(file, line)| {
-            let (from, to) = match context {
-                Near(_) | Without(_) => (line.saturating_sub(NEAR), line + NEAR),
-                SameLine(_) | NotInLine(_) => (line, line),
-                Then(_) => (line + 1, line + NEAR),
-                After(_) => (line.saturating_sub(NEAR), line.saturating_sub(1)),
+            let (start, end) = (line.saturating_sub(NEAR), line + NEAR);
+            let last = |lines: &[LinePlace], from: u64, to: u64| {
+                let before = &lines[..lines.partition_point(|other| *other <= (file, to))];
+                before.last().filter(|other| **other >= (file, from)).map(|other| other.1)
             };
-            let next = others.get(others.partition_point(|other| *other < (file, from)));
-            next.is_some_and(|next| *next <= (file, to)) != matches!(context, NotInLine(_) | Without(_))
+            match context {
+                Near(_) => last(&others, start, end).is_some(),
+                Without(_) => last(&others, start, end).is_none(),
+                SameLine(_) => last(&others, line, line).is_some(),
+                NotInLine(_) => last(&others, line, line).is_none(),
+                Then(_) => last(&others, line + 1, end).is_some(),
+                After(_) => last(&others, start, line.saturating_sub(1)).is_some(),
+                Leaderless => {
+                    last(&others, start, end).is_none_or(|won| won < line && last(&losses, won, end).is_some())
+                }
+            }
         }
     }
 
     fn lines_of(&self, names: &str) -> Vec<LinePlace> {
-        let named = self.lines.iter().filter(|(name, _)| names.split('|').any(|other| other == *name));
-        let mut lines: Vec<LinePlace> = named.flat_map(|(_, lines)| lines).copied().collect();
+        let named = self.lines.iter().filter(|(name, _)| has_name(names, name));
+        let mut lines: Vec<LinePlace> =
+            named.flat_map(|(_, lines)| lines).copied().filter(|line| !self.has_ended(*line)).collect();
         lines.sort_unstable();
         lines.dedup();
         lines

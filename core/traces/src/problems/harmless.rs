@@ -12,7 +12,9 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "tcp streaming connection*context canceled|became inactive*context canceled|no longer falling behind|\
             router connection closed: server shutdown|cluster-http-server*bad certificate|\
             skipped leadership transfer for single|caught signal: broken pipe|failed to check for updates|\
-            checkpoint-api.hashicorp.com|failed to close snapshot: write tcp*broken pipe",
+            checkpoint-api.hashicorp.com|failed to close snapshot: write tcp*broken pipe|\
+            failed to receive watch request*cancel|keepalive failed: session shutdown|\
+            createtransport failed*operation was canceled",
         ..HARMLESS
     },
     Problem {

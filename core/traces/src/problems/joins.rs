@@ -83,7 +83,7 @@ pub(super) const ROWS: &[Problem] = &[
             could not retrieve cluster information|join cluster failed|retry join failed|join failed*retrying|\
             failed to get bootstrap data|failed to bootstrap cluster data|failed to get memberlist|\
             waiting to retrieve etcd cluster member list|failed to get raft cluster member|max join retry exhausted|\
-            joiner: join failed",
+            joiner: join failed|cannot join the cluster via given peers|fail on join request",
         ..TROUBLE
     },
     Problem {
@@ -102,7 +102,6 @@ pub(super) const ROWS: &[Problem] = &[
             not initialise it: check its storage path and its volume.",
         phrases: "security barrier not initialized|stored unseal keys are supported, but none were found|\
             seal configuration missing|vault is not initialized",
-        minor_if: &[Then("unsealed")],
         ..TROUBLE
     },
     Problem {

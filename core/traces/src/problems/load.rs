@@ -13,7 +13,7 @@ pub(super) const ROWS: &[Problem] = &[
             put failed due to value being too large|maximum payload violation|maximum payload exceeded|\
             send message larger than max|attempting to apply large raft entry|entry value is too large|\
             value exceeds * byte limit|request body*too large, max size|request entity too large|\
-            too many operations in txn|rafthttp: error limit exceeded",
+            too many operations in txn|rafthttp: error limit exceeded|maximum control line exceeded",
         ..OUTSIDE
     },
     Problem {
@@ -68,6 +68,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Synchronise the clocks with NTP. Elections do not depend on the time of day, but leases and \
             certificates do. A very slow connection or server causes the same line.",
         phrases: "high clock drift|the clock difference against peer",
+        minor_if: &[Near("no-connection|refused")],
         ..OUTSIDE
     },
     Problem {

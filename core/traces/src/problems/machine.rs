@@ -1,7 +1,7 @@
 //! The machine of a server: its disk, its memory, its files and its limits.
 
 use super::LineContext::SameLine;
-use super::{OUTSIDE, Problem, Sign};
+use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
@@ -9,7 +9,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server meets a limit of its processor architecture",
         advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
             an unaligned atomic operation. Use a supported 64-bit system and build.",
-        phrases: "panic: unaligned|atomic/asm_386.s|atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64",
+        phrases: "panic: unaligned|atomic/asm_386.s|atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64|\
+            unaligned 64-bit atomic",
         ..OUTSIDE
     },
     Problem {
@@ -104,7 +105,7 @@ pub(super) const ROWS: &[Problem] = &[
             file system permission denied|unable to open * for writing*permission denied|open *.db: permission denied|\
             open *: access is denied|rename *: permission denied|failed to setup node id*permission denied|\
             cannot write to * directory*permission denied|filesystem permission denied|\
-            permission denied for data folder",
+            permission denied for data folder|failed to open wal*permission denied",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -130,13 +131,23 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "snapshot-reaped",
+        means: "a server does not find a snapshot that it has just written",
+        advice: "It keeps only the snapshots with the highest terms. Probably its directory has older ones with a \
+            higher term, from before a recovery or from another cluster. The name of each starts with its term: \
+            compare them.",
+        phrases: "open snapshot*meta.json: no such file",
+        ..TROUBLE
+    },
+    Problem {
         name: "missing-file",
         means: "a file or a directory of a server is missing",
         advice: "Check the path in the settings, and that its volume is mounted. If the file was there before, find \
             out what deleted it, such as a cleaner of /tmp or a second server with the same directory.",
         phrases: "bolt file*no such file|open *raft/*: no such file|open *jetstream*: no such file|\
             open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file|\
-            status=200/chdir|failed to get etcd-snapshot-dir*no such file|failed to get the snapshot dir*no such file",
+            status=200/chdir|failed to get etcd-snapshot-dir*no such file|failed to get the snapshot dir*no such file|\
+            storage directory is not a directory",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -163,7 +174,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "Windows does not rename or remove a file, because it is still open",
         advice: "Either a virus scanner or a second server has it open, or the server itself, which is a bug of \
             several versions on Windows. Exclude the data directory from scans, and upgrade.",
-        phrases: "being used by another process|rename *: access is denied",
+        phrases: "being used by another process|rename *: access is denied|user-mapped section open",
         ..OUTSIDE
     },
 ];

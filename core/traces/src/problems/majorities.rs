@@ -1,6 +1,6 @@
 //! The reasons for a missing majority that several lines show together.
 
-use super::LineContext::{Near, SameLine, Then, Without};
+use super::LineContext::{After, Leaderless, Near, SameLine, Then, Without};
 use super::{Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -11,7 +11,7 @@ pub(super) const ROWS: &[Problem] = &[
             address is that of the new voter, start or unseal it, and check its advertised address and the port of \
             Raft.",
         anchor: "adds-voter",
-        context: &[Then("refused|no-connection|unknown-name|cluster-port"), Then("no-majority")],
+        context: &[Then("refused|no-connection|unknown-name|cluster-port"), Then("no-majority"), Without("promotes")],
         ..TROUBLE
     },
     Problem {
@@ -24,7 +24,8 @@ pub(super) const ROWS: &[Problem] = &[
         anchor: "two-voters",
         context: &[
             Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|asks-for-vote"),
-            Without("more-voters|has-leader"),
+            Leaderless,
+            Without("more-voters"),
         ],
         ..TROUBLE
     },
@@ -34,7 +35,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Start the other members of --initial-cluster: the first one waits for them. If they run, a firewall \
             probably blocks port 2380, or their peer URLs are wrong or listen only at 127.0.0.1.",
         anchor: "first-entries-only",
-        context: &[Near("refused|no-connection|not-started"), Without("has-leader|unknown-name|vote-refused")],
+        context: &[Near("refused|no-connection|not-started"), Without("has-leader|unknown-name|vote-refused|hangs-up")],
         ..TROUBLE
     },
     Problem {
@@ -43,9 +44,9 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("majority-of-all"),
         advice: "This is normal just after a start. If it lasts, servers were probably stopped or replaced, or came \
             back with a new id or address, and their old entries still count. Without a leader, nobody can remove \
-            them. Bring them back with their data, and later replace only one server at a time.",
+            them: bring them back with their data. If they run, check the gossip port.",
         anchor: "unknown-member",
-        context: &[Near("no-winner|vote-request-fails"), Without("has-leader|leaves")],
+        context: &[Near("no-winner|vote-request-fails"), Leaderless, Without("leaves")],
         ..TROUBLE
     },
     Problem {
@@ -77,7 +78,8 @@ pub(super) const ROWS: &[Problem] = &[
         context: &[
             SameLine("unreachable"),
             Near("no-winner|no-majority|many-elections|not-started"),
-            Without("has-leader|leaves|unknown-name|old-candidate|snapshot-fails"),
+            Leaderless,
+            Without("leaves|unknown-name|old-candidate|snapshot-fails"),
         ],
         ..TROUBLE
     },
@@ -85,14 +87,15 @@ pub(super) const ROWS: &[Problem] = &[
         name: "majority-cut-off",
         means: "a server gets no majority, and the address of a member does not answer",
         answer: Some("majority-of-all"),
-        advice: "If servers run at these addresses, a firewall or a partition probably blocks the port of Raft, or \
-            they are overloaded. If not, they are down, or its data directory has an old list of members: servers were \
-            replaced without a removal, or got new IP addresses.",
+        advice: "Usually its stored list of members has addresses that no longer exist: servers got new IP addresses, \
+            were replaced without a removal, or are down. If servers run at these addresses, a firewall or a \
+            partition blocks the port of Raft, or they are overloaded.",
         anchor: "no-connection",
         context: &[
             SameLine("unreachable"),
             Near("no-winner|no-majority|many-elections|not-started"),
-            Without("has-leader|leaves|unknown-name|old-candidate|snapshot-fails"),
+            Leaderless,
+            Without("leaves|unknown-name|old-candidate|snapshot-fails"),
         ],
         ..TROUBLE
     },
@@ -117,6 +120,27 @@ pub(super) const ROWS: &[Problem] = &[
             without leaving.",
         anchor: "drains",
         context: &[Then("campaigns"), Without("no-peers|member-list")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "removed-campaigns",
+        means: "the leader removes a member, and a server then asks for votes",
+        advice: "Probably this is the removed server: it still runs, and gets no more heartbeats. Compare the \
+            addresses in the two lines. Stop it, or let it join again.",
+        anchor: "leader-not-heard",
+        context: &[After("removes-peer"), Without("adds-voter|steps-down")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "leader-was-away",
+        means: "a leader learns only afterwards that the others took it for failed",
+        advice: "Probably it hung: its machine was paused or swapped, its processor was overloaded, or its disk \
+            stalled. Look for a gap in the time stamps before this line. Otherwise it was cut off for a moment.",
+        anchor: "own-replacement|higher-term|no-majority",
+        context: &[
+            Near("own-replacement|suspected"),
+            Without("late-contact|replication-fails|refused|no-connection|transfer"),
+        ],
         ..TROUBLE
     },
     Problem {

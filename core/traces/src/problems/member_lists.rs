@@ -1,9 +1,18 @@
 //! Lists of members that do not fit the servers that run.
 
-use super::LineContext::{Near, Then, Without};
+use super::LineContext::{Leaderless, Near, Then, Without};
 use super::{OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "stored-port",
+        means: "the list of members has a port that usually belongs to the API or the gossip",
+        advice: "Raft uses 8300 in Consul, 4647 in Nomad and 8201 in Vault. Unless you have changed these, the file \
+            of a recovery or an advertised address has the wrong port.",
+        anchor: "member-at-other-port",
+        context: &[Near("recovers-peers|vote-request-fails|not-in-own-list"), Leaderless],
+        ..TROUBLE
+    },
     Problem {
         name: "moved",
         means: "the address of a server is not in its stored list of members",
@@ -13,7 +22,8 @@ pub(super) const ROWS: &[Problem] = &[
         anchor: "unlisted-address",
         context: &[
             Near("no-leader|no-winner|vote-request-fails|no-majority|not-started|not-in-own-list"),
-            Without("has-leader"),
+            Leaderless,
+            Without("leaves"),
         ],
         ..TROUBLE
     },
@@ -68,10 +78,11 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "loopback-listener",
         means: "a server listens for its peers at 127.0.0.1, and is not ready",
-        advice: "If it has peers on other machines and no second listener, set --listen-peer-urls in etcd, or \
-            cluster_address in Vault, to its address in the network, and open this port in the firewall.",
+        advice: "If it has peers on other machines and no second listener, set --listen-peer-urls in etcd, \
+            cluster_address in Vault, or listen in the block cluster of NATS to its address in the network, and open \
+            this port in the firewall.",
         anchor: "listens-locally",
-        context: &[Then("not-started|not-initialised|unseal-hangs"), Without("has-leader")],
+        context: &[Then("not-started|not-initialised|unseal-hangs|no-routes"), Without("has-leader|has-route")],
         ..OUTSIDE
     },
     Problem {
@@ -81,6 +92,15 @@ pub(super) const ROWS: &[Problem] = &[
             changed, and the stored list of members has an old entry that leads to the same server, such as 127.0.0.1. \
             It then unseats itself again and again. Compare that list with the addresses that the servers advertise.",
         phrases: "duplicate requestvote from",
+        ..TROUBLE
+    },
+    Problem {
+        name: "forwards-in-circle",
+        means: "a request is forwarded to the leader again and again",
+        advice: "Probably a server takes itself for another member, because its stored list of members also has it \
+            under an old address or id. Bind and advertise one fixed address, and compare the list with it.",
+        phrases: "rpc error: rpc error: rpc error: rpc error|\
+            rpc error making call: rpc error making call: rpc error making call: rpc error making call",
         ..TROUBLE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! Membership changes, and servers that stop.
 
-use super::LineContext::{Then, Without};
+use super::LineContext::{After, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -11,7 +11,7 @@ pub(super) const ROWS: &[Problem] = &[
             upgrade to Raft protocol 3), or it left the cluster when it stopped, or the voters were gone before its \
             promotion. Compare its id with the line \"initial configuration\".",
         phrases: "not part of stable configuration|not part of a stable configuration",
-        minor_if: &[Then("has-leader")],
+        minor_if: &[After("joined-vault")],
         ..TROUBLE
     },
     Problem {
@@ -39,6 +39,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "data-race",
+        means: "a program crashes, because two of its threads use the same data at once",
+        advice: "This race is a bug of this version, and usually leaves the stored data intact. Restart the server, \
+            and upgrade to the newest patch release.",
+        anchor: "races",
+        ..TROUBLE
+    },
+    Problem {
         name: "crash-on-entry",
         means: "a server crashes while it applies an entry or a snapshot",
         advice: "This is probably a bug of its state machine, which a stored request triggers. All servers apply the \
@@ -60,12 +68,14 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "crashed",
         means: "a program stopped with an internal error",
-        advice: "This is usually a bug of this version. Keep its log and its files, and look for this error in the \
-            notes of newer versions. If it repeats at each start, its stored data may trigger it.",
+        advice: "This is usually a bug of this version. Keep its log and its files, and upgrade: the notes of newer \
+            versions may name this error. If it repeats at each start or on each new leader, stored data probably \
+            triggers the bug.",
         phrases: "panic: runtime error|fatal error: concurrent map|segmentation violation|unexpected fault address|\
             fatal error: stack overflow|all goroutines are asleep|panic: close of|panic: send on closed|\
             fatal error: sync:|panic: interface conversion|panic: assignment to entry|panic: unexpected|\
-            warning: data race|nil pointer dereference|panic: non-positive|panic: sync:|panic: reflect",
+            warning: data race|nil pointer dereference|panic: non-positive|panic: sync:|panic: reflect|\
+            panic: node is not the leader|panic: leadership lost",
         ..TROUBLE
     },
     Problem {
@@ -74,7 +84,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The line names the check that failed. Usually this is a bug of this version: keep the log and the \
             files, and look for these words in the notes of newer versions.",
         anchor: "panics",
-        context: &[Then("stack-trace"), Without("crashed|lease-lost|timed-out|slow-disk|unreachable-code")],
+        context: &[Without("crashed|lease-lost|unreachable-code")],
         ..TROUBLE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! Servers that cannot be reached, and why.
 
-use super::LineContext::{After, Near, NotInLine, SameLine, Then, Without};
+use super::LineContext::{After, Leaderless, Near, NotInLine, SameLine, Then, Without};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -20,7 +20,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "This is normal until it is unsealed and has copied the store. If it lasts, the leader probably cannot \
             connect back to it: a firewall closes port 8201, or cluster_addr is wrong.",
         anchor: "joined-vault",
-        context: &[Then("not-initialised|unseal-hangs"), Without("unsealed")],
+        context: &[Then("not-initialised|unseal-hangs|not-in-own-list"), Without("unsealed")],
         ..TROUBLE
     },
     Problem {
@@ -74,7 +74,7 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Stops,
         phrases: "received signal; shutting down|signal, shutting down|stepping down as leader before shutdown|\
             graceful shutdown completed|gracefully shutting down|initiating shutdown|entering lame duck mode|\
-            vault shutdown triggered",
+            vault shutdown triggered|caught signal: terminated|caught: signal=terminated",
         minor_if: &[After(
             "no-winner|no-peers|no-route|not-started|join-fails|vault-join-fails|no-meta-leader|not-initialised",
         )],
@@ -108,7 +108,7 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Unreachable,
         phrases: "no such host|server misbehaving|temporary failure in name resolution|dial tcp: lookup|\
             lookup * on *:53|name does not resolve|failed to resolve*to match --initial|failed to resolve url host|\
-            failed resolving host",
+            failed resolving host|could not resolve host",
         minor_if: &[SameLine("side-traffic"), Then("has-meta-leader")],
         ..OUTSIDE
     },
@@ -118,15 +118,15 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "It does not vote, and no server can join it, until you unseal it. Each server needs this after each \
             start, and the first one must be initialised before. If it should unseal itself, check its key service.",
         phrases: "vault is sealed|waiting for unseal keys|raft storage is sealed|raft storage backend is sealed",
-        minor_if: &[Then("unsealed")],
+        minor_if: &[After("leases-not-restored|cannot-lead|told-to-stop")],
         ..OUTSIDE
     },
     Problem {
         name: "unknown-member",
         means: "the list of members has a server whose address is not known",
-        advice: "This is normal for some seconds after a start. If it stays so, that server is gone, or came back \
-            with a new id or address, and the old one still counts for the majority. With a leader, remove the old \
-            one.",
+        advice: "This is normal for some seconds after a start. If it stays so, that server is usually gone, or came \
+            back with a new id or address, and the old one still counts for the majority: with a leader, remove it. \
+            If it still runs, keep it, and check the gossip port.",
         sign: Sign::Unreachable,
         phrases: "unable to get address for server|could not find address for server|unable to get address for sever",
         ..TROUBLE
@@ -138,6 +138,14 @@ pub(super) const ROWS: &[Problem] = &[
             server came back with a new name at its old address: then restart the servers, one at a time.",
         phrases: "leader not found in server lookup|raft has a leader but other tracking",
         ..TROUBLE
+    },
+    Problem {
+        name: "udp-not-sent",
+        means: "the operating system refuses to send a packet of the gossip",
+        advice: "Usually the agent is bound to 127.0.0.1 or to an address that the machine has lost. With about a \
+            thousand neighbours, the ARP table may be full instead: raise gc_thresh3.",
+        phrases: "sendto: invalid argument",
+        ..OUTSIDE
     },
     Problem {
         name: "udp",
@@ -176,15 +184,34 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "voter-gone",
+        means: "a candidate asks for a vote at an address that does not answer",
+        advice: "Usually its stored list of members has an old address: that server got a new IP address, was \
+            replaced without a removal, or is down. It still counts for the majority. If a server runs at this \
+            address, check the firewall.",
+        anchor: "vote-request-fails",
+        context: &[SameLine("no-connection"), Leaderless, Without("no-winner|no-majority")],
+        ..TROUBLE
+    },
+    Problem {
         name: "follower-gone",
         means: "the leader cannot connect to the address of a member",
         advice: "Usually that server is down, has left or has a new IP address, and its old entry is still in the \
             list of members: start it, or remove the entry. If it runs at this address, check the firewall, its \
             listen address, and in Vault that it is unsealed. If several running members fail at once, check the load \
             and the limits of the leader.",
-        anchor: "replication-fails",
+        anchor: "replication-fails|asks-health",
         context: &[SameLine("no-connection|refused")],
         ..TROUBLE
+    },
+    Problem {
+        name: "source-address",
+        means: "a server gets no local address or port for a connection",
+        advice: "Usually very many short connections have used up the local ports: limit or reuse them. Otherwise the \
+            target is an IPv6 address, and IPv6 is off.",
+        phrases: "connect: cannot assign requested address",
+        minor_if: &[SameLine("side-traffic")],
+        ..OUTSIDE
     },
     Problem {
         name: "refused",
@@ -226,7 +253,9 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The end of the line and the log of the other end say why. Compare the TLS settings of both. A \
             timeout points to a busy server, or to one without TLS.",
         anchor: "error-of-tls",
-        context: &[NotInLine("of-client|side-traffic|certificate|certificate-refused|encryption|cluster-port")],
+        context: &[NotInLine(
+            "of-client|side-traffic|certificate|certificate-usage|certificate-time|certificate-refused|encryption|cluster-port",
+        )],
         ..OUTSIDE
     },
     Problem {

@@ -5,10 +5,11 @@ use super::{Problem, ROUTINE, Sign};
 pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "probe",
-        means: "something connects to a TLS port, and closes the connection at once",
+        means: "something connects to a port, and closes the connection at once",
         advice: "Usually this is a health check of a load balancer, and does no harm. If the address is that of a \
             server or a client, check its certificates and its timeouts.",
-        phrases: "rejected connection*eof|tls handshake error*: eof",
+        phrases: "rejected connection*eof|tls handshake error*: eof|failed to receive remote state: eof|\
+            memberlist: failed to receive: eof",
         ..ROUTINE
     },
     Problem {
@@ -92,7 +93,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server that knows no leader starts an election",
         advice: "This is normal after a start. If no line shows a winner, too many members are down or cut off.",
         overrides: Some("lost-leader"),
-        phrases: "heartbeat timeout from \"\" reached|starting election: last-leader-addr= last",
+        phrases: "heartbeat timeout from \"\" reached|starting election: last-leader-addr= last|\
+            starting election: last-leader=$",
         ..ROUTINE
     },
     Problem {

@@ -11,14 +11,16 @@ pub(super) const ROWS: &[Problem] = &[
             backup, an earlier installation or another cluster in the same database needs the token of that data.",
         phrases: "token is required to join a cluster|failed to normalize*token|invalid token format|\
             failed to validate token*401|v1-k3s/*401 unauthorized|v1-k3s/*not authorized|\
-            found multiple bootstrap keys|v1-rke2/*401 unauthorized",
+            found multiple bootstrap keys|v1-rke2/*401 unauthorized|\
+            failed to authenticate request*invalid username/password",
         ..OUTSIDE
     },
     Problem {
         name: "route-password",
-        means: "a server of NATS does not accept the user or password of a route",
-        advice: "Compare them in the addresses of the routes and in the authorization of the block cluster, on all \
-            servers. The address of a route needs the password itself, and not its hash.",
+        means: "a route of NATS fails its authentication",
+        advice: "Usually its user or password differs: compare the addresses of the routes and the authorization of \
+            the block cluster, on all servers. An address needs the password itself, and not its hash. A server \
+            without TLS also logs this when the others use TLS.",
         phrases: "router connection closed: authentication|rid:*authentication error|rid:*authorization violation|\
             rid:*authorization error",
         ..OUTSIDE
@@ -128,17 +130,32 @@ pub(super) const ROWS: &[Problem] = &[
         name: "certificate-usage",
         means: "a TLS certificate is not allowed for this use",
         advice: "A server also connects to others, so its certificate needs both serverAuth and clientAuth.",
-        phrases: "incompatible key usage",
+        phrases: "incompatible key usage|extended key usage doesn't permit",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "certificate-time",
+        means: "a TLS certificate has expired, or is not yet valid",
+        advice: "Renew it, and restart the server. If the current time is before its start, a clock is wrong, or was \
+            wrong when the certificate was made.",
+        phrases: "tls: expired certificate|certificate has expired",
+        minor_if: &[SameLine("side-traffic")],
+        ..OUTSIDE
+    },
+    Problem {
+        name: "certificate-files",
+        means: "a server cannot load a certificate with its key",
+        advice: "A setting is empty, names the wrong file, or has a path where it needs the text in PEM format, or \
+            the key belongs to another certificate. In a chain, the certificate of the server comes first.",
+        phrases: "tls: private key does not match|tls: failed to find*pem |error loading tls cert: open : ",
         ..OUTSIDE
     },
     Problem {
         name: "certificate",
         means: "a TLS certificate is rejected",
-        advice: "The end of the line says why. If it has expired or is not yet valid, check the clock, renew it, and \
-            restart the server.",
-        phrases: "tls: expired certificate|certificate has expired|x509: |tls: failed to verify|\
-            tls: private key does not match|tls: revoked certificate|tls: failed to find any pem data|\
-            tls: failed to parse|transport: certificate serial*revoked",
+        advice: "The end of the line says why. openssl x509 -text shows the fields of the certificate.",
+        phrases: "x509: |tls: failed to verify|tls: revoked certificate|tls: failed to parse|\
+            transport: certificate serial*revoked",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },

@@ -1,6 +1,6 @@
 //! The settings of a server: its name, its addresses and its list of members.
 
-use super::LineContext::{Near, SameLine, Without};
+use super::LineContext::{After, Near, SameLine, Without};
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -51,7 +51,7 @@ pub(super) const ROWS: &[Problem] = &[
             has duplicate url|name conflict for|two member with same name|duplicate server name|\
             server with duplicate address|error while renaming node id|aliases existing node|\
             member with duplicated name has|discovery: found duplicate name|member exists with identical id|\
-            two members with the given name",
+            two members with the given name|duplicate remote leafnode",
         ..OUTSIDE
     },
     Problem {
@@ -72,6 +72,7 @@ pub(super) const ROWS: &[Problem] = &[
             initial-cluster has*but missing from|couldn't find local name|advertise urls of*do not match|\
             initial-cluster must include|peerurls: no match found|forgot to set --initial|\
             cannot find local etcd member|has different advertised urls|initial cluster unset and no discovery",
+        minor_if: &[After("unknown-name"), SameLine("unknown-name")],
         ..OUTSIDE
     },
     Problem {
@@ -88,7 +89,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "At most one server of a cluster may have bootstrap mode or bootstrap_expect 1. Give all the same \
             bootstrap_expect instead: servers that have each become a leader do not merge. If the two are in \
             different regions of Nomad, the line does no harm.",
-        phrases: "has bootstrap mode. expect disabled|are both in bootstrap mode|existing peer is in bootstrap mode",
+        phrases: "has bootstrap mode. expect disabled|are both in bootstrap mode|existing peer is in bootstrap mode|\
+            two nodes are in bootstrap mode",
         ..OUTSIDE
     },
     Problem {
@@ -117,7 +119,7 @@ pub(super) const ROWS: &[Problem] = &[
             advertise address cannot be|failed to get*advertise address|empty address in configuration|\
             cluster_addr config not set|multiple private ips found|missing api address|no valid advertise addresses|\
             no default interface found|no default routes found|advertise wan address cannot be|\
-            multiple public ipv6 addresses found|no public ipv6 address found",
+            multiple public ipv6 addresses found|no public ipv6 address found|failed to resolve*advertise address",
         ..OUTSIDE
     },
     Problem {
@@ -166,9 +168,9 @@ pub(super) const ROWS: &[Problem] = &[
             error setting up initial cluster|advertise-client-urls is required|url scheme must be|\
             url address does not have the form|is too long, and should be set less|\
             multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|invalid retry_join|\
-            error in retry_join|bootstrap_expect > 0' requires|bootstrap_expect > 0' and|\
-            bootstrap requires server mode|solicited routes require cluster|unknown or unsupported field retry_join|\
-            failed to parse retry_join|both member and proxy directories|discovery url should not be set when joining|\
+            bootstrap_expect > 0' requires|bootstrap_expect > 0' and|bootstrap requires server mode|\
+            solicited routes require cluster|unknown or unsupported field retry_join|failed to parse retry_join|\
+            both member and proxy directories|discovery url should not be set when joining|\
             unknown auto-compaction-mode|error parsing compactionretention|unexpected tls cipher suite|\
             logger=capnslog is removed|unknown log-output|given member urls are invalid|invalid cluster-cidr|\
             invalid service-cidr|failed to decode retry_join|cannot provide both a leader_api_addr|\
@@ -179,7 +181,8 @@ pub(super) const ROWS: &[Problem] = &[
             join*cannot both be defined|raft_multiplier cannot be|can only be used on a client|\
             can only be used on a server|error parsing *.hcl: |error parsing *.json: invalid character|\
             invalid config key|unsupported raft log store backend|number of schedulers should be between|\
-            is incompatible with 'connect.|should only be configured in a secondary|unsupported tls cipher",
+            is incompatible with 'connect.|should only be configured in a secondary|unsupported tls cipher|\
+            must provide leader address|if auto_encrypt.allow_tls is turned on",
         ..OUTSIDE
     },
     Problem {
@@ -201,7 +204,7 @@ pub(super) const ROWS: &[Problem] = &[
             attempted to connect to wrong port|connection closed: incorrect port|route parser error|\
             from gateway*on the route port|from gateway*on the leafnode port|attempted to connect to leaf node port|\
             attempted to connect to gateway port|yamux: invalid protocol version|\
-            memberlist: msg type (*) not supported|unrecognized first rpc byte",
+            memberlist: msg type (*) not supported|unrecognized first rpc byte|could not unmarshal cluster response",
         ..OUTSIDE
     },
     Problem {
@@ -223,7 +226,7 @@ pub(super) const ROWS: &[Problem] = &[
             error querying dns srv|addresses from auto-join metadata|cannot discover address|no servers to join|\
             bad discovery cluster|could not find valid cluster configuration|discovery: cluster status check|\
             discovery: too many retries|discovery cluster is full|discovery cluster full|srv discovery failed|\
-            discovering join addresses failed|determining join addresses failed",
+            discovering join addresses failed|determining join addresses failed|no reachable peers are registered",
         ..OUTSIDE
     },
 ];

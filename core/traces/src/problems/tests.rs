@@ -1,6 +1,7 @@
 //! The table of known problems: its phrases, its order and its advice.
 
-use super::LineContext::{After, Near, NotInLine, SameLine, Then, Without};
+use alloc::vec::Vec;
+
 use super::*;
 
 #[test]
@@ -13,7 +14,7 @@ fn each_phrase_names_its_own_problem() {
     for problem in all() {
         assert!(problem.overrides.is_none_or(|name| all().any(|other| other.name == name)), "{}", problem.name);
         for phrase in problem.phrases.split_terminator('|') {
-            let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase());
+            let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase()).replace("$ x", "");
             let found = phrases.of_line(&line).first().map(|found| found.name);
             wrong.extend((found != Some(problem.name)).then_some((phrase, found)));
         }
@@ -25,7 +26,7 @@ fn each_phrase_names_its_own_problem() {
 fn the_line_that_explains_most_comes_first() {
     let phrases = Phrases::default();
     for (lines, expected) in [
-        ("prober detected unhealthy status: x509: certificate has expired", &["certificate"][..]),
+        ("prober detected unhealthy status: x509: certificate has expired", &["certificate-time"][..]),
         ("x509: certificate is valid for a, not b\ntls: bad certificate", &["certificate-name", "certificate-refused"]),
         ("dial tcp 192.0.2.7:2380: connect: connection refused\ncluster ID mismatch", &["other-cluster", "refused"]),
         ("a1 is starting a new election at term 4", &["election"]),
@@ -66,7 +67,7 @@ fn the_line_that_explains_most_comes_first() {
             &["slow-requests", "etcd-not-listening"],
         ),
     ] {
-        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|(problem, _)| problem.name).collect();
+        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|found| found.problem.name).collect();
         assert_eq!(names, expected, "{lines}");
     }
 }
@@ -83,7 +84,7 @@ fn a_harmless_line_is_called_normal_unless_other_lines_may_say_more() {
         ("Router connection closed: Duplicate Route\n[ERR] something new", &[]),
         ("Router connection closed: Duplicate Route\none\ntwo\nthree", &[]),
     ] {
-        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|(problem, _)| problem.name).collect();
+        let names: Vec<&str> = phrases.of_lines(lines.lines()).iter().map(|found| found.problem.name).collect();
         assert_eq!(names, expected, "{lines}");
     }
 }
@@ -153,8 +154,8 @@ fn first_sighting(files: &[&str]) -> Option<(&'static str, u64)> {
 fn the_search_and_the_check_of_a_log_draw_the_same_conclusion_from_several_lines() {
     let phrases = Phrases::default();
     for (expected, log) in combinations() {
-        let first = phrases.of_lines(log.lines()).into_iter().find(|(problem, _)| problem.is_trouble());
-        let first = first.map(|(problem, line)| (problem.name, line));
+        let first = phrases.of_lines(log.lines()).into_iter().find(|found| found.problem.is_trouble());
+        let first = first.map(|found| (found.problem.name, found.line));
         assert_eq!(first.map_or("nothing", |(name, _)| name), expected, "{log}");
         assert_eq!(first_sighting(&[log]), first, "{log}");
     }
@@ -166,6 +167,11 @@ fn each_combination_has_an_example_and_names_only_known_lines() {
         all_with_clues().any(|row| row.name == name && !row.phrases.is_empty())
             || include_str!("clues.rs").contains(&alloc::format!("\"{name}\""))
     };
+    let waits = recovery::WAITS.into_iter().flat_map(<[&str; 2]>::from);
+    for names in waits.chain([recovery::AWAY, recovery::BACK, recovery::STOPPED, recovery::SLOW]) {
+        assert!(names.split('|').all(is_known), "{names}");
+    }
+    assert!(evidence::CRASHES.split('|').all(|name| all().any(|row| row.name == name)));
     for problem in all() {
         assert!(
             !problem.phrases.is_empty() || combinations().any(|(name, _)| name == problem.name),
@@ -174,8 +180,7 @@ fn each_combination_has_an_example_and_names_only_known_lines() {
         );
         assert!(problem.anchor.split_terminator('|').all(is_known), "{}", problem.name);
         for context in problem.context.iter().chain(problem.minor_if) {
-            let (Near(names) | SameLine(names) | Then(names) | After(names) | NotInLine(names) | Without(names)) =
-                context;
+            let names = context.names();
             assert!(names.split('|').all(is_known), "{}: {names}", problem.name);
         }
     }
@@ -188,4 +193,48 @@ fn lines_that_are_far_apart_or_in_two_files_show_nothing_together() {
     assert_eq!(first_sighting(&[&apart(evidence::NEAR)]), Some(("no-way-back", 1)));
     assert_eq!(first_sighting(&[&apart(evidence::NEAR + 1)]), Some(("not-initialised", evidence::NEAR + 2)));
     assert_eq!(first_sighting(&[joins, waits]), Some(("not-initialised", 1)));
+}
+
+fn first_meaning(lines: &[&str]) -> (u64, alloc::string::String) {
+    let found = Phrases::default().of_lines(lines.iter().copied()).remove(0);
+    assert_eq!(first_sighting(&[&lines.join("\n")]), Some((found.problem.name, found.line)));
+    (found.line, found.meaning.into())
+}
+
+#[test]
+fn trouble_has_ended_only_if_a_later_line_says_so_of_the_same_peer() {
+    let refused = "failed to heartbeat to: peer=192.0.2.1:8300 error=connection refused";
+    let back = "pipelining replication: peer=\"{Voter a 192.0.2.1:8300}\"";
+    let local = |line: &str| line.replace("192.0.2.1", "localhost");
+    for (lines, expected) in [
+        (&[refused, back][..], (1, true)),
+        (&[back, refused], (2, false)),
+        (&[refused, back, refused], (3, false)),
+        (&[refused, &back.replace(".1:", ".12:")], (1, false)),
+        (&[&local(refused), &local(back).replace("8300", "8400")], (1, false)),
+        (&[&refused.replace("connection refused", "i/o timeout"), back], (1, false)),
+        (&[refused, back, "failed to contact quorum of nodes"], (3, false)),
+        (&["Failed to join 192.0.2.1: dial tcp: connection refused", "Join cluster completed"], (1, true)),
+        (&["vault-1  | vault is sealed", "vault-1  | vault is unsealed"], (1, true)),
+        (&["vault-1  | vault is sealed", "vault-2  | vault is unsealed"], (1, false)),
+        (&["2026-03-02 10:05:00 vault is sealed", "2026-03-02 10:01:00 vault is unsealed"], (1, false)),
+        (&["vault is sealed", "vault is unsealed", "vault is sealed"], (3, false)),
+    ] {
+        let (line, meaning) = first_meaning(lines);
+        assert_eq!((line, meaning.ends_with("this has ended")), expected, "{lines:?}");
+    }
+    assert_eq!(first_sighting(&[refused, back]), Some(("follower-gone", 1)), "another server reaches the peer");
+}
+
+#[test]
+fn a_crash_is_named_by_the_first_function_that_does_not_only_report_it() {
+    let trace = [
+        "panic: runtime error: index out of range",
+        "github.com/a/b/log.(*Logger).Panicf(0x1, 0x2)",
+        "/go/src/github.com/a/b/log/log.go:7 +0x1",
+        "s1 app[7]: github.com/a/b/store.(*Table).Get(0x0, {0x1, 0x2})",
+        "github.com/a/b/server.run()",
+    ];
+    assert_eq!(first_meaning(&trace).1, "a program stopped with an internal error, in store.(*Table).Get");
+    assert_eq!(first_meaning(&trace[..3]).1, "a program stopped with an internal error");
 }

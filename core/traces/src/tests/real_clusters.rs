@@ -208,3 +208,45 @@ fn json_has_pairs_of_escapes_and_python_writes_numbers_that_are_none() {
         );
     }
 }
+
+#[test]
+fn a_server_that_restarts_with_a_new_address_is_the_same_server_and_leads_no_longer() {
+    let line = |second: u8, role: &str, host: u8| {
+        format!(
+            "2026-03-02T10:00:0{second}Z [INFO]  nomad.raft: entering {role} state: \"Node at 192.0.2.{host}:4647 \" term=2\n"
+        )
+    };
+    let moves = [line(1, "candidate", 1), line(2, "leader", 1), line(9, "follower", 11)].concat();
+    let report = merged(&[("a.log", &moves), ("b.log", &line(1, "follower", 2))]);
+    assert_eq!(report.servers, 2);
+    assert!(report.leadership[0].leaders[0].lost.is_some());
+}
+
+#[test]
+fn leaders_that_reject_each_other_as_other_clusters_are_no_certain_violation() {
+    let verdict = |more: &str| {
+        let first = etcd(&format!("01.000 8e1a1a1a1a became leader at term 2; {more}"));
+        let report = merged(&[("s1.log", &first), ("s2.log", &etcd("02.000 9f2b2b2b2b became leader at term 2"))]);
+        (report.findings.len(), report.unclear.len())
+    };
+    assert_eq!((verdict(""), verdict("03.000 request cluster ID mismatch")), ((1, 0), (0, 1)));
+}
+
+#[test]
+fn a_server_of_nats_that_wakes_up_does_not_end_the_leadership_of_its_successor() {
+    let line = |second: u8, text: &str| format!("[1] 2026/03/02 10:00:0{second}.000000 [INF] {text}\n");
+    let leads = "Self is new JetStream cluster metadata leader";
+    let wakes =
+        line(8, "JetStream cluster no metadata leader") + &line(9, "JetStream cluster new metadata leader: b/c");
+    let report = merged(&[("a.log", &(line(1, leads) + &wakes)), ("b.log", &line(5, leads))]);
+    let leaders: Vec<_> =
+        report.leadership[0].leaders.iter().map(|reign| (&*reign.leader, reign.lost.is_some())).collect();
+    assert_eq!(leaders, [("a", true), ("b", false)]);
+}
+
+#[test]
+fn the_first_digit_of_an_id_is_no_server() {
+    let transfer = "01.000 6bb1a1a1a1 [term 2] received MsgTimeoutNow from bc2b2b2b2b and starts an election to get \
+                    leadership.; 01.002 6bb1a1a1a1 became leader at term 3";
+    assert_eq!(merged(&[("a.log", &etcd(transfer))]).leadership[0].servers, ["6bb1a1a1a1"]);
+}

@@ -18,9 +18,9 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "windows-sync",
         means: "a server tries to sync a directory, which Windows does not allow",
-        advice: "This is probably a bug on Windows, in the snapshots of Consul 0.9.1 and 0.9.2 and in the WAL log \
-            store. Upgrade, or use BoltDB as the log store. Failed snapshots can fill the disk.",
-        phrases: "sync *: the handle is invalid|sync *: access is denied",
+        advice: "This is probably a bug on Windows: in the snapshots of Consul 0.9.1 and 0.9.2 and of Vault 1.7, and \
+            in the WAL log store. Upgrade, or use BoltDB as the log store. Failed snapshots can fill the disk.",
+        phrases: "sync *: the handle is invalid|sync *: access is denied|sync *\\snapshots: |sync *\\wal: ",
         ..OUTSIDE
     },
     Problem {
@@ -106,7 +106,7 @@ const CAUSES: &[Problem] = &[
     },
     Problem {
         name: "shared-node-id",
-        means: "two names in the gossip have the same node id",
+        means: "two names of agents have the same node id",
         advice: "Either the file node-id was copied with an image, or ids come from a shared host (set \
             disable_host_node_id, the default since Consul 0.8.5), or an agent was renamed and kept its data. Give \
             each copy its own id, or let the old name leave.",
@@ -127,9 +127,9 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "voter-with-new-id",
         means: "a server has the address of a voter with another id, and cannot replace it",
-        advice: "Usually it lost its node-id file or its data directory, or the Raft protocol changed to 3. With one \
-            or two voters, the leader cannot spare the old entry. Give it its old node-id if it still has its data, \
-            or add another server first.",
+        advice: "Either both advertise the same address, such as a cluster_addr with 127.0.0.1 or a load balancer, or \
+            this server has lost its node id or its data, or the Raft protocol changed to 3. Give each server its own \
+            address and its old id. With one or two voters, the leader cannot spare the old entry.",
         phrases: "would require removal of too many servers|duplicate address*need at least one voter",
         ..TROUBLE
     },
@@ -158,6 +158,16 @@ const CAUSES: &[Problem] = &[
         advice: "The system sends nothing from this address to the network. Set bind_addr to the address of the \
             machine, and do not start the agent with -dev.",
         phrases: "write udp 127.0.0.1:*sendto: invalid argument|dial tcp 127.0.0.1:0->*connect: invalid argument",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "http-at-rpc-port",
+        means: "something sends HTTP to the port for RPC or gossip",
+        advice: "Usually a health check, a collector of metrics or a client has the wrong port. HTTP belongs at 8500 \
+            in Consul, and 4646 in Nomad.",
+        phrases: "rpc byte: 71|rpc byte: 72|rpc byte: 80|rpc byte: byte=71|rpc byte: byte=72|rpc byte: byte=80|\
+            invalid msgtype (71)|invalid msgtype (72)",
+        minor_if: &[Near(RAFT_TROUBLE), Near("crashed")],
         ..OUTSIDE
     },
     Problem {
@@ -307,7 +317,7 @@ const SYMPTOMS: &[Problem] = &[
 const CLUES: &[Problem] = &[
     clue("appends-with-gap", "non-monotonic log entries|non-monotonic append to segment"),
     clue("drops-peers-file", "deleted peers.json file (see peers.info"),
-    clue("node-id-conflicts", "has conflicting node id"),
+    clue("node-id-conflicts", "has conflicting node id|aliases existing node"),
     clue("reserves-name", "is reserved by node"),
     clue("foreign-member", "member '*' is not a server|non-server in gossip pool|part of wrong datacenter"),
     clue("dials-wan", "dial tcp*:8302: "),

@@ -127,7 +127,7 @@ const CAUSES: &[Problem] = &[
         means: "etcd crashes while it applies the promotion of a learner",
         advice: "Probably it replays its log at a start, and that member was removed meanwhile. Early releases of 3.6 \
             have this bug. Keep the data, and upgrade to 3.6.4 or later.",
-        anchor: "panics",
+        anchor: "panics|crashed",
         context: &[Then("in-promotion")],
         ..TROUBLE
     },

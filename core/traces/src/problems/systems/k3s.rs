@@ -154,6 +154,16 @@ const SYMPTOMS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "server-not-ready",
+        means: "the server of k3s that a node wants to join is not ready",
+        advice: "Usually its etcd waits for a majority. After a stop of all servers, those of old versions wait for \
+            --server before they start their own etcd, so all wait for each other: start existing members without \
+            this flag, or upgrade.",
+        phrases: "cacerts*503 service unavailable",
+        overrides: Some("join-fails"),
+        ..TROUBLE
+    },
+    Problem {
         name: "server-url",
         means: "a node of k3s gets no reply from the server that it wants to join",
         advice: "127.0.0.1:6444 is only its own proxy for --server or K3S_URL. Usually that address is wrong, its \

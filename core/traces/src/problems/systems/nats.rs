@@ -90,12 +90,29 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "store-lock",
+        means: "NATS Streaming loses or does not get the lock of its shared store",
+        advice: "Usually its database is unreachable, slow or out of connections. An active server then stops on \
+            purpose, so that a standby can take over. Check the database and the network to it.",
+        phrases: "lost store lock|error getting the store lock|unable to update store lock",
+        ..OUTSIDE
+    },
+    Problem {
         name: "two-active",
         means: "two servers of NATS Streaming are active in one fault-tolerance group",
         advice: "Only the lock of a shared store keeps the second one waiting. Usually they have separate stores, or \
             their network file system has lost the lock. Give them one store whose locks work.",
         phrases: "serverid * claims to be active",
         ..OUTSIDE
+    },
+    Problem {
+        name: "group-removed",
+        means: "Raft still runs for a stream or consumer of JetStream whose files are gone",
+        advice: "Usually it or its account was deleted, moved or reset, and a bug has left its group running. Restart \
+            this server, and upgrade. If all streams are affected, check the volume.",
+        anchor: "group-file-missing",
+        context: &[Without("temporary-store|damaged-files|disk-full|disk-error")],
+        ..TROUBLE
     },
     Problem {
         name: "wrong-index",
@@ -140,6 +157,13 @@ const CAUSES: &[Problem] = &[
 
 const SYMPTOMS: &[Problem] = &[
     Problem {
+        name: "no-nats",
+        means: "NATS Streaming cannot connect to its server of NATS",
+        advice: "Check the address in nats_server_url, and that this server is up before it.",
+        phrases: "failed to start: nats: no servers available",
+        ..OUTSIDE
+    },
+    Problem {
         name: "unknown-account",
         means: "a server of NATS cannot look up an account",
         advice: "Each server needs the same accounts, also for the streams that it has stored. Usually one was \
@@ -147,7 +171,7 @@ const SYMPTOMS: &[Problem] = &[
             resolver on a persistent volume.",
         phrases: "account fetch failed|jetstream cluster failed to lookup a|could not retrieve account for stream|\
             jetstream account*could not be resolved|jetstream can not lookup account|error resolving system account|\
-            unknown account*for remote subject",
+            unknown account*for remote subject|jetstream failed to lookup account",
         ..OUTSIDE
     },
     Problem {

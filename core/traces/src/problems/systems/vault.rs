@@ -192,6 +192,15 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "client-at-cluster-port",
+        means: "something that is no member connects to the cluster port of Vault",
+        advice: "Usually a client, a load balancer, a health check or a join uses port 8201. They need the API port, \
+            by default 8200.",
+        phrases: "found for alpn: alpn=[]|found for alpn*http/1.1",
+        minor_if: &[Near("unreachable|no-leader|lost-leader|crashed")],
+        ..OUTSIDE
+    },
+    Problem {
         name: "join-at-cluster-port",
         means: "a server of Vault sends its request to join to port 8201",
         advice: "This is usually the cluster port, which does not serve the API. leader_api_addr, auto_join_port and \
@@ -229,6 +238,24 @@ const CAUSES: &[Problem] = &[
 ];
 
 const SYMPTOMS: &[Problem] = &[
+    Problem {
+        name: "ha-lock",
+        means: "a server of Vault cannot get the lock that makes it the active one",
+        advice: "The end of the line is the error of its storage. Check that this storage is healthy and reachable, \
+            and that Vault may create locks or sessions there. If this began with an upgrade, suspect the new version.",
+        phrases: "core: failed to acquire lock",
+        minor_if: &[SameLine("lost-leader")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "leases-not-restored",
+        means: "a new active server of Vault cannot load its leases",
+        advice: "It then seals itself. Usually its storage fails under the load of reading all leases at once: lower \
+            max_parallel, and keep fewer leases. If the same lease fails each time, that entry is damaged.",
+        phrases: "error restoring leases",
+        minor_if: &[SameLine("lost-leader")],
+        ..OUTSIDE
+    },
     Problem {
         name: "many-leases",
         means: "Vault has more than 256,000 leases",
@@ -281,10 +308,15 @@ const CLUES: &[Problem] = &[
     clue(
         "uses-key-service",
         "seal backend may be unreachable|failed to encrypt keys for storage|\
-        fetching stored unseal keys failed*failed to decrypt|error decrypting data encryption key",
+        fetching stored unseal keys failed*failed to decrypt|error decrypting data encryption key|\
+        seal wrapper may be unreachable",
     ),
     clue("key-does-not-fit", "message authentication failed|invalid key size|aead is not configured"),
-    clue("audit-fails", "failed to create audit entry|failed to setup audit table|no audit backend succeeded"),
+    clue(
+        "audit-fails",
+        "failed to create audit entry|failed to setup audit table|no audit backend succeeded|\
+        event not processed by enough",
+    ),
     clue("table-unreadable", "failed to read*audit table|failed to decode*audit table|failed to persist*audit table"),
     clue("joins-at-8201", "8201/v1/sys/storage/raft/bootstrap"),
     clue("first-read-fails", "storage migration check error"),

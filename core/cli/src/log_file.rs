@@ -1,0 +1,37 @@
+//! The text of a log, as servers and their operators save it.
+
+use std::io::Read;
+
+use flate2::read::MultiGzDecoder;
+use raft_sim_traces::MOST_BYTES;
+use raft_sim_traces::decode::decode;
+
+use crate::input::read_bytes;
+use crate::output::note;
+
+/// Reads a file, or standard input for `-`.
+pub fn read_log(file: &str) -> Result<String, String> {
+    // In UTF-16 a log has twice as many bytes.
+    let bytes = read_bytes(file, 2 * MOST_BYTES).map_err(|error| format!("{file}: {error}"))?;
+    let bytes = unpacked(file, bytes)?;
+    Ok(decode(&bytes).0.into_owned())
+}
+
+/// Unpacks a log that was rotated, such as `etcd.log.1.gz`.
+fn unpacked(file: &str, bytes: Vec<u8>) -> Result<Vec<u8>, String> {
+    if !bytes.starts_with(b"\x1F\x8B") {
+        return Ok(bytes);
+    }
+    let (most, mut out) = (2 * MOST_BYTES, Vec::new());
+    let unpacked = MultiGzDecoder::new(&*bytes).take(most as u64 + 1).read_to_end(&mut out);
+    match unpacked {
+        // A packed file can be cut, too.
+        Err(error) if out.is_empty() => return Err(format!("{file}: {error}")),
+        Err(error) => note(format!("{file} is damaged: {error}. Only its beginning is checked")),
+        Ok(_) => note(format!("{file} was unpacked")),
+    }
+    if out.len() > most {
+        return Err(format!("{file}: longer than {} KiB when it is unpacked, the most that is read", most / 1024));
+    }
+    Ok(out)
+}

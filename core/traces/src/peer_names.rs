@@ -1,0 +1,36 @@
+//! The other server that a line about a problem names.
+
+/// Words before the other server of a line. A server's name is better than its address.
+const PEERS: [&str; 12] = [
+    "peer-id\":\"",
+    "remote-member-id\":\"",
+    "server-id=",
+    "{Voter ",
+    "{Nonvoter ",
+    "peer=",
+    "peer ",
+    "ailed to contact ",
+    "of member ",
+    "failed to dial ",
+    "->",
+    "dial tcp ",
+];
+
+/// Returns the other server of a line: `peer 8e9e…`, `"remote-peer-id":"8e9e…"`, `server-id=10.0.1.3:8300`.
+pub(crate) fn of(line: &str) -> Option<&str> {
+    PEERS.iter().find_map(|label| {
+        let name = line.split_once(label)?.1.split([' ', '"', ',', '}', ')', '\\']).next()?.trim_end_matches(':');
+        // In `peer became inactive`, a word follows the label.
+        let is_word = label.ends_with([' ', '>']) && !label.starts_with('{') && !name.contains(char::is_numeric);
+        (!name.is_empty() && !is_word).then_some(name)
+    })
+}
+
+/// Returns true if a line names a peer. A peer on another machine connects from any port.
+pub(crate) fn is_in(line: &str, peer: &str) -> bool {
+    let is_local = ["127.", "localhost", "[::1]"].iter().any(|start| peer.starts_with(start));
+    let name = peer.rsplit_once(':').filter(|_| !is_local).map_or(peer, |(host, _)| host);
+    let is_part = |letter: char| letter.is_alphanumeric() || ".-".contains(letter);
+    line.match_indices(name)
+        .any(|(at, _)| !line[..at].ends_with(is_part) && !line[at + name.len()..].starts_with(is_part))
+}

@@ -1,0 +1,15 @@
+//! The function in which a program in Go has crashed. Its name tells one bug from another.
+
+/// The starts of the packages outside Go's own library.
+const HOSTS: [&str; 4] = ["github.com/", "go.etcd.io/", "k8s.io/", "google.golang.org/"];
+
+/// The parts of functions that only report a crash.
+const REPORTERS: [&str; 7] = ["zap", "capnslog", "logrus", "klog", "Panic", "runtime.", "assert"];
+
+/// Returns the function of a frame, such as `store.(*Table).Get`, unless it only reports the crash.
+pub(super) fn function(line: &str) -> Option<&str> {
+    let frame = HOSTS.iter().find_map(|host| line.split_once(host))?.1.split(' ').next()?;
+    let name = frame.rsplit('/').next()?.rsplit_once('(')?.0;
+    let is_name = name.contains('.') && !name.ends_with('.') && !line.contains("created by");
+    (is_name && !REPORTERS.iter().any(|part| name.contains(part))).then_some(name)
+}
