@@ -137,17 +137,21 @@ fn print(report: &Report, is_calm: bool, out: &mut impl Write) -> io::Result<()>
         (0, unclear) => format!("no violation is certain, {unclear}{more} unclear"),
         (wrong, _) => format!("{}{more}", count(wrong as u64, "violation")),
     };
+    // The log of NATS names leaders without their terms.
+    let leaders = match report.leaders {
+        0 if !report.leadership.is_empty() => String::new(),
+        terms => format!(", {} with a leader", count(terms as u64, "term")),
+    };
     // Real servers commit without a line about it.
     let commit = if report.commit > 0 { format!(", commit index {}", report.commit) } else { String::new() };
     writeln!(
         out,
-        "{verdict}: {} of {} on {} ({}, {} skipped), {} with a leader{commit}",
+        "{verdict}: {} of {} on {} ({}, {} skipped){leaders}{commit}",
         count(report.events, "event"),
         count(report.servers as u64, "server"),
         count(report.lines, "line"),
         report.format.name(),
         report.passed,
-        count(report.leaders as u64, "term"),
     )?;
     report.notes.iter().try_for_each(|note| writeln!(out, "note: {note}"))
 }
@@ -196,7 +200,7 @@ fn print_leaders(report: &Report, group: &Leadership, out: &mut impl Write) -> i
         writeln!(out, "{term:>8}  {:wide$}  {:23}  {until:23}  {after}", reign.leader, reign.from.to_string())?;
     }
     if let Some((lost, _)) = group.leaders.last().and_then(|reign| reign.lost) {
-        writeln!(out, "The log shows no leader from {lost} to its end, {}.", group.ends)?;
+        writeln!(out, "The log shows no leader from {lost} to its end.")?;
     }
     if let Some(sum) = gaps(report, group).reduce(Gap::plus) {
         writeln!(out, "No leader for {} in all, {}.", sum.text(), count(gaps(report, group).count() as u64, "time"))?;

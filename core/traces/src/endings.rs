@@ -139,10 +139,14 @@ struct Since {
 impl<'a> Reign<'a> {
     /// Returns the time of its end, the end, and the line that explains it. `None` if the log shows no end.
     pub(crate) fn end(&self) -> Option<(Moment, Ending, Option<Odd>)> {
-        let no_leader = self.missed().filter(|_| self.start.term() == Term(0));
+        let no_leader = self.later().find(|fact| self.start.term() == Term(0) && misses(self.facts, fact, self.start));
         let own = self.step_down(self.next.map_or(i64::MAX, |next| next.at.0));
         let first = [own, self.winning_candidacy(), no_leader].into_iter().flatten().min_by_key(|fact| fact.at);
-        let seen = first.or(self.next)?;
+        let Some(seen) = first.or(self.next) else {
+            let stop =
+                self.signs(Sign::Stops, self.start.at.0, i64::MAX).find(|stop| self.home == Some(stop.origin))?;
+            return Some((stop.at, Ending { reason: Reason::Stopped, gap: None }, Some(Odd::of(stop))));
+        };
         let mut since = Since { at: seen.at, slack: seen.slack, source: seen.source, is_exact: false };
         let (reason, line) = self.reason(seen, &mut since);
         since.is_exact &= first.is_some() || since.at < seen.at;
@@ -257,15 +261,6 @@ impl<'a> Reign<'a> {
         between(self.facts, |fact| fact.at, self.start.at.0, until).iter().filter(move |fact| fact.line > line)
     }
 
-    /// Returns the first line in which a server that knew this leader knows none.
-    fn missed(&self) -> Option<&'a Fact> {
-        let mut knew = BTreeSet::from([self.start.origin]);
-        self.later().find(|fact| {
-            knew.extend(matches!(fact.event, Event::Leads(_)).then_some(fact.origin));
-            fact.event == Event::NoLeader && knew.contains(&fact.origin)
-        })
-    }
-
     /// Returns the first line of the leader that shows that it leads no longer.
     fn step_down(&self, until: i64) -> Option<&'a Fact> {
         let (leader, term) = (self.start.server, self.start.term());
@@ -337,6 +332,14 @@ impl<'a> Reign<'a> {
     fn is_about(&self, signal: &Signal) -> bool {
         signal.peer.as_ref().and_then(|peer| self.reader.names.known(peer)) == Some(self.start.server)
     }
+}
+
+/// Returns true if a line says that there is no leader, and its writer has not known another leader than this one last.
+pub(crate) fn misses(facts: &[Fact], line: &Fact, leader: &Fact) -> bool {
+    let mut earlier = facts[..facts.partition_point(|fact| fact.line < line.line)].iter();
+    let tells = |fact: &&Fact| fact.origin == line.origin && matches!(fact.event, Event::Leads(_) | Event::NoLeader);
+    let is_this = |known: &Fact| known.event != Event::NoLeader && known.server == leader.server;
+    line.event == Event::NoLeader && earlier.rfind(tells).is_none_or(is_this)
 }
 
 fn explained(signal: &Signal, meaning: Text) -> Odd {

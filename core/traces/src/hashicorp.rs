@@ -2,10 +2,19 @@
 //! [Leader]"`, and in older versions `Node at 10.0.1.2:8300 [Leader] entering Leader state`. As JSON, the lines do not
 //! contain the server.
 
-use alloc::string::ToString;
+use alloc::format;
+use alloc::string::{String, ToString};
 
 use super::tidy::term_after;
 use super::{Event, LogReader};
+
+/// The address that a server gives itself.
+#[derive(Default)]
+pub(crate) struct OwnAddress {
+    last: String,
+    /// The members that it has loaded since then, at a start.
+    stored_members: String,
+}
 
 /// Reads a line. Returns true if it contains a fact.
 pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
@@ -15,6 +24,9 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     }
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
         name_servers(configuration, reader);
+        if line.contains("nitial configuration") {
+            reader.addresses.entry((reader.origin, reader.group)).or_default().stored_members = configuration.into();
+        }
         return false;
     }
     let term = || term_after(line, "term=").or_else(|| term_after(line, "in term "));
@@ -49,11 +61,13 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     }
 }
 
-/// Takes a new own address in the file of a server for another name of this server.
+/// Takes an address for another name of a server that restarts, if its stored members have only its last address.
 fn follow_address(node: &str, reader: &mut LogReader) {
-    let Some((_, port)) = node.rsplit_once(':').filter(|_| reader.has_several_files) else { return };
-    if let Some(old) = reader.addresses.insert((reader.origin, port.into()), node.into()) {
-        reader.names.join(&old, node);
+    let now = OwnAddress { last: node.into(), stored_members: String::new() };
+    let before = reader.addresses.insert((reader.origin, reader.group), now).unwrap_or_default();
+    let is_stored = |address: &str| before.stored_members.contains(&format!("Address:{address}}}"));
+    if is_stored(&before.last) && !is_stored(node) {
+        reader.names.join(&before.last, node);
     }
 }
 

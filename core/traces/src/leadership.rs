@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::endings::{Ending, Reign};
+use super::endings::{Ending, Reign, misses};
 use super::signals::Signal;
 use super::time_stamps::Moment;
 use super::{Event, Fact, LogReader};
@@ -194,14 +194,9 @@ fn by_term(facts: &[Fact]) -> Vec<&Fact> {
 fn without_terms(facts: &[Fact]) -> Vec<&Fact> {
     let mut begun: Vec<&Fact> = Vec::new();
     let mut lost = false;
-    // Only a server that knew a leader can lose it.
-    let mut known: BTreeMap<usize, ServerId> = BTreeMap::new();
     for fact in facts {
-        if fact.event == Event::Leads(None) {
-            known.insert(fact.origin, fact.server);
-        }
         match fact.event {
-            Event::NoLeader => lost |= known.get(&fact.origin) == begun.last().map(|last| &last.server),
+            Event::NoLeader => lost |= begun.last().is_some_and(|last| misses(facts, fact, last)),
             Event::Leads(None) if lost || begun.last().is_none_or(|last| last.server != fact.server) => {
                 begun.push(fact);
                 lost = false;

@@ -84,7 +84,7 @@ pub use write::write;
 
 use names::ServerNames;
 use peers::Peers;
-use problems::{LogEvidence, Phrases};
+use problems::{LogEvidence, Phrases, Sign};
 use report::LogCheck;
 use signals::Signal;
 use text::Lacks;
@@ -345,7 +345,7 @@ impl<T: AsRef<str>> Reading<T> {
             (None, _) => false,
         };
         let etcd = interaction.then(etcd::InteractionTest::default);
-        let reader = LogReader { only: format, has_several_files: files.len() > 1, ..LogReader::default() };
+        let reader = LogReader { only: format, ..LogReader::default() };
         Ok(Reading { files, file: 0, at: 0, etcd, reader, keeps: false, judge: None })
     }
 
@@ -440,9 +440,10 @@ pub(crate) struct LogReader {
     events: BTreeMap<Format, u64>,
     /// The format, if the caller chose one.
     only: Option<Format>,
-    has_several_files: bool,
-    /// The last own address of each program with hashicorp/raft, by its writer and its port.
-    addresses: BTreeMap<(usize, String), String>,
+    /// The addresses of each program with hashicorp/raft, by its writer and its Raft group.
+    addresses: BTreeMap<(usize, u32), hashicorp::OwnAddress>,
+    /// True if the last line announces a stop without a time stamp, so that it takes that of this line.
+    has_undated_stop: bool,
     /// The server whose lines contain no name.
     home: Option<String>,
     /// The programs that wrote the log, and the one of the current line.
@@ -559,7 +560,7 @@ impl LogReader {
             self.cut.get_or_insert(number);
             self.passed += 1;
         }
-        self.table = None;
+        (self.table, self.has_undated_stop) = (None, false);
     }
 
     fn next_line(&mut self, line: &str, etcd: &mut Option<etcd::InteractionTest>) -> Result<(), TraceError> {
@@ -567,7 +568,7 @@ impl LogReader {
         if self.number > MOST_LINES {
             return Err(self.error(format!("a log has at most {MOST_LINES} lines")));
         }
-        let (facts, signals) = (self.facts.len(), self.signals.len());
+        let (facts, signals) = (self.facts.len(), self.signals.len() - usize::from(self.has_undated_stop));
         self.stamped = None;
         match etcd {
             Some(etcd) => etcd.read(line, self)?,
@@ -576,6 +577,9 @@ impl LogReader {
         if (facts, signals) != (self.facts.len(), self.signals.len()) {
             self.stamp(line, facts, signals);
         }
+        let stops =
+            self.signals.last().is_some_and(|last| last.line == self.number && last.problem.sign == Sign::Stops);
+        self.has_undated_stop = stops && self.stamped.or(time_stamps::stamp(line)).is_none();
         Ok(())
     }
 

@@ -26,10 +26,10 @@ pub(crate) fn of(line: &str) -> Option<&str> {
     })
 }
 
-/// Returns true if a line names a peer. A peer on another machine connects from any port.
+/// Returns true if a line names a peer. A route of NATS from another machine comes from any port.
 pub(crate) fn is_in(line: &str, peer: &str) -> bool {
     let is_local = ["127.", "localhost", "[::1]"].iter().any(|start| peer.starts_with(start));
-    let name = peer.rsplit_once(':').filter(|_| !is_local).map_or(peer, |(host, _)| host);
+    let name = peer.rsplit_once(':').filter(|_| !is_local && line.contains(" - rid:")).map_or(peer, |(host, _)| host);
     let is_part = |letter: char| letter.is_alphanumeric() || ".-".contains(letter);
     line.match_indices(name)
         .any(|(at, _)| !line[..at].ends_with(is_part) && !line[at + name.len()..].starts_with(is_part))

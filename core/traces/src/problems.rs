@@ -110,15 +110,18 @@ enum LineContext {
     NotInLine(&'static str),
     /// None of them is in the same line or near it.
     Without(&'static str),
+    /// One of them is in the log, at any distance.
+    Anywhere(&'static str),
     /// No leader follows soon, and an earlier one is lost.
     Leaderless,
 }
 
 impl LineContext {
     fn names(self) -> &'static str {
-        use LineContext::{After, Leaderless, Near, NotInLine, SameLine, Then, Without};
+        use LineContext::{After, Anywhere, Leaderless, Near, NotInLine, SameLine, Then, Without};
         match self {
-            Near(names) | SameLine(names) | Then(names) | After(names) | NotInLine(names) | Without(names) => names,
+            Near(names) | SameLine(names) | Then(names) | After(names) | NotInLine(names) | Without(names)
+            | Anywhere(names) => names,
             Leaderless => "has-leader",
         }
     }

@@ -644,7 +644,7 @@ fn find_quotes_the_innermost_error_of_a_long_line() {
 
 #[test]
 fn find_reads_a_whole_log_from_standard_input_and_puts_ended_trouble_last() {
-    let log = format!("vault is sealed\nvault is unsealed\n{}No cluster leader\n", "a request\n".repeat(20_000));
+    let log = format!("vault is sealed\n[INFO] vault is unsealed\n{}No cluster leader\n", "a request\n".repeat(20_000));
     let out = raftlab(&["find", "-"], &log).out;
     assert!(out.starts_with("The log says: a server knows no leader.") && out.contains("line 20003: "), "{out}");
     assert!(out.contains("is sealed, but later lines suggest that this has ended."), "{out}");

@@ -8,7 +8,7 @@ const GAP: usize = 2;
 
 /// The words that say that something does not succeed. `t` is the end of `won't`.
 const FAILS: &str = "no|not|never|cannot|cant|unable|t|fail*";
-const OFTEN: &str = "frequent*|constant*|continu*|repeated*|often|keep*|flap*|unstable|instability";
+const OFTEN: &str = "frequent*|constant*|continu*|repeated*|often|keep|keeps|flap*|unstable|instability";
 const SERVER: &str = "server*|node*|member*|master*|follower*|peer*|cluster|raft";
 
 /// The name of each answer, with its wordings. A wording is a sequence of parts, and a part has one of several words.
@@ -22,21 +22,26 @@ const COMPLAINTS: [(&str, &[&[&str]]); 3] = [
             &[OFTEN, "chang*|switch*|losing|loses", "leader*"],
             &["leader*", "chang*|switch*|election*|lost|loss", "frequently|constantly|repeatedly|often|every"],
             &["chang*|switch*|losing|loses", "leader*", "frequently|constantly|repeatedly|often|every"],
-            &["leader*", "flap*|unstable|instability"],
+            &["leader*", "flap*|instability"],
             &["leader*", "keeps", "chang*|switch*"],
         ],
     ),
     (
         "no-leader",
         &[
-            &[FAILS, "elect|elects|electing|elected|reelect"],
+            &[FAILS, "elect|elects|electing|reelect"],
+            &["leader", FAILS, "elected"],
+            &["no", "leader", "elected"],
             &["leader", "election", "fail*|never|stuck"],
-            &["no|without|lost|loses|losing", "quorum"],
+            &["no|lost|loses|losing", "quorum"],
             &["cluster", "no|without", "leader"],
         ],
     ),
     ("cannot-join", &[&[SERVER, FAILS, "join*|rejoin*"], &[FAILS, "join|rejoin", SERVER], &[SERVER, "join*", "fail*"]]),
 ];
+
+/// A complaint needs one of these words, or the name of a product.
+const SUBJECTS: &str = "raft|cluster|leader*|follower*|member*|node*";
 
 /// The words of elections and joins that are not those of Raft.
 const OTHER_SUBJECTS: &str = "agent*|client*|worker*|leaf*|lock*|session*|lease*|controller*|scheduler|wan";
@@ -44,7 +49,8 @@ const OTHER_SUBJECTS: &str = "agent*|client*|worker*|leaf*|lock*|session*|lease*
 /// Returns the name of the answer to the complaint in a text with small letters.
 pub(super) fn answer_name(small: &str) -> Option<&'static str> {
     let words: Vec<&str> = small.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    if words.iter().any(|word| is_one_of(word, OTHER_SUBJECTS)) {
+    let names = |subjects: &str| words.iter().any(|word| is_one_of(word, subjects));
+    if names(OTHER_SUBJECTS) || !names(SUBJECTS) && !super::SERVERS.into_iter().any(names) {
         return None;
     }
     let has = |wording: &&[&str]| has_wording(&words, wording, words.len());

@@ -136,6 +136,14 @@ pub(super) const ROWS: &[Problem] = &[
     clue("leader-replaced", "changed leader from"),
     clue("pre-vote-lost", "pre-vote campaign failed"),
     clue("group-file-missing", "resource not found: open*/s-r|resource not found: open*/c-r"),
+    clue("syncs-on-windows", "sync *\\snapshots: |sync *\\wal: "),
+    clue("join-ends-early", "bootstrap/challenge*: eof"),
+    clue(
+        "starts",
+        "starting nats-server|starting an etcd server|etcd version: |starting consul agent|\
+        starting nomad agent|vault server configuration|starting k3s",
+    ),
+    clue("own-id", "node id: '"),
 ];
 
 pub(super) const fn clue(name: &'static str, phrases: &'static str) -> Problem {
@@ -147,6 +155,10 @@ pub(super) const fn clue(name: &'static str, phrases: &'static str) -> Problem {
 pub(super) struct ClueReader {
     /// The line with the stored members of a server that starts, until this server names its own address.
     members: Option<String>,
+    /// The node id of a server of Consul that starts, until its stored members follow.
+    id: Option<String>,
+    /// True if a server has started since the last stop.
+    has_started: bool,
     /// The receiver of the last vote request.
     asked: Option<String>,
     /// The number of elections since the last leader.
@@ -191,16 +203,31 @@ impl ClueReader {
                 let is_remote = |address: &str| address.contains('}') && !is_local(address);
                 (addresses().any(is_local) && addresses().any(is_remote)).then_some("one-local-member")
             }
+            "stored-ids" if line.contains("}]") && !is_numeric(word("ID")?) => {
+                (!line.contains(&self.id.take()?)).then_some("unlisted-id")
+            }
             "stored-ids" => (line.matches("Suffrage:").count() == 1 && line.contains("}]") && is_numeric(word("ID")?))
                 .then_some("sole-address-as-id"),
             "adds-nomad-server" => {
-                let region = line.split_once(" (Addr")?.0.rsplit_once('.')?.1;
+                let name = line.split_once(" (Addr").or(line.split_once(" addr="))?.0;
+                let region = name.rsplit_once('.')?.1;
                 (self.region.replace(region.into())? != region).then_some("several-regions")
             }
             "leader-replaced" => (word("raft.node")? == word("changed leader from")?).then_some("own-replacement"),
             "follower-behind" => {
                 let asked = number("previous-index").or(number("previous log"))?;
                 (number("last-index").or(number("(last"))? > asked).then_some("longer-log")
+            }
+            "starts" | "told-to-stop" => {
+                self.has_started = clue == "starts";
+                None
+            }
+            "no-routes" | "no-winner" | "no-leader" | "no-meta-leader" | "not-started" | "vault-join-fails" => {
+                self.has_started.then_some("trouble-after-start")
+            }
+            "own-id" => {
+                self.id = Some(word("Node ID")?.trim_matches('\'').into());
+                None
             }
             "part-of-etcd" => line.contains(" C | ").then_some("fatal"),
             "lost-entries" => {

@@ -307,6 +307,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "These lines do not say why. Look at the log of that server at the same time.",
         sign: Sign::Closed,
         phrases: "lost tcp streaming connection|lost the tcp streaming connection|router connection closed",
+        minor_if: &[Then("trouble-after-start")],
         ..TROUBLE
     },
     Problem {
@@ -564,9 +565,9 @@ pub(super) const ROWS: &[Problem] = &[
         name: "lost-leader",
         means: "a server lost its leader",
         answer: Some("leader-crashes"),
-        advice: "These lines do not say why. Look at the log of the old leader just before: it may have stopped or \
-            been cut off. If this repeats, its disk, its processor or the network is usually too slow for the \
-            timeouts.",
+        advice: "This line does not say why. Look at the log of the old leader just before: it may have stopped, \
+            handed over or been cut off. If this repeats, its disk, its processor or the network is usually too slow \
+            for the timeouts.",
         phrases: "heartbeat timeout reached, starting election|heartbeat timeout from |etcdserver: leader changed|\
             cluster leadership lost|leadership lost, stopping|leadership lost while committing|node is not the leader|\
             failed to wait for barrier|possibly due to previous leader failure|server lost leadership",
@@ -585,7 +586,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a request was not committed in time",
         answer: Some("no-answer"),
         advice: "Usually a disk is too slow or the servers are overloaded. Otherwise the cluster had no leader or no \
-            majority. The logs of the servers say which.",
+            majority, as with one of two members. The logs of the servers say which.",
         phrases: "etcdserver: request timed out|raft proposal dropped",
         ..TROUBLE
     },
@@ -671,7 +672,8 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Check its addresses to join, the name of the datacenter or region, the ports, and the addresses that \
             the servers advertise.",
         phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers|\
-            no path found to region|rpc request for region*no path found|remote dc has no server currently reachable",
+            no path found to region|rpc request for region*no path found|remote dc has no server currently reachable|\
+            currently failing as no path was found",
         ..TROUBLE
     },
     Problem {

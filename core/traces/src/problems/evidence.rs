@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::text::Text;
 
-use super::LineContext::{After, Leaderless, Near, NotInLine, SameLine, Then, Without};
+use super::LineContext::{After, Anywhere, Leaderless, Near, NotInLine, SameLine, Then, Without};
 use super::clues::{self, ClueReader};
 use super::recovery::OpenTrouble;
 use super::{Kind, LineContext, Phrases, Problem, all, has_name, stack_traces};
@@ -30,6 +30,8 @@ pub(crate) struct LogEvidence {
     ended: BTreeSet<LinePlace>,
     /// The first crash, and the function that its stack trace starts with.
     crash: Option<(LinePlace, Option<String>)>,
+    /// True within the stack trace of a goroutine that has not crashed.
+    is_idle: bool,
     clues: ClueReader,
     /// The trouble of each writer of this file.
     open: BTreeMap<Option<String>, OpenTrouble>,
@@ -46,8 +48,14 @@ impl LogEvidence {
         line: &str,
         place: LinePlace,
     ) -> Option<&'static Problem> {
-        if core::mem::replace(&mut self.file, place.0) != place.0 {
-            (self.clues, self.open) = Default::default();
+        // `tail` writes the name of each file.
+        let is_heading = line.starts_with("==> ") && line.ends_with(" <==");
+        if core::mem::replace(&mut self.file, place.0) != place.0 || is_heading {
+            (self.clues, self.open, self.is_idle) = Default::default();
+        }
+        self.is_idle = stack_traces::is_idle(line).unwrap_or(self.is_idle);
+        if self.is_idle && stack_traces::function(line).is_some() {
+            return None;
         }
         let mut found = phrases.of_line(line);
         self.read_crash(&found, line, place);
@@ -119,7 +127,7 @@ impl LogEvidence {
     fn is_minor(&self, problem: &Problem) -> bool {
         let conditions: Vec<_> = problem.minor_if.iter().map(|context| self.meets(*context)).collect();
         let meets_one = |line: &LinePlace| conditions.iter().any(|meets| meets(line));
-        !conditions.is_empty() && self.lines_of(problem.name).iter().all(meets_one)
+        !conditions.is_empty() && self.lines_of(problem.name).iter().chain(&self.anchors(problem)).all(meets_one)
     }
 
     /// Returns the test of a line for a condition.
@@ -133,6 +141,7 @@ impl LogEvidence {
                 before.last().filter(|other| **other >= (file, from)).map(|other| other.1)
             };
             match context {
+                Anywhere(_) => !others.is_empty(),
                 Near(_) => last(&others, start, end).is_some(),
                 Without(_) => last(&others, start, end).is_none(),
                 SameLine(_) => last(&others, line, line).is_some(),

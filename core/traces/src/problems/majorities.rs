@@ -39,6 +39,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "leader-cut-off",
+        means: "a leader loses its majority, and then gets no answer from the address of a member",
+        advice: "These addresses have worked before. Probably a partition or a firewall has cut this server off: \
+            check whether the others have a new leader. Otherwise their machines are down or gone.",
+        anchor: "no-majority",
+        context: &[Then("no-connection"), Leaderless, Without("refused|unknown-name|unlisted-address|told-to-stop")],
+        ..TROUBLE
+    },
+    Problem {
         name: "dead-voters",
         means: "a candidate misses votes, and the gossip does not know the address of a member",
         answer: Some("majority-of-all"),
@@ -126,7 +135,7 @@ pub(super) const ROWS: &[Problem] = &[
         name: "removed-campaigns",
         means: "the leader removes a member, and a server then asks for votes",
         advice: "Probably this is the removed server: it still runs, and gets no more heartbeats. Compare the \
-            addresses in the two lines. Stop it, or let it join again.",
+            addresses in the two lines. If this goes on, stop it, or let it join again.",
         anchor: "leader-not-heard",
         context: &[After("removes-peer"), Without("adds-voter|steps-down")],
         ..TROUBLE

@@ -28,6 +28,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "new-node-id",
+        means: "the node id of a server is not in its stored list of members",
+        advice: "Usually its file node-id was lost or its setting has changed, while the data of Raft stayed: give it \
+            the id that the list has for its address. Otherwise it has left the cluster, or was removed.",
+        anchor: "unlisted-id",
+        context: &[Then("no-leader|no-winner|steps-down|not-in-own-list"), Without("leaves|recovers-peers")],
+        ..TROUBLE
+    },
+    Problem {
         name: "other-sole-voter",
         means: "a candidate needs one vote, and asks another address for it",
         advice: "Its stored list of members has one voter, and it does not recognise itself there. Usually its data \

@@ -11,15 +11,15 @@ pub(super) const ROWS: &[Problem] = &[
             upgrade to Raft protocol 3), or it left the cluster when it stopped, or the voters were gone before its \
             promotion. Compare its id with the line \"initial configuration\".",
         phrases: "not part of stable configuration|not part of a stable configuration",
-        minor_if: &[After("joined-vault")],
+        minor_if: &[Then("has-leader"), After("joined-vault")],
         ..TROUBLE
     },
     Problem {
         name: "removed",
         means: "a server is not a member of the cluster: it was removed, or never added",
-        advice: "Look at the list of members on the leader first. Usually a command, a stop hook, a graceful leave, \
-            the cleanup of dead servers or a restore has removed it, and it still runs with its old data directory and \
-            id.",
+        advice: "Just after a planned removal, this needs no action. Otherwise look at the list of members on the \
+            leader first. Usually a command, a stop hook, a graceful leave, the cleanup of dead servers or a restore \
+            has removed it, and it still runs with its old data directory and id.",
         last_resort: Some(LastResort::Replace),
         phrases: "permanently removed from the cluster|the member has been removed|since node is not in configuration|\
             rejected stream from remote peer because it was removed|\

@@ -75,9 +75,10 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "received signal; shutting down|signal, shutting down|stepping down as leader before shutdown|\
             graceful shutdown completed|gracefully shutting down|initiating shutdown|entering lame duck mode|\
             vault shutdown triggered|caught signal: terminated|caught: signal=terminated",
-        minor_if: &[After(
-            "no-winner|no-peers|no-route|not-started|join-fails|vault-join-fails|no-meta-leader|not-initialised",
-        )],
+        minor_if: &[
+            Then("trouble-after-start"),
+            After("no-winner|no-peers|no-route|not-started|join-fails|vault-join-fails|no-meta-leader|not-initialised"),
+        ],
         ..TROUBLE
     },
     Problem {

@@ -18,7 +18,7 @@ pub(super) const WAITS: [(&str, &str); 6] = [
     ("vault-join-fails", "joined-vault|unsealed"),
     ("sealed|not-initialised|half-initialised|first-entries-missing", "unsealed"),
     ("no-peers", "has-leader|found-peers"),
-    ("not-in-own-list|no-leader|not-started|old-cluster", "has-leader"),
+    ("not-started|old-cluster", "has-leader"),
     ("no-routes|no-meta-leader", "has-meta-leader"),
 ];
 
@@ -30,6 +30,9 @@ pub(super) const BACK: &str = "reconnected|replicates|has-route";
 pub(super) const STOPPED: &str = "refused|unknown-name|closed";
 /// The signs of a slow peer or network. They explain a lost leader also after the peer is back.
 pub(super) const SLOW: &str = "no-reply|no-connection";
+
+/// Further problems that end with a wait or an absence. Any other problem in such a line stays.
+pub(super) const PASSING: &str = "hangs-up|cluster-port|not-a-voter";
 
 /// Lines of one server are out of order by at most so many microseconds.
 const DISORDER: i64 = 1_000_000;
@@ -57,21 +60,25 @@ impl OpenTrouble {
     /// Reads a line with its problems and clues, and adds the earlier lines that it ends to a set.
     pub(super) fn read(&mut self, rows: &[&Problem], line: &str, place: LinePlace, ended: &mut BTreeSet<LinePlace>) {
         // People paste the logs of several servers one after another.
-        if let Some(now) = stamp(line).map(|(at, _)| at) {
+        let time = stamp(line);
+        if let Some((now, _)) = time {
             if now.0 + DISORDER < self.now.0 {
                 *self = OpenTrouble::default();
             }
             self.now = now;
         }
         let has = |names: &str| rows.iter().any(|row| has_name(names, row.name));
+        // A report has sentences such as "I expect that Vault is unsealed".
+        let is_logged = time.is_some() || line.contains("[INF");
+        let can_end = || rows.iter().all(|row| !row.is_trouble() || is_passing(row.name));
         for ((waits, ends), lines) in WAITS.iter().zip(&mut self.waits) {
-            if has(ends) {
+            if has(ends) && is_logged {
                 ended.extend(lines.drain(..));
-            } else if has(waits) {
+            } else if has(waits) && can_end() {
                 lines.push(place);
             }
         }
-        if has(BACK) {
+        if has(BACK) && is_logged {
             // Some lines have the id of a peer, and others its address.
             let names: Vec<String> =
                 self.absences.keys().filter(|peer| peer_names::is_in(line, peer)).cloned().collect();
@@ -84,9 +91,13 @@ impl OpenTrouble {
             && let Some(peer) = peer_names::of(line)
         {
             let absence = self.absences.entry(peer.into()).or_default();
-            absence.lines.push(place);
+            absence.lines.extend(can_end().then_some(place));
             absence.was_stopped |= has(STOPPED);
             absence.was_slow |= has(SLOW);
         }
     }
+}
+
+fn is_passing(name: &str) -> bool {
+    WAITS.iter().map(|(waits, _)| *waits).chain([AWAY, STOPPED, PASSING]).any(|names| has_name(names, name))
 }

@@ -45,7 +45,7 @@ pub(super) const ROWS: &[Problem] = &[
         overrides: Some("refused"),
         phrases: "dial tcp 127.0.0.1:6444: connect: connection refused|\
             dial tcp 127.0.0.1:6443: connect: connection refused|v1-k3s/readyz: 500|runtime core not ready|\
-            apiserver not ready",
+            apiserver not ready|waiting to retrieve agent configuration",
         ..ROUTINE
     },
     Problem {
@@ -77,7 +77,8 @@ pub(super) const ROWS: &[Problem] = &[
         answer: Some("preferred-leader"),
         sign: Sign::Transfer,
         phrases: "starts to transfer leadership to|leadership transfer starting|starts leadership transfer from|\
-            received msgtimeoutnow from",
+            received msgtimeoutnow from|successfully transferred leadership|\
+            stepping down from active operation to standby",
         ..ROUTINE
     },
     Problem {

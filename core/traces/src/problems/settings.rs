@@ -119,7 +119,8 @@ pub(super) const ROWS: &[Problem] = &[
             advertise address cannot be|failed to get*advertise address|empty address in configuration|\
             cluster_addr config not set|multiple private ips found|missing api address|no valid advertise addresses|\
             no default interface found|no default routes found|advertise wan address cannot be|\
-            multiple public ipv6 addresses found|no public ipv6 address found|failed to resolve*advertise address",
+            multiple public ipv6 addresses found|no public ipv6 address found|failed to resolve*advertise address|\
+            eventmemberjoin: * 0.0.0.0",
         ..OUTSIDE
     },
     Problem {
@@ -204,7 +205,9 @@ pub(super) const ROWS: &[Problem] = &[
             attempted to connect to wrong port|connection closed: incorrect port|route parser error|\
             from gateway*on the route port|from gateway*on the leafnode port|attempted to connect to leaf node port|\
             attempted to connect to gateway port|yamux: invalid protocol version|\
-            memberlist: msg type (*) not supported|unrecognized first rpc byte|could not unmarshal cluster response",
+            memberlist: msg type (*) not supported|unrecognized first rpc byte|could not unmarshal cluster response|\
+            4222 - rid:*route error",
+        overrides: Some("route-protocol"),
         ..OUTSIDE
     },
     Problem {
@@ -214,7 +217,7 @@ pub(super) const ROWS: &[Problem] = &[
             NO_PROXY.",
         phrases: "proxyconnect tcp|could not connect: forbidden|failed to reach*: forbidden|prober detected*forbidden|\
             could not connect: service unavailable|could not connect: bad gateway|proxy authentication required|\
-            cluster response*: forbidden",
+            cluster response*: forbidden|rafthttp*:8080: i/o timeout|rafthttp*:3128: ",
         ..OUTSIDE
     },
     Problem {

@@ -8,8 +8,15 @@ const REPORTERS: [&str; 7] = ["zap", "capnslog", "logrus", "klog", "Panic", "run
 
 /// Returns the function of a frame, such as `store.(*Table).Get`, unless it only reports the crash.
 pub(super) fn function(line: &str) -> Option<&str> {
-    let frame = HOSTS.iter().find_map(|host| line.split_once(host))?.1.split(' ').next()?;
+    let is_frame = |word: &&str| word.starts_with("main.") || HOSTS.iter().any(|host| word.contains(host));
+    let frame = line.split(' ').find(is_frame)?;
     let name = frame.rsplit('/').next()?.rsplit_once('(')?.0;
     let is_name = name.contains('.') && !name.ends_with('.') && !line.contains("created by");
     (is_name && !REPORTERS.iter().any(|part| name.contains(part))).then_some(name)
+}
+
+/// Returns whether a goroutine was not running, if a line is the heading of its stack trace.
+pub(super) fn is_idle(line: &str) -> Option<bool> {
+    let state = line.strip_suffix("]:")?.split_once("goroutine ")?.1;
+    Some(!state.contains("[running"))
 }

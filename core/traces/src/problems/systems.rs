@@ -7,7 +7,23 @@ mod nats;
 mod nomad;
 mod vault;
 
+use super::LineContext::{self, Anywhere};
 use super::Problem;
+
+/// The log has a cause that stops a server, or separates it from the others.
+const GRAVER: LineContext = Anywhere(
+    "disk-full|no-memory|open-files|disk-error|port-in-use|damaged-files|version|crashed|panics|two-bootstraps",
+);
+
+/// The log has trouble between the servers.
+const CLUSTER_TROUBLE: LineContext = Anywhere(
+    "no-leader|lost-leader|no-winner|no-majority|no-peers|cannot-lead|unreachable|leader-queue|applies-late|\
+    snapshot-fails|follower-behind|leader-not-heard|no-reply|hangs-up|not-started|slow-requests|timed-out|lease-lost|\
+    no-meta-leader|stream-without-majority|no-route",
+);
+
+/// The error of one client or feature can repeat for months, and explains neither of these.
+const BACKGROUND: &[LineContext] = &[GRAVER, CLUSTER_TROUBLE];
 
 /// The rows of one system.
 pub(super) struct SystemRows {

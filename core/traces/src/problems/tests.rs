@@ -168,7 +168,7 @@ fn each_combination_has_an_example_and_names_only_known_lines() {
             || include_str!("clues.rs").contains(&alloc::format!("\"{name}\""))
     };
     let waits = recovery::WAITS.into_iter().flat_map(<[&str; 2]>::from);
-    for names in waits.chain([recovery::AWAY, recovery::BACK, recovery::STOPPED, recovery::SLOW]) {
+    for names in waits.chain([recovery::AWAY, recovery::BACK, recovery::STOPPED, recovery::SLOW, recovery::PASSING]) {
         assert!(names.split('|').all(is_known), "{names}");
     }
     assert!(evidence::CRASHES.split('|').all(|name| all().any(|row| row.name == name)));
@@ -204,21 +204,24 @@ fn first_meaning(lines: &[&str]) -> (u64, alloc::string::String) {
 #[test]
 fn trouble_has_ended_only_if_a_later_line_says_so_of_the_same_peer() {
     let refused = "failed to heartbeat to: peer=192.0.2.1:8300 error=connection refused";
-    let back = "pipelining replication: peer=\"{Voter a 192.0.2.1:8300}\"";
+    let back = "[INFO] pipelining replication: peer=\"{Voter a 192.0.2.1:8300}\"";
     let local = |line: &str| line.replace("192.0.2.1", "localhost");
     for (lines, expected) in [
         (&[refused, back][..], (1, true)),
         (&[back, refused], (2, false)),
+        (&[refused, &refused.replace("connection refused", "no space left on device"), back], (2, false)),
+        (&["vault is sealed", "I expect that Vault is unsealed"], (1, false)),
+        (&["vault is sealed", "==> b.log <==", "[INFO] vault is unsealed"], (1, false)),
         (&[refused, back, refused], (3, false)),
         (&[refused, &back.replace(".1:", ".12:")], (1, false)),
         (&[&local(refused), &local(back).replace("8300", "8400")], (1, false)),
         (&[&refused.replace("connection refused", "i/o timeout"), back], (1, false)),
         (&[refused, back, "failed to contact quorum of nodes"], (3, false)),
-        (&["Failed to join 192.0.2.1: dial tcp: connection refused", "Join cluster completed"], (1, true)),
-        (&["vault-1  | vault is sealed", "vault-1  | vault is unsealed"], (1, true)),
-        (&["vault-1  | vault is sealed", "vault-2  | vault is unsealed"], (1, false)),
+        (&["Failed to join 192.0.2.1: dial tcp: connection refused", "[INFO] Join cluster completed"], (1, true)),
+        (&["vault-1  | vault is sealed", "vault-1  | [INFO] vault is unsealed"], (1, true)),
+        (&["vault-1  | vault is sealed", "vault-2  | [INFO] vault is unsealed"], (1, false)),
         (&["2026-03-02 10:05:00 vault is sealed", "2026-03-02 10:01:00 vault is unsealed"], (1, false)),
-        (&["vault is sealed", "vault is unsealed", "vault is sealed"], (3, false)),
+        (&["vault is sealed", "[INFO] vault is unsealed", "vault is sealed"], (3, false)),
     ] {
         let (line, meaning) = first_meaning(lines);
         assert_eq!((line, meaning.ends_with("this has ended")), expected, "{lines:?}");
@@ -236,5 +239,22 @@ fn a_crash_is_named_by_the_first_function_that_does_not_only_report_it() {
         "github.com/a/b/server.run()",
     ];
     assert_eq!(first_meaning(&trace).1, "a program stopped with an internal error, in store.(*Table).Get");
-    assert_eq!(first_meaning(&trace[..3]).1, "a program stopped with an internal error");
+    let idle = [trace[0], "goroutine 9 [select]:", "github.com/a/b/nomad.(*nomadFSM).Apply(0x1)"];
+    for trace in [&trace[..3], &idle] {
+        assert_eq!(first_meaning(trace).1, "a program stopped with an internal error");
+    }
+    assert!(first_meaning(&[trace[0], "main.run()", trace[3]]).1.ends_with("in main.run"));
+}
+
+#[test]
+fn the_error_of_a_client_comes_after_a_fault_of_the_cluster_at_any_distance() {
+    for noise in ["ACL not found", "Loop detected for leafnode", "node TTL expired"] {
+        for fault in ["No cluster leader", "runtime: out of memory"] {
+            assert_eq!(
+                first_meaning(&[noise, &["a request"; 300].join("\n"), fault].join("\n").lines().collect::<Vec<_>>()).0,
+                302,
+                "{noise}"
+            );
+        }
+    }
 }

@@ -216,9 +216,12 @@ fn a_server_that_restarts_with_a_new_address_is_the_same_server_and_leads_no_lon
             "2026-03-02T10:00:0{second}Z [INFO]  nomad.raft: entering {role} state: \"Node at 192.0.2.{host}:4647 \" term=2\n"
         )
     };
-    let moves = [line(1, "candidate", 1), line(2, "leader", 1), line(9, "follower", 11)].concat();
-    let report = merged(&[("a.log", &moves), ("b.log", &line(1, "follower", 2))]);
-    assert_eq!(report.servers, 2);
+    let log = |between: &str| {
+        [line(1, "candidate", 1), line(2, "leader", 1), between.into(), line(9, "follower", 11)].concat()
+    };
+    let starts = "[INFO]  nomad.raft: initial configuration: [{Suffrage:Voter ID:a Address:192.0.2.1:4647}]\n";
+    let report = merged(&[("a.log", &log(starts))]);
+    assert_eq!((report.servers, merged(&[("a.log", &log(""))]).servers), (1, 2));
     assert!(report.leadership[0].leaders[0].lost.is_some());
 }
 
@@ -249,4 +252,12 @@ fn the_first_digit_of_an_id_is_no_server() {
     let transfer = "01.000 6bb1a1a1a1 [term 2] received MsgTimeoutNow from bc2b2b2b2b and starts an election to get \
                     leadership.; 01.002 6bb1a1a1a1 became leader at term 3";
     assert_eq!(merged(&[("a.log", &etcd(transfer))]).leadership[0].servers, ["6bb1a1a1a1"]);
+}
+
+#[test]
+fn a_stop_without_a_time_stamp_ends_the_last_leadership_at_the_next_line() {
+    let log = etcd("01.000 a1 became leader at term 2") + "==> Caught signal: terminated\n" + &etcd("50.000 bye");
+    let report = merged(&[("a.log", &log)]);
+    let lost = report.leadership[0].leaders[0].lost.map(|(at, loss)| (at.to_string(), loss));
+    assert_eq!(lost, Some(("2026-03-02 10:00:50.000".into(), Loss::Stopped)));
 }

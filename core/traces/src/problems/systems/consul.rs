@@ -1,26 +1,22 @@
 //! The bugs, limits and errors of Consul, and of the libraries for Raft and gossip that Nomad shares with it.
 
-use crate::problems::LineContext::{Near, SameLine, Without};
+use super::{BACKGROUND, GRAVER};
+use crate::problems::LineContext::{NotInLine, SameLine, Without};
 use crate::problems::clues::clue;
 use crate::problems::{OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: super::SystemRows = super::SystemRows { causes: CAUSES, symptoms: SYMPTOMS, clues: CLUES };
 
-/// Causes that explain more than a conclusion of Consul or Nomad near them.
-pub(super) const GRAVER: &str = "disk-full|no-memory|open-files|permissions|disk-error|port-in-use|damaged-files|\
-    version|crashed|certificate|certificate-name|certificate-refused|encryption|gossip-key|two-bootstraps";
-
-/// Trouble between the servers, which matters more than the errors of clients and features near it.
-pub(super) const RAFT_TROUBLE: &str = "no-leader|lost-leader|no-winner|no-majority|no-peers|cannot-lead|unreachable|\
-    leader-queue|applies-late|snapshot-fails|follower-behind|leader-not-heard|error-of-raft|no-reply|hangs-up";
-
 const CAUSES: &[Problem] = &[
     Problem {
         name: "windows-sync",
         means: "a server tries to sync a directory, which Windows does not allow",
-        advice: "This is probably a bug on Windows: in the snapshots of Consul 0.9.1 and 0.9.2 and of Vault 1.7, and \
-            in the WAL log store. Upgrade, or use BoltDB as the log store. Failed snapshots can fill the disk.",
-        phrases: "sync *: the handle is invalid|sync *: access is denied|sync *\\snapshots: |sync *\\wal: ",
+        advice: "This is probably a bug on Windows: in the snapshots of Consul 0.9.1 and 0.9.2 and of Vault before \
+            1.7.4 and 1.8.2, and in the WAL log store. Upgrade, or use BoltDB as the log store. Failed snapshots can \
+            fill the disk.",
+        phrases: "sync *: the handle is invalid|sync *: access is denied",
+        anchor: "syncs-on-windows",
+        context: &[NotInLine("windows-sync|disk-full|disk-error")],
         ..OUTSIDE
     },
     Problem {
@@ -29,6 +25,7 @@ const CAUSES: &[Problem] = &[
         advice: "During an upgrade, newer servers send PreVote requests, which older ones reject. This ends when all \
             servers have the new version.",
         phrases: "unknown rpc type 4|does not support pre-vote",
+        minor_if: &[GRAVER],
         ..TROUBLE
     },
     Problem {
@@ -82,7 +79,7 @@ const CAUSES: &[Problem] = &[
         advice: "Its first releases had bugs here after the restore of a snapshot and after a failed write. Look for \
             such an event before this line, and upgrade to the newest patch release.",
         anchor: "appends-with-gap",
-        context: &[Without(GRAVER)],
+        minor_if: &[GRAVER],
         ..TROUBLE
     },
     Problem {
@@ -101,7 +98,8 @@ const CAUSES: &[Problem] = &[
             from a very old version. If you wanted a recovery, none took place. Follow the outage guide again, and \
             leave peers.info in place.",
         anchor: "drops-peers-file",
-        context: &[Without(GRAVER), Without("has-leader")],
+        context: &[Without("has-leader")],
+        minor_if: &[GRAVER],
         ..TROUBLE
     },
     Problem {
@@ -111,7 +109,7 @@ const CAUSES: &[Problem] = &[
             disable_host_node_id, the default since Consul 0.8.5), or an agent was renamed and kept its data. Give \
             each copy its own id, or let the old name leave.",
         anchor: "node-id-conflicts",
-        context: &[Without(GRAVER)],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -121,7 +119,8 @@ const CAUSES: &[Problem] = &[
             node-id, or stop it until the old entry fails, which frees the name since Consul 1.5.1. Otherwise two \
             machines have one name.",
         anchor: "reserves-name",
-        context: &[Without(GRAVER), Without("changed-address|name-in-use")],
+        context: &[Without("changed-address|name-in-use")],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -136,11 +135,11 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "other-gossip-pool",
         means: "an agent meets members of another gossip pool",
-        advice: "Usually an address to join has the wrong port or cluster, or the datacenter settings differ. Consul \
+        advice: "Usually the datacenter settings differ, or an address to join has the wrong port or cluster. Consul \
             uses 8301 within a datacenter, and retry_join_wan with 8302 between them. Nomad uses 4648. An old cluster \
             may also still call a reused address.",
         anchor: "foreign-member",
-        context: &[Without(GRAVER)],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -167,7 +166,7 @@ const CAUSES: &[Problem] = &[
             in Consul, and 4646 in Nomad.",
         phrases: "rpc byte: 71|rpc byte: 72|rpc byte: 80|rpc byte: byte=71|rpc byte: byte=72|rpc byte: byte=80|\
             invalid msgtype (71)|invalid msgtype (72)",
-        minor_if: &[Near(RAFT_TROUBLE), Near("crashed")],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -176,12 +175,8 @@ const CAUSES: &[Problem] = &[
         advice: "If that server is up, a firewall probably blocks port 8302, or its advertise_addr_wan is wrong. All \
             servers need this port for TCP and UDP, since Consul 0.8 also within one datacenter.",
         anchor: "no-connection|refused",
-        context: &[
-            SameLine("dials-wan"),
-            Without(GRAVER),
-            Without(RAFT_TROUBLE),
-            Without("dials-lan|leaves|told-to-stop"),
-        ],
+        context: &[SameLine("dials-wan"), Without("dials-lan|leaves|told-to-stop")],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -190,11 +185,8 @@ const CAUSES: &[Problem] = &[
         advice: "Probably a firewall blocks this port (8300 in Consul, 4647 in Nomad), or that server advertises an \
             address for RPC at which it does not listen. Raft needs this port between all servers.",
         anchor: "no-connection|refused",
-        context: &[
-            SameLine("confirms-peer"),
-            Without(GRAVER),
-            Without("has-leader|known-by-nat|known-locally|shared-address"),
-        ],
+        context: &[SameLine("confirms-peer"), Without("has-leader|known-by-nat|known-locally|shared-address")],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -257,12 +249,21 @@ const SYMPTOMS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "lock-delay",
+        means: "Consul refuses a lock, because the session of its last holder was just invalidated",
+        advice: "Usually the agent of that holder has failed in the gossip, or missed its TTL. The lock is free again \
+            after its delay, by default 15 s.",
+        phrases: "due to lock-delay",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
         name: "no-such-peer",
         means: "a command names a server that is not in the list of Raft",
         advice: "Copy the id, or the address with the port of Raft, from raft list-peers. If the server is only in \
             the list of the gossip, Raft has already removed it.",
         phrases: "was not found in the raft configuration",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
     Problem {
@@ -272,7 +273,8 @@ const SYMPTOMS: &[Problem] = &[
             and 1.16.2 also have a bug with its namespaces. A secondary datacenter needs the primary one and a \
             replication token.",
         anchor: "mesh-ca-fails",
-        context: &[Without(RAFT_TROUBLE), Without("no-servers")],
+        context: &[Without("no-servers")],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -281,8 +283,9 @@ const SYMPTOMS: &[Problem] = &[
         advice: "The token is missing, unknown there, or has too few rights. Set acl.tokens.replication in Consul, or \
             a management token as replication_token in Nomad, on all servers.",
         phrases: "failed to retrieve remote*acl not found|failed to retrieve remote*permission denied|\
-            from authoritative region*permission denied|from authoritative region*acl token not found",
-        minor_if: &[Near(RAFT_TROUBLE)],
+            from authoritative region*permission denied|from authoritative region*acl token not found|\
+            deletenamespaces failed*default namespace can not",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -291,7 +294,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "Usually the agent has no token with node:write for its name: set acl.tokens.agent. If the token is \
             not found, it was deleted, is not replicated yet, or the servers have lost their data or were restored.",
         phrases: "blocked by acls|acl not found",
-        minor_if: &[Near(RAFT_TROUBLE), Near("gossip|no-servers")],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -300,7 +303,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "Use that token. In a new installation, the servers probably have the volumes of an earlier one. If \
             the token is lost, follow the guide for a reset of the ACL system.",
         phrases: "acl bootstrap no longer allowed|acl bootstrap already done",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -309,7 +312,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "This is normal until there is a leader. If it stays so, a server is older than 1.4 or has ACLs off, \
             or the primary datacenter cannot be reached.",
         phrases: "acl system is currently in legacy mode",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
 ];

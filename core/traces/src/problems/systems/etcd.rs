@@ -1,13 +1,11 @@
 //! The bugs, limits and errors of etcd alone.
 
+use super::BACKGROUND;
 use crate::problems::LineContext::{After, Near, NotInLine, SameLine, Then, Without};
 use crate::problems::clues::clue;
 use crate::problems::{LastResort, OUTSIDE, Problem, ROUTINE, TROUBLE};
 
 pub(super) const ROWS: super::SystemRows = super::SystemRows { causes: CAUSES, symptoms: SYMPTOMS, clues: CLUES };
-
-/// The effects in a cluster that matter more than the error of one client or one backup.
-pub(super) const UNHEALTHY: &str = "no-leader|no-majority|not-started|unreachable|slow-requests|timed-out|lease-lost";
 
 const CAUSES: &[Problem] = &[
     Problem {
@@ -106,8 +104,8 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "cancelled-read",
         means: "etcd crashes in a transaction that reads keys",
-        advice: "Probably its client has cancelled it, or it has timed out, which crashes etcd before 3.4.23 and \
-            3.5.7. Keep the data, and upgrade.",
+        advice: "Probably its client has cancelled it, or it has timed out, which crashes etcd 3.5.0 to 3.5.6. Keep \
+            the data, and upgrade.",
         phrases: "unexpected error during txn\"*context canceled|unexpected error during txn\"*context deadline",
         anchor: "crashed",
         context: &[Then("in-read-transaction")],
@@ -288,7 +286,7 @@ const SYMPTOMS: &[Problem] = &[
             permission. Check --user, or the common name of its certificate. Backups and membership changes need the \
             role root.",
         phrases: "etcdserver: user name is empty|etcdserver: permission denied|authentication failed, invalid user id",
-        minor_if: &[Near(UNHEALTHY)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {

@@ -1,6 +1,6 @@
 //! The bugs, limits and errors of k3s alone.
 
-use super::etcd::UNHEALTHY;
+use super::BACKGROUND;
 use crate::problems::LineContext::{After, Near, Then};
 use crate::problems::{LastResort, OUTSIDE, Problem, ROUTINE, TROUBLE};
 
@@ -53,6 +53,7 @@ const CAUSES: &[Problem] = &[
             NAME.node-password.k3s in kube-system.",
         phrases: "node password rejected|unable to verify hash for node|\
             unable to verify password for node*hash does not match",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -126,7 +127,7 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "last-revision",
         means: "the SQL database of k3s has used up its revision numbers",
-        advice: "A table from before May 2024 ends at 2147483647, and then takes no more writes. Make a backup, \
+        advice: "A table from before kine 0.11.5 ends at 2147483647, and then takes no more writes. Make a backup, \
             upgrade k3s, and start all servers with KINE_SCHEMA_MIGRATION=1.",
         phrases: "reached maximum value of sequence*kine_id_seq|duplicate entry '2147483647' for key 'kine",
         ..OUTSIDE
@@ -189,7 +190,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "This is normal for a moment if several servers start at once with an empty database. If it repeats, \
             the first one fails during its start: start one server alone, and read its log.",
         phrases: "bootstrap key is locked|bootstrap key lock timed out",
-        minor_if: &[Near(UNHEALTHY)],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
     Problem {
@@ -201,7 +202,7 @@ const SYMPTOMS: &[Problem] = &[
         overrides: Some("refused"),
         phrases: "failed to test for existence of bucket|initialize s3 client|during snapshot upload to s3|\
             failed to download snapshot from s3",
-        minor_if: &[Near(UNHEALTHY)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -210,7 +211,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "A ConfigMap holds 1 MB, so new snapshots are saved but not listed. Keep fewer snapshots, or upgrade \
             to a version that lists them as ETCDSnapshotFile.",
         phrases: "etcd-snapshots*is invalid*too long",
-        minor_if: &[Near(UNHEALTHY)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {

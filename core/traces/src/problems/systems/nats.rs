@@ -1,5 +1,6 @@
 //! The bugs, limits and errors of NATS alone.
 
+use super::{BACKGROUND, GRAVER};
 use crate::problems::LineContext::{Near, NotInLine, Without};
 use crate::problems::clues::clue;
 use crate::problems::{OUTSIDE, Problem, TROUBLE};
@@ -17,8 +18,8 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "name-with-spaces",
         means: "the name of a server, cluster or gateway of NATS has a space",
-        advice: "NATS rejects such names since 2.11. JetStream takes a renamed server for a new member, so rename one \
-            at a time, and remove its old name with peer-remove.",
+        advice: "NATS rejects such names since 2.11, and for a leaf since 2.10.19. JetStream takes a renamed server \
+            for a new member, so rename one at a time, and remove its old name with peer-remove.",
         phrases: "server name cannot contain spaces|cluster name cannot contain spaces|\
             gateway name cannot contain spaces",
         ..OUTSIDE
@@ -29,6 +30,7 @@ const CAUSES: &[Problem] = &[
         advice: "It keeps its old settings. Restart the servers, one at a time. If you did not change the setting in \
             the line, it probably comes from a flag or a default: write it into the file.",
         phrases: "config reload not supported for|config reload does not support",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -46,6 +48,7 @@ const CAUSES: &[Problem] = &[
             servers of a leaf cluster need one cluster name, which differs from that of the hub.",
         phrases: "loop detected for leafnode|leafnode loop detected|leafnode has same cluster name|\
             dropped with same cluster name",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -54,6 +57,7 @@ const CAUSES: &[Problem] = &[
         advice: "Each entry of gateways needs the name of the cluster at its address. Behind NAT or a load balancer, \
             also set advertise.",
         phrases: "failing connection to gateway*remote gateway name|rejected, wanted to connect to",
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -62,6 +66,7 @@ const CAUSES: &[Problem] = &[
         advice: "It cannot have more than its stream, and needs the same number with interest or work-queue \
             retention. Set its replicas to 0, so that it follows the stream.",
         phrases: "must match replication|replica count exceeds parent stream|replicas must match interest retention",
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -118,7 +123,7 @@ const CAUSES: &[Problem] = &[
         name: "wrong-index",
         means: "JetStream stores an entry at another index of its log than Raft expects",
         advice: "This is usually a bug of old versions, after a restart, a truncation or a snapshot. Up to NATS 2.8 \
-            the server can panic, and later versions reset this log. Upgrade to the newest patch release.",
+            the server can panic, and later versions truncate or reset this log. Upgrade to the newest patch release.",
         phrases: "wrong index, ae is|placed an entry at the wrong index",
         minor_if: &[Near("disk-full|disk-error|jetstream-disabled|missing-file|temporary-store|open-files")],
         ..TROUBLE
@@ -140,7 +145,8 @@ const CAUSES: &[Problem] = &[
             calls. Limit their pending messages. Otherwise a disk or a replica is slow or stuck. Since 2.11, a stream \
             drops what exceeds max_buffered_msgs or max_buffered_size.",
         anchor: "stream-lags",
-        context: &[Without("disk-full|disk-error|stream-limits|jetstream-disabled|damaged-files|crashed")],
+        context: &[Without("stream-limits|jetstream-disabled")],
+        minor_if: &[GRAVER],
         ..TROUBLE
     },
     Problem {
@@ -150,7 +156,8 @@ const CAUSES: &[Problem] = &[
             when all reconnect at once. Reuse consumers, and poll less. Otherwise a slow disk or processor holds up \
             the requests.",
         anchor: "api-lags",
-        context: &[Without("disk-full|disk-error|stream-limits|jetstream-disabled|damaged-files|crashed")],
+        context: &[Without("stream-limits|jetstream-disabled")],
+        minor_if: &[GRAVER],
         ..TROUBLE
     },
 ];
@@ -172,6 +179,7 @@ const SYMPTOMS: &[Problem] = &[
         phrases: "account fetch failed|jetstream cluster failed to lookup a|could not retrieve account for stream|\
             jetstream account*could not be resolved|jetstream can not lookup account|error resolving system account|\
             unknown account*for remote subject|jetstream failed to lookup account",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -180,6 +188,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "Switch jetstream on in this account on each server, or give its JWT storage limits for this tier, \
             such as R3. A user of the system account cannot use streams.",
         phrases: "jetstream not enabled for account|no jetstream default or applicable tiered limit",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -213,6 +222,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "With the discard policy new, a full stream takes no more. Raise its max_msgs, max_bytes or \
             max_msgs_per_subject, or find the consumer that does not acknowledge.",
         phrases: "maximum messages exceeded|maximum bytes exceeded|maximum messages per subject exceeded",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -270,7 +280,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "The leader of the metadata has not confirmed it. Usually there is no such leader, or very many \
             short-lived consumers, such as watchers of keys, overload it. Reuse consumers, and upgrade if it stays so.",
         phrases: "consumer assignment*not cleaned up",
-        minor_if: &[Near("no-meta-leader|stream-without-majority|replica-differs")],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
     Problem {
@@ -287,7 +297,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "A client sends a wrong field, or a client or another server is newer. NATS 2.11 only warns, and 2.12 \
             rejects the request. Use matching versions, or set strict: false in the block jetstream.",
         phrases: "invalid jetstream request*unknown field",
-        minor_if: &[Near("no-meta-leader|stream-without-majority|replica-differs|not-current")],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -297,7 +307,7 @@ const SYMPTOMS: &[Problem] = &[
             forgotten it. The client must open a new streaming connection. Otherwise the name of its channel is \
             invalid.",
         phrases: "timed out on heartbeats|received invalid client publish message|stan: invalid publish request",
-        minor_if: &[Near("no-route|no-majority|no-winner|lost-leader|unreachable")],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
 ];

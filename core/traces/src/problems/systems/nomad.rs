@@ -1,7 +1,7 @@
 //! The bugs, limits and errors of Nomad alone.
 
-use super::consul::{GRAVER, RAFT_TROUBLE};
-use crate::problems::LineContext::{Near, Without};
+use super::{BACKGROUND, GRAVER};
+use crate::problems::LineContext::{Near, NotInLine};
 use crate::problems::clues::clue;
 use crate::problems::{OUTSIDE, Problem, TROUBLE};
 
@@ -84,6 +84,7 @@ const CAUSES: &[Problem] = &[
         advice: "A certain job triggers a bug of this version. nomad eval status with the id in the line names the \
             job: change or stop it, and upgrade.",
         phrases: "processing eval panicked scheduler",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -101,7 +102,8 @@ const CAUSES: &[Problem] = &[
             removed: keep old blocks with active = false. Otherwise its file in the keystore is damaged. Nomad 1.10.1 \
             also repairs a race here.",
         anchor: "keyring-fails",
-        context: &[Without(GRAVER)],
+        context: &[NotInLine("permissions|certificate")],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -118,7 +120,8 @@ const CAUSES: &[Problem] = &[
         advice: "Since Nomad 1.1, each server needs it in license_path or NOMAD_LICENSE. Renew it, or check whether \
             the Enterprise build was installed by mistake.",
         anchor: "nomad-license-fails",
-        context: &[Without(GRAVER)],
+        context: &[NotInLine("permissions|certificate")],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -163,7 +166,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "This is normal during an upgrade. If it stays so, the list of the gossip still has an old server, \
             perhaps a failed one or one of another region: upgrade it, or let it leave.",
         phrases: "until all servers are above minimum version|all servers should be running version",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
     Problem {
@@ -172,7 +175,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "Usually the caller has a newer version or another edition: upgrade the servers before the clients. \
             Otherwise Nomad calls a port of Consul, or the reverse.",
         phrases: "rpc: can't find method|rpc: can't find service|unknown rpc method",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -181,7 +184,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "Usually the client lost its data directory and derives the same id from its host, or two clients \
             share an id. Set no_host_uuid, and give each client its own client-id, or purge the old node.",
         phrases: "node secret id does not match",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -191,7 +194,7 @@ const SYMPTOMS: &[Problem] = &[
             probably a bug, often with colliding ports. Drain that node, and upgrade: since 1.3.2, \
             plan_rejection_tracker can exclude such nodes.",
         phrases: "plan for node rejected|unexpected node port collision",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -200,7 +203,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "That client is down, overloaded or cut off from port 4647. If many expire at once, the leader or its \
             network was probably too slow: look at its load, or raise heartbeat_grace.",
         phrases: "node ttl expired|node '*' ttl expired",
-        minor_if: &[Near(RAFT_TROUBLE)],
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
 ];

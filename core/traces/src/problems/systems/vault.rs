@@ -1,5 +1,6 @@
 //! The bugs, limits and errors of Vault alone.
 
+use super::{BACKGROUND, GRAVER};
 use crate::problems::LineContext::{Near, NotInLine, SameLine, Then, Without};
 use crate::problems::clues::clue;
 use crate::problems::{OUTSIDE, Problem, TROUBLE};
@@ -10,8 +11,8 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "key-too-long",
         means: "Vault cannot store a key, because its path is too long",
-        advice: "Versions up to 1.9.0 commit such a write, and then all servers crash while they apply it. Upgrade, \
-            and use shorter paths.",
+        advice: "Versions before 1.7.7, 1.8.6 and 1.9.1 commit such a write, and then all servers crash while they \
+            apply it. Upgrade, and use shorter paths.",
         phrases: "error=\"key too large|put failed due to key being too large",
         ..TROUBLE
     },
@@ -125,6 +126,7 @@ const CAUSES: &[Problem] = &[
             cannot replace this key.",
         anchor: "uses-key-service",
         context: &[NotInLine("key-does-not-fit|certificate|encryption")],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -135,6 +137,7 @@ const CAUSES: &[Problem] = &[
             or the socket.",
         anchor: "audit-fails",
         context: &[NotInLine("waits-in-vain"), Without("disk-full|open-files|table-unreadable")],
+        minor_if: &[GRAVER],
         ..OUTSIDE
     },
     Problem {
@@ -197,7 +200,7 @@ const CAUSES: &[Problem] = &[
         advice: "Usually a client, a load balancer, a health check or a join uses port 8201. They need the API port, \
             by default 8200.",
         phrases: "found for alpn: alpn=[]|found for alpn*http/1.1",
-        minor_if: &[Near("unreachable|no-leader|lost-leader|crashed")],
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {
@@ -206,7 +209,7 @@ const CAUSES: &[Problem] = &[
         advice: "This is usually the cluster port, which does not serve the API. leader_api_addr, auto_join_port and \
             raft join need the API port, by default 8200.",
         anchor: "joins-at-8201",
-        context: &[SameLine("error-of-tls|encryption")],
+        context: &[SameLine("error-of-tls|encryption|join-ends-early")],
         ..OUTSIDE
     },
     Problem {
@@ -270,6 +273,7 @@ const SYMPTOMS: &[Problem] = &[
         advice: "It waits until every member reports that it has the new key. Usually one is down, sealed, far \
             behind, or gone without a removal. Find it with raft autopilot state, and bring it back or remove it.",
         phrases: "skipping new raft tls config creation",
+        minor_if: BACKGROUND,
         ..TROUBLE
     },
     Problem {
