@@ -223,7 +223,7 @@ fn reason(reason: Reason) -> &'static str {
         Reason::Slow => "it hung or was slow",
         Reason::NoMajority => "no majority",
         Reason::Unreachable => "not reachable",
-        _ => "no reason in the log",
+        _ => "no reason found",
     }
 }
 

@@ -53,7 +53,7 @@ pub enum Reason {
     NoMajority,
     /// The others did not reach the leader.
     Unreachable,
-    /// The log does not say.
+    /// No line has a known reason.
     Unknown,
 }
 
@@ -195,7 +195,7 @@ impl<'a> Reign<'a> {
         if let Some(fails) = self.signs(Sign::Fails, since.at.0 - 3 * timeout, now).rfind(is_own) {
             return (Reason::Failed, Some(Odd::of(fails)));
         }
-        let restart = self.step_down(at + SIGHT).filter(|fact| matches!(fact.event, Event::Crash | Event::Restart));
+        let restart = self.step_down(at + SIGHT).filter(|fact| is_stop(fact));
         let about_leader =
             |sign: Sign, until: i64| self.signs(sign, at - 3 * timeout, until).filter(|s| self.is_about(s));
         if let Some(closed) = closed {
@@ -212,12 +212,37 @@ impl<'a> Reign<'a> {
             return (Reason::Slow, Some(Odd::of(slow)));
         }
         if let Some(Fact { at, line, .. }) = restart {
-            return (Reason::Stopped, Some(Odd { at: *at, line: *line, meaning: text!("the server restarted") }));
+            return (
+                Reason::Stopped,
+                Some(Odd { at: *at, line: *line, meaning: text!("the server or its Raft restarted") }),
+            );
         }
         let unreachable = [Sign::Refused, Sign::Silent, Sign::Unreachable]
             .into_iter()
             .find_map(|sign| about_leader(sign, now + SECOND).find(|signal| self.is_current(signal, at)));
-        unreachable.map_or((Reason::Unknown, None), |signal| (Reason::Unreachable, Some(Odd::of(signal))))
+        let line = unreachable.map(Odd::of).or_else(|| self.late_step_down(timeout / 2));
+        (if line.is_some() { Reason::Unreachable } else { Reason::Unknown }, line)
+    }
+
+    /// Returns the line at which the leader steps down, if its successor has sent heartbeats for `least` or longer.
+    fn late_step_down(&self, least: i64) -> Option<Odd> {
+        let next = self.next.filter(|next| next.server != self.start.server && next.at != Moment::default())?;
+        let own = self.step_down(next.at.0 + 30 * SIGHT).filter(|own| !is_stop(own))?;
+        let delay = own.at.0 - next.at.0 - next.slack - self.clock_error(own.source, next.source);
+        // A clock that is ahead looks the same.
+        let has_limits =
+            |fact: &Fact| self.reader.clocks.get(fact.source).is_some_and(|clock| clock.uncertainty.is_some());
+        let is_missed = || self.signs(Sign::Silent, next.at.0, own.at.0).any(|signal| signal.origin != own.origin);
+        let is_certain = own.source != next.source && has_limits(own) && has_limits(next) || is_missed();
+        let meaning = text!("it steps down long after its successor has won, so it probably hung or was cut off");
+        (delay >= least && is_certain).then_some(Odd { at: own.at, line: own.line, meaning })
+    }
+
+    /// Returns the possible error of a time between two files. A clock that was corrected is known only within its limits.
+    fn clock_error(&self, one: usize, other: usize) -> i64 {
+        let clock = |source: usize| self.reader.clocks.get(source).filter(|clock| clock.correction != 0);
+        let clocks = [one, other].into_iter().filter_map(clock).filter(|_| one != other);
+        clocks.map(|clock| clock.uncertainty.unwrap_or(SECOND)).sum()
     }
 
     /// Returns what is known about the time from `since` to the next leader.
@@ -225,10 +250,7 @@ impl<'a> Reign<'a> {
         if since.at == Moment::default() || !self.sees_election(next) {
             return Gap::Unknown;
         }
-        // A clock that was corrected is known only within its limits.
-        let clock = |source: usize| self.reader.clocks.get(source).filter(|clock| clock.correction != 0);
-        let clocks = [since.source, next.source].into_iter().filter_map(clock).filter(|_| since.source != next.source);
-        let slack = since.slack + clocks.map(|clock| clock.uncertainty.unwrap_or(SECOND)).sum::<i64>();
+        let slack = since.slack + self.clock_error(since.source, next.source);
         let time = |micros: i64| Time::millis(micros.max(0).unsigned_abs() / 1_000);
         match since.is_exact && slack + next.slack <= MOMENT {
             true => Gap::Exact(time(next.at.0 - since.at.0)),
@@ -340,6 +362,10 @@ pub(crate) fn misses(facts: &[Fact], line: &Fact, leader: &Fact) -> bool {
     let tells = |fact: &&Fact| fact.origin == line.origin && matches!(fact.event, Event::Leads(_) | Event::NoLeader);
     let is_this = |known: &Fact| known.event != Event::NoLeader && known.server == leader.server;
     line.event == Event::NoLeader && earlier.rfind(tells).is_none_or(is_this)
+}
+
+fn is_stop(fact: &Fact) -> bool {
+    matches!(fact.event, Event::Crash | Event::Restart)
 }
 
 fn explained(signal: &Signal, meaning: Text) -> Odd {

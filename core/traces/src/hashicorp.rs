@@ -39,7 +39,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
     let node = word(line, "Node at ").or(reader.home()).map(ToString::to_string);
     let (Some(role), Some(node)) = (role, node.as_deref()) else { return false };
-    follow_address(node, reader);
+    read_restart(node, reader);
     match role {
         "follower" | "Follower" => {
             if let Some(leader) = word(line, "leader-address=").or_else(|| word(line, "leader=")) {
@@ -61,13 +61,18 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     }
 }
 
-/// Takes an address for another name of a server that restarts, if its stored members have only its last address.
-fn follow_address(node: &str, reader: &mut LogReader) {
+/// Records a restart if a server has loaded its members since its last role. Its address is another name of it if
+/// these members have only its last address.
+fn read_restart(node: &str, reader: &mut LogReader) {
     let now = OwnAddress { last: node.into(), stored_members: String::new() };
     let before = reader.addresses.insert((reader.origin, reader.group), now).unwrap_or_default();
     let is_stored = |address: &str| before.stored_members.contains(&format!("Address:{address}}}"));
     if is_stored(&before.last) && !is_stored(node) {
         reader.names.join(&before.last, node);
+    }
+    let is_same = reader.names.known(node).is_some_and(|id| reader.names.known(&before.last) == Some(id));
+    if is_same && !before.stored_members.is_empty() {
+        reader.tell_early(node, Event::Restart);
     }
 }
 

@@ -18,6 +18,12 @@ const PEERS: [&str; 12] = [
 
 /// Returns the other server of a line: `peer 8e9e…`, `"remote-peer-id":"8e9e…"`, `server-id=10.0.1.3:8300`.
 pub(crate) fn of(line: &str) -> Option<&str> {
+    // The peer only tells the writer that the writer was removed.
+    if line.contains("the member has been permanently removed") {
+        return None;
+    }
+    // A list of all members singles out none of them.
+    let line = line.split_once("[{").map_or(line, |(before, _)| before);
     PEERS.iter().find_map(|label| {
         let name = line.split_once(label)?.1.split([' ', '"', ',', '}', ')', '\\']).next()?.trim_end_matches(':');
         // In `peer became inactive`, a word follows the label.

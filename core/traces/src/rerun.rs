@@ -115,7 +115,7 @@ fn steps(leadership: &Leadership, reason: &dyn Fn(&LeaderInterval) -> Reason) ->
                 (format!("partition {}\nwhen no leader within 60s", all.join(" | ")), Some("heal".into()))
             }
             _ => {
-                lines.push(format!("note {lost} {} is no longer the leader. The log does not show how.", reign.leader));
+                lines.push(format!("note {lost} {} is no longer the leader. No reason was found.", reign.leader));
                 break;
             }
         };

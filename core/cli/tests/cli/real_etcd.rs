@@ -20,7 +20,7 @@ use super::raftlab_in;
 /// The error that an exact time may have.
 const TOLERANCE: Duration = Duration::from_millis(200);
 
-const NO_REASON: &str = "no reason in the log";
+const UNREACHABLE: &str = "not reachable";
 
 /// The number of times that a fault is tried.
 const ATTEMPTS: usize = 10;
@@ -151,7 +151,8 @@ impl Cluster {
         let disturbances = self.count(&DISTURBANCES);
         let (leader, term) = self.settle();
         let measured = self.measure(leader, || self.signal(leader, Signal::STOP));
-        sleep(Duration::from_secs(1));
+        // Time stamps in whole seconds must show that it outlasts the election.
+        sleep(Duration::from_secs(2));
         let log = self.folder.join(format!("m{leader}.log"));
         let late_heartbeats = || fs::read_to_string(&log).expect("a log").matches(LATE_HEARTBEAT).count();
         let before = late_heartbeats();
@@ -159,7 +160,7 @@ impl Cluster {
         let is_undisturbed = self.settle().0 != leader && self.count(&DISTURBANCES) == disturbances;
         // A leader that hears of its successor before its next heartbeat writes no line about the delay.
         let reason = match late_heartbeats() {
-            0 => NO_REASON,
+            0 => UNREACHABLE,
             all if all > before => "it hung or was slow",
             _ => return None,
         };
@@ -261,7 +262,7 @@ fn trace_names_each_cause_with_the_exact_time_or_a_lower_limit() {
     for (outage, certainty, time) in Cluster::new("etcd-json", &["--logger", "zap"]).traced() {
         if outage.reason == "it hung or was slow" {
             assert!(certainty == "atLeast" && time <= outage.measured && time > outage.measured / 2, "{outage:?}");
-        } else if outage.reason == NO_REASON {
+        } else if outage.reason == UNREACHABLE {
             assert!(certainty != "exact" && time <= outage.measured, "{outage:?}");
         } else {
             assert!(certainty == "exact" && time.abs_diff(outage.measured) < TOLERANCE, "{outage:?}");

@@ -22,6 +22,15 @@ pub(super) const ROWS: &[Problem] = &[
         ..ROUTINE
     },
     Problem {
+        name: "initialised",
+        means: "Vault was initialised, and restarts its Raft when it is unsealed",
+        advice: "This is normal once for a whole cluster. A second server that is initialised begins a cluster of its \
+            own, with other keys.",
+        phrases: "core: root token generated",
+        sign: Sign::Stops,
+        ..ROUTINE
+    },
+    Problem {
         name: "temporary-directory",
         means: "JetStream keeps its data in a temporary directory",
         advice: "A reboot, a new container or a cleaner of /tmp loses the streams and the log of Raft. Set store_dir \

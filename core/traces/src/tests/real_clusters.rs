@@ -13,6 +13,21 @@ fn etcd(lines: &str) -> String {
     lines.split(';').filter(|line| !line.trim().is_empty()).map(line).collect()
 }
 
+/// Returns such a log of hashicorp/raft. `candidate 2`, `leader` and `follower` stand for the lines of these roles.
+fn hashicorp(server: u8, lines: &str) -> String {
+    let line = |line: &str| {
+        let (second, message) = line.trim().split_once(' ').expect("a time and a message");
+        let message = match message.split_once(' ').unwrap_or((message, "")) {
+            (role @ ("candidate" | "leader" | "follower"), term) => {
+                format!("entering {role} state: node=\"Node at 10.0.0.{server}:8300 [{role}]\" term={term}")
+            }
+            _ => message.into(),
+        };
+        format!("2026-03-02T10:00:{second}Z [INFO]  storage.raft: {message}\n")
+    };
+    lines.split(';').filter(|line| !line.trim().is_empty()).map(line).collect()
+}
+
 /// Returns the report for two servers. a1 leads term 2 from second 0, and b2 wins term 3 from second 30.000 to 30.010.
 fn change(of_leader: &str, of_follower: &str) -> Report {
     let first = etcd(&format!("00.000 a1 became leader at term 2; {of_leader}"));
@@ -260,4 +275,45 @@ fn a_stop_without_a_time_stamp_ends_the_last_leadership_at_the_next_line() {
     let report = merged(&[("a.log", &log)]);
     let lost = report.leadership[0].leaders[0].lost.map(|(at, loss)| (at.to_string(), loss));
     assert_eq!(lost, Some(("2026-03-02 10:00:50.000".into(), Loss::Stopped)));
+}
+
+#[test]
+fn a_leader_that_steps_down_late_was_not_reachable_unless_its_clock_may_be_ahead() {
+    let reason = |second: &str| ending(&change(&format!("{second} a1 became follower at term 3"), "")).0;
+    assert_eq!((reason("32.000"), reason("30.100")), (Reason::Unreachable, Reason::Unknown));
+
+    // No line of hashicorp/raft limits the clocks.
+    let first = hashicorp(1, "00.000 candidate 2; 00.010 leader; 35.000 follower");
+    let reason = |more: &str| {
+        let second = hashicorp(2, &format!("30.000 candidate 3; 30.010 leader; {more}"));
+        ending(&merged(&[("a.log", &first), ("b.log", &second)])).0
+    };
+    let timeout = "33.000 read tcp 10.0.0.2:50000->10.0.0.1:8301: i/o timeout";
+    assert_eq!((reason(timeout), reason("")), (Reason::Unreachable, Reason::Unknown));
+}
+
+#[test]
+fn a_restart_and_an_initialisation_end_a_leadership_of_hashicorp_raft() {
+    let cause = |lines: &str| {
+        let log = hashicorp(1, &format!("00.000 candidate 2; 00.010 leader; {lines}; 09.000 follower"));
+        merged(&[("a.log", &log)]).causes.first().map(|cause| cause.line.meaning.to_string())
+    };
+    let loads = "08.990 initial configuration: index=1 servers=\"[{Suffrage:Voter ID:a Address:10.0.0.1:8300}]\"";
+    assert_eq!(cause(""), None);
+    assert_eq!(cause(loads).as_deref(), Some("the server or its Raft restarted"));
+    let initialised = cause(&format!("00.050 core: root token generated; {loads}"));
+    assert_eq!(initialised.as_deref(), Some("Vault was initialised, and restarts its Raft when it is unsealed"));
+}
+
+#[test]
+fn a_problem_is_not_about_its_messenger_or_about_a_list_of_members() {
+    for (line, peers) in [
+        ("rejected the stream from peer b2 since it was removed", &["b2"][..]),
+        ("failed to dial a1 on stream Message (the member has been permanently removed from the cluster)", &[]),
+        ("duplicate ID: need at least one voter in configuration: {[{Nonvoter b2 10.0.0.2:8300}]}", &[]),
+    ] {
+        let mut reading = Reading::new(line, None).expect("a log");
+        assert!(reading.go_on(u64::MAX).is_err(), "the line has no event");
+        assert_eq!(reading.sightings()[0].peers, peers, "{line}");
+    }
 }
