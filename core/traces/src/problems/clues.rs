@@ -144,6 +144,8 @@ pub(super) const ROWS: &[Problem] = &[
         starting nomad agent|vault server configuration|starting k3s",
     ),
     clue("own-id", "node id: '"),
+    clue("member-leaves", "eventmemberleave"),
+    clue("member-joins", "eventmemberjoin"),
 ];
 
 pub(super) const fn clue(name: &'static str, phrases: &'static str) -> Problem {

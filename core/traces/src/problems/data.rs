@@ -98,6 +98,16 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "database-behind",
+        means: "the database of etcd is older than its snapshot of Raft",
+        advice: "On a member that has just joined, this is probably a bug: in 3.1.6, a membership change does not \
+            advance the index of the database. Upgrade. After an upgrade from etcd 2, the cluster had no v3 data: \
+            write one v3 key with 3.0 or 3.1 first. Otherwise suspect a hard stop or an incomplete copy.",
+        phrases: "database file*does not match with snapshot",
+        last_resort: Some(LastResort::Replace),
+        ..TROUBLE
+    },
+    Problem {
         name: "no-v3-data",
         means: "etcd has a snapshot of Raft, but not the database that belongs to it",
         advice: "The file member/snap/db is missing or older than the snapshot. Usually a power failure, a hard stop \
@@ -106,8 +116,7 @@ pub(super) const ROWS: &[Problem] = &[
         last_resort: Some(LastResort::Replace),
         phrases: "snapshot file doesn't exist|failed to find database snapshot file|\
             failed to recover v3 backend from snapshot|recovering backend from snapshot error|\
-            database file*does not match with snapshot|database file*is missing|failed to find [snapshot-index]|\
-            database snapshot file path error",
+            database file*is missing|failed to find [snapshot-index]|database snapshot file path error",
         ..TROUBLE
     },
     Problem {
@@ -285,9 +294,11 @@ pub(super) const ROWS: &[Problem] = &[
     },
     Problem {
         name: "newer-files",
-        means: "the certificates on a server's disk differ from those in the store",
-        advice: "The files were changed or restored, or this server once began a cluster of its own. Move the files \
-            that the line names to a safe place, and k3s takes them from the store.",
+        means: "certificates or passwords on a server's disk differ from those in the store",
+        advice: "The files were changed or restored, the token has changed, or this server once began a cluster of \
+            its own. The store can be the wrong side, so compare the files with those of a working server or a \
+            backup. If the files are wrong: move the files that the line names to a safe place, and k3s takes them \
+            from the store.",
         phrases: "newer than datastore",
         ..OUTSIDE
     },

@@ -170,6 +170,14 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "name-on-windows",
+        means: "Windows does not allow the name of a file",
+        advice: "Look for a colon, a quotation mark or a lost backslash in the path of the line. If the server has \
+            chosen this name itself, as for a snapshot, this is a bug: upgrade.",
+        phrases: "volume label syntax is incorrect",
+        ..OUTSIDE
+    },
+    Problem {
         name: "open-on-windows",
         means: "Windows does not rename or remove a file, because it is still open",
         advice: "Either a virus scanner or a second server has it open, or the server itself, which is a bug of \

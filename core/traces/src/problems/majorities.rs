@@ -132,6 +132,20 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "returns-after-leave",
+        means: "a member leaves, the leader steps down, and a member joins",
+        advice: "Compare the names in these lines. If a server has left and returned, it has probably started \
+            elections while it was out, and its higher term unseats the leader. Restart servers without leaving, or \
+            use a version with PreVote.",
+        anchor: "steps-down",
+        context: &[
+            After("member-leaves"),
+            Then("member-joins"),
+            Without("told-to-stop|leaves|transfer|no-majority|no-reply|no-connection|starts"),
+        ],
+        ..TROUBLE
+    },
+    Problem {
         name: "removed-campaigns",
         means: "the leader removes a member, and a server then asks for votes",
         advice: "Probably this is the removed server: it still runs, and gets no more heartbeats. Compare the \
@@ -169,7 +183,7 @@ pub(super) const ROWS: &[Problem] = &[
             Versions with PreVote prevent this. An overloaded leader causes the same lines. Find out why the \
             connection fails.",
         anchor: "old-candidate",
-        context: &[Near("steps-down"), Near("no-connection|no-reply"), Without("told-to-stop|leaves")],
+        context: &[Near("steps-down"), Near("no-connection|no-reply"), Without("told-to-stop|leaves|udp")],
         ..TROUBLE
     },
     Problem {

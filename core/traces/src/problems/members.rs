@@ -75,7 +75,7 @@ pub(super) const ROWS: &[Problem] = &[
             fatal error: stack overflow|all goroutines are asleep|panic: close of|panic: send on closed|\
             fatal error: sync:|panic: interface conversion|panic: assignment to entry|panic: unexpected|\
             warning: data race|nil pointer dereference|panic: non-positive|panic: sync:|panic: reflect|\
-            panic: node is not the leader|panic: leadership lost",
+            panic: node is not the leader|panic: leadership lost|signal arrived during cgo execution",
         ..TROUBLE
     },
     Problem {

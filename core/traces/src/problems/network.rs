@@ -152,7 +152,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "udp",
         means: "a server answers over TCP, but not over UDP",
         advice: "Open the gossip port for UDP in both directions (8301 in Consul, 4648 in Nomad), also in the port \
-            mapping of a container.",
+            mapping of a container. If it is open, one of the two servers may advertise an address that the other \
+            cannot reach, or the network loses packets.",
         sign: Sign::Unreachable,
         phrases: "udp probes failed|other probes failed, network may be misconfigured",
         ..OUTSIDE

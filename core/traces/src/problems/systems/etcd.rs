@@ -26,16 +26,24 @@ const CAUSES: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "half-member",
+        means: "etcd has an incomplete record of a member",
+        advice: "This is probably a bug: 2.2.0, for example, stores the name of a member that was already removed. \
+            The other servers can have the same record, so keep all files, and upgrade.",
+        phrases: "nodetomember should never fail",
+        ..TROUBLE
+    },
+    Problem {
         name: "member-stores-differ",
         means: "the stored list of members of etcd contradicts itself",
         advice: "etcd keeps its members in a v2 store and a v3 store, and bugs let these differ: after an upgrade to \
             3.5.0 or 3.6, a restore, or a reset to one member. Use the newest patch release.",
         last_resort: Some(LastResort::Replace),
-        phrases: "nodetomember should never fail|failed to nodetomember|unexpected removal of unknown remote peer|\
-            failed to update; member unknown|error updating attributes of unknown member|\
-            unexpected removal of unknown peer|failed to save member to store|failed to delete member from store|\
-            delete member should never fail|create raftattributes should never fail|members in v2store doesn't match|\
-            detected member only in v3store",
+        phrases: "unexpected removal of unknown remote peer|failed to update; member unknown|\
+            error updating attributes of unknown member|unexpected removal of unknown peer|\
+            failed to save member to store|failed to delete member from store|delete member should never fail|\
+            create raftattributes should never fail|members in v2store doesn't match|detected member only in v3store|\
+            failed to nodetomember",
         ..TROUBLE
     },
     Problem {

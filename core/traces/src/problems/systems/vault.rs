@@ -17,6 +17,14 @@ const CAUSES: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "reserves-space",
+        means: "Vault cannot enlarge its database on Windows",
+        advice: "If the disk has free space, this is probably a bug of 1.10.0, which reserves a very large file: \
+            upgrade. Otherwise make room, and delete no file of the data directory.",
+        phrases: "open bolt file: truncate*not enough space on the disk",
+        ..OUTSIDE
+    },
+    Problem {
         name: "keyring-race",
         means: "a server of Vault that joins tries to write a TLS keyring of its own",
         advice: "It has not yet received the data of its leader. This is probably a bug of versions before 1.12, \
