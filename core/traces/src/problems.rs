@@ -204,7 +204,7 @@ impl Problem {
     /// Returns what to do, and says so if Raft is not at fault. It is empty if only the answer has advice.
     pub fn advice(&self) -> Text {
         let outside = (self.kind == Kind::Outside).then(|| text!("This is no fault of Raft."));
-        Text::sentences(outside.into_iter().chain([self.advice.into()]).chain(self.last_resort.map(LastResort::text)))
+        Text::sentences([self.advice.into()].into_iter().chain(outside).chain(self.last_resort.map(LastResort::text)))
     }
 
     /// Returns true if a healthy cluster does not write its lines.

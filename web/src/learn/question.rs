@@ -143,7 +143,7 @@ mod tests {
             (row.title.as_str(), &row.opens),
             ("A TLS certificate has expired, or is not yet valid", &Opens::Log(line.into()))
         );
-        assert!(row.text.starts_with("This is no fault of Raft."), "{row:?}");
+        assert!(row.text.ends_with("This is no fault of Raft."), "{row:?}");
     }
 
     #[test]
