@@ -70,6 +70,9 @@ const CONDITIONS: [(&str, &[&str]); 3] = [
     ("removed-server", &["elect", "vot", "term", "disturb", "disrupt", "off", "选举", "投票", "关"]),
 ];
 
+/// The scenario of such an answer fits a question without its condition only with this [`Ranked::sameness`].
+const SAME: f32 = 0.9;
+
 /// A line of a scenario's texts.
 struct IndexedLine {
     /// The place of its scenario in the catalogue.
@@ -306,14 +309,17 @@ impl Index {
         // The order of the catalogue decides between equal scores.
         found.sort_by(|(one, _), (other, _)| other.total_cmp(one));
         let best = found.first().map_or(0.0, |(score, _)| *score);
+        let own = |place: usize| self.answers.iter().zip(&answers).filter(move |(_, (_, scenario))| *scenario == place);
         let answer = |place: usize| {
-            let own = self.answers.iter().zip(&answers).filter(|(_, (_, scenario))| *scenario == place);
-            let fitting = own.filter(|(answer, (overlap, _))| overlap.answers(&query) && may_advise(answer, question));
+            let fitting =
+                own(place).filter(|(answer, (overlap, _))| overlap.answers(&query) && may_advise(answer, question));
             fitting.max_by(|(_, (one, _)), (_, (other, _))| one.score(&query).total_cmp(&other.score(&query)))
         };
         let shown = found.into_iter().take_while(|(score, _)| *score >= best * SHARE);
         let ranked = |(_, place): (f32, usize)| {
-            let fits = scenarios[place].share(&query) >= FITS;
+            let is_meant =
+                scenarios[place].sameness >= SAME || own(place).all(|(answer, _)| may_advise(answer, question));
+            let fits = scenarios[place].share(&query) >= FITS && is_meant;
             let answer = answer(place).map(|(answer, _)| answer).filter(|_| fits);
             let Overlap { weights, sameness, .. } = &scenarios[place];
             let counts = |(term, weight): &(&QueryTerm, &f32)| **weight > 0.0 && !term.is_joined && !term.is_product;
