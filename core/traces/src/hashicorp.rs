@@ -29,6 +29,9 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         }
         return false;
     }
+    if let Some((id, address)) = peer(line) {
+        reader.names.join(address, id);
+    }
     let term = || term_after(line, "term=").or_else(|| term_after(line, "in term "));
     if let Some((_, id)) = line.split_once("voting for self: term=").and_then(|(_, rest)| rest.split_once(" id="))
         && reader.names.known(id.trim()).is_some()
@@ -86,6 +89,12 @@ fn name_servers(configuration: &str, reader: &mut LogReader) {
             reader.join_peers(first.get_or_insert(address), address);
         }
     }
+}
+
+/// Returns the two names in `{Voter 2e524113-7caf 10.0.1.2:8300}`. A new cluster logs no list of its members.
+fn peer(line: &str) -> Option<(&str, &str)> {
+    let (_, peer) = line.split_once("{Voter ").or_else(|| line.split_once("{Nonvoter "))?;
+    peer.split_once('}')?.0.split_once(' ')
 }
 
 /// Returns the program that a line belongs to, by the name of its logger: `nomad.raft: …`, `@module=storage.raft`.

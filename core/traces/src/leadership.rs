@@ -7,7 +7,8 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Term};
 use raft_sim_scenario::text::Text;
 
-use super::endings::{Ending, Reign, misses};
+use super::endings::Ending;
+use super::reign::{Reign, misses};
 use super::signals::Signal;
 use super::time_stamps::Moment;
 use super::{Event, Fact, LogReader};
@@ -197,6 +198,7 @@ fn without_terms(facts: &[Fact]) -> Vec<&Fact> {
     for fact in facts {
         match fact.event {
             Event::NoLeader => lost |= begun.last().is_some_and(|last| misses(facts, fact, last)),
+            Event::Restart => lost |= begun.last().is_some_and(|last| last.server == fact.server),
             Event::Leads(None) if lost || begun.last().is_none_or(|last| last.server != fact.server) => {
                 begun.push(fact);
                 lost = false;

@@ -26,6 +26,7 @@ mod check;
 mod clocks;
 mod clusters;
 mod endings;
+mod reign;
 mod etcd;
 mod finding;
 mod groups;
@@ -51,6 +52,7 @@ mod signals;
 mod text;
 mod tidy;
 mod time_stamps;
+mod timers;
 mod write;
 
 #[cfg(test)]
@@ -467,8 +469,7 @@ pub(crate) struct LogReader {
     phrases: Phrases,
     evidence: LogEvidence,
     sightings: Vec<Sighting>,
-    /// The election timeout in microseconds, if a line names it.
-    election_timeout: Option<i64>,
+    timers: timers::LoggedTimers,
     /// The term of the last candidacy of each server.
     candidates: BTreeMap<(u32, String), Term>,
     /// The delimiter and the columns of a table.
@@ -914,12 +915,12 @@ impl LogReader {
             servers.insert(fact.server);
             servers.extend(if let Event::Vote(_, to) = fact.event { Some(to) } else { None });
         }
-        self.names.keep(&servers);
         self.name_by_origin();
         // A program under test has refused connections on purpose.
         if self.is_server || self.format() == Some(Format::EtcdServer) {
             self.sightings = sightings::all(self);
         }
+        self.names.keep(&servers);
         if self.sources.len() > 1 {
             self.merge();
         }

@@ -59,6 +59,13 @@ impl ServerNames {
         self.by_name.get(name).copied()
     }
 
+    /// Returns the server that has the host of an address, unless several servers have it.
+    pub(crate) fn only_one_at_host(&self, address: &str) -> Option<ServerId> {
+        let host = &address[..=address.rfind(':')?];
+        let mut there = self.by_name.iter().filter(|(name, _)| name.starts_with(host)).map(|(_, id)| *id);
+        there.next().filter(|first| there.all(|other| other == *first))
+    }
+
     /// Adds another name of a server. A known name keeps its server.
     pub(crate) fn join(&mut self, name: &str, other: &str) {
         let known = self.by_name.get(name).or(self.by_name.get(other)).copied();

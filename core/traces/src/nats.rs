@@ -32,8 +32,9 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // A server logs its name when it starts.
     if let Some((_, rest)) = line.split_once("[INF]   ") {
         if let Some(name) = rest.strip_prefix("Name:") {
-            reader.set_home(name.trim());
-        } else if let Some(id) = rest.strip_prefix("Node:") {
+            return starts(name.trim(), reader);
+        }
+        if let Some(id) = rest.strip_prefix("Node:") {
             let home = reader.home().unwrap_or(id.trim()).to_string();
             reader.names.join(&home, id.trim());
         }
@@ -52,6 +53,17 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     reader.set_program(META);
     let home = reader.home().map(ToString::to_string);
     home.is_some_and(|home| reader.tell_early(&home, event))
+}
+
+/// Reads the name of a server that starts. Returns true if it is known to have run before.
+fn starts(name: &str, reader: &mut LogReader) -> bool {
+    let has_run = reader.origins.get(reader.origin).is_some_and(|writer| writer.name.as_deref() == Some(name));
+    reader.set_home(name);
+    if !has_run || !reader.groups.contains_key(META) {
+        return false;
+    }
+    reader.set_program(META);
+    reader.tell_early(name, Event::Restart)
 }
 
 fn of_raft(id: &str, message: &str, reader: &mut LogReader) -> bool {

@@ -113,3 +113,8 @@ pub(crate) fn micros(mut text: &str) -> Option<i64> {
     }
     sum
 }
+
+/// Returns the duration after the first of some labels that has one, in microseconds.
+pub(crate) fn micros_after(line: &str, labels: &[&str]) -> Option<i64> {
+    labels.iter().find_map(|label| micros(line.split_once(label)?.1))
+}

@@ -58,9 +58,11 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
         let (has_ended, meaning) =
             (reader.evidence.has_ended((file, line)), reader.evidence.meaning(problem, (file, line)));
         let mut peers: Vec<String> = Vec::new();
-        for peer in lines().filter(|signal| is_over(signal) == has_ended).filter_map(|signal| signal.peer.as_deref()) {
-            let known = reader.names.known(peer).filter(|id| reader.names.ids().any(|other| other == *id));
-            let name = known.map_or(peer, |id| reader.names.name(id));
+        let anchored =
+            reader.signals.iter().filter(|signal| anchors.binary_search(&(signal.source, signal.line)).is_ok());
+        let telling = lines().filter(|signal| is_over(signal) == has_ended).chain(anchored);
+        for peer in telling.filter_map(|signal| signal.peer.as_deref()) {
+            let name = reader.names.known(peer).map_or(peer, |id| reader.names.name(id));
             if peers.len() < PEERS && peers.iter().all(|other| other != name) {
                 peers.push(name.to_string());
             }

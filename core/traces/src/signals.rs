@@ -55,20 +55,16 @@ const SERVERS: [&str; 12] = [
 const DURATIONS: [&str; 6] =
     ["\"took\":\"", "\"exceeded-duration\":\"", "took too long (", "sync duration of ", "timeout for ", "time: "];
 
-/// Words before the election timeout in the first lines of etcd.
-const ELECTION_TIMEOUT: [&str; 2] = ["\"election-timeout\":\"", ": election = "];
-
 /// Records a line about a problem, or about the settings of a real server.
 pub(crate) fn read(text: &str, reader: &mut LogReader) {
     reader.is_server |= SERVERS.iter().any(|sign| text.contains(sign));
-    let duration = |labels: &[&str]| labels.iter().find_map(|label| quantities::micros(text.split_once(label)?.1));
     if reader.is_server {
-        reader.election_timeout = duration(&ELECTION_TIMEOUT).or(reader.election_timeout);
+        reader.timers.read(text);
     }
     let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
     let writer = reader.origins.get(origin).and_then(|program| program.prefix.as_deref());
     if let Some(problem) = reader.evidence.read(&reader.phrases, writer, text, (source, line)) {
-        let (peer, took) = (peer_names::of(text).map(shown), duration(&DURATIONS));
+        let (peer, took) = (peer_names::of(text).map(shown), quantities::micros_after(text, &DURATIONS));
         let (at, probe) = (Moment::default(), probe_report(text));
         reader.signals.push(Signal { line, at, slack: 0, source, origin, problem, peer, took, probe });
     }

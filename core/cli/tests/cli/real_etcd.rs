@@ -20,7 +20,12 @@ use super::raftlab_in;
 /// The error that an exact time may have.
 const TOLERANCE: Duration = Duration::from_millis(200);
 
+/// The reasons for a leader that hangs, with and without its line about late heartbeats.
+const HUNG: &str = "it hung or was slow";
 const UNREACHABLE: &str = "not reachable";
+
+/// No follower with the default timers votes sooner after the loss of its leader.
+const LEAST_WAIT: Duration = Duration::from_millis(800);
 
 /// The number of times that a fault is tried.
 const ATTEMPTS: usize = 10;
@@ -161,7 +166,7 @@ impl Cluster {
         // A leader that hears of its successor before its next heartbeat writes no line about the delay.
         let reason = match late_heartbeats() {
             0 => UNREACHABLE,
-            all if all > before => "it hung or was slow",
+            all if all > before => HUNG,
             _ => return None,
         };
         is_undisturbed.then_some(vec![Outage { term, reason, measured: measured? }])
@@ -199,7 +204,8 @@ impl Cluster {
         all
     }
 
-    /// Returns each outage with what `raftlab trace` says: its certainty and its time. Checks the reasons.
+    /// Returns each outage with what `raftlab trace` says: its certainty and its time. Checks the reasons,
+    /// and the lower limit for a leader that hangs.
     fn traced(mut self) -> Vec<(Outage, String, Duration)> {
         let outages = self.suffer();
         let folder = self.folder.to_str().expect("a path in UTF-8");
@@ -215,6 +221,9 @@ impl Cluster {
             let certainty = reign["withoutLeaderIs"].as_str().expect("a certainty").to_owned();
             println!("{outage:?}: trace says {certainty} {time:?}, {}", reign["reason"]);
             assert_eq!(reign["reason"], outage.reason, "the logs are in {folder}");
+            if [HUNG, UNREACHABLE].contains(&outage.reason) {
+                assert!(certainty == "atLeast" && (LEAST_WAIT..=outage.measured).contains(&time), "{outage:?}");
+            }
             (outage, certainty, time)
         };
         outages.into_iter().map(compared).collect()
@@ -260,11 +269,9 @@ fn wait_for<T>(mut found: impl FnMut() -> Option<T>) -> T {
 #[ignore = "needs etcd: `cargo xtask test etcd`"]
 fn trace_names_each_cause_with_the_exact_time_or_a_lower_limit() {
     for (outage, certainty, time) in Cluster::new("etcd-json", &["--logger", "zap"]).traced() {
-        if outage.reason == "it hung or was slow" {
-            assert!(certainty == "atLeast" && time <= outage.measured && time > outage.measured / 2, "{outage:?}");
-        } else if outage.reason == UNREACHABLE {
-            assert!(certainty != "exact" && time <= outage.measured, "{outage:?}");
-        } else {
+        if outage.reason == HUNG {
+            assert!(time > outage.measured / 2, "{outage:?}");
+        } else if outage.reason != UNREACHABLE {
             assert!(certainty == "exact" && time.abs_diff(outage.measured) < TOLERANCE, "{outage:?}");
         }
     }

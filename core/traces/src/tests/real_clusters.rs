@@ -28,6 +28,22 @@ fn hashicorp(server: u8, lines: &str) -> String {
     lines.split(';').filter(|line| !line.trim().is_empty()).map(line).collect()
 }
 
+/// Returns such a log of NATS. `leads`, `follows a`, `none` and `starts a` stand for the lines of these events.
+fn nats(lines: &str) -> String {
+    let line = |line: &str| {
+        let (second, message) = line.trim().split_once(' ').expect("a time and a message");
+        let message = match message.split_once(' ').unwrap_or((message, "")) {
+            ("leads", _) => "Self is new JetStream cluster metadata leader".into(),
+            ("follows", leader) => format!("JetStream cluster new metadata leader: {leader}/c"),
+            ("none", _) => "JetStream cluster no metadata leader".into(),
+            ("starts", name) => format!("  Name:     {name}"),
+            _ => message.into(),
+        };
+        format!("[1] 2026/03/02 10:00:{second}.000000 [INF] {message}\n")
+    };
+    lines.split(';').map(line).collect()
+}
+
 /// Returns the report for two servers. a1 leads term 2 from second 0, and b2 wins term 3 from second 30.000 to 30.010.
 fn change(of_leader: &str, of_follower: &str) -> Report {
     let first = etcd(&format!("00.000 a1 became leader at term 2; {of_leader}"));
@@ -252,11 +268,7 @@ fn leaders_that_reject_each_other_as_other_clusters_are_no_certain_violation() {
 
 #[test]
 fn a_server_of_nats_that_wakes_up_does_not_end_the_leadership_of_its_successor() {
-    let line = |second: u8, text: &str| format!("[1] 2026/03/02 10:00:0{second}.000000 [INF] {text}\n");
-    let leads = "Self is new JetStream cluster metadata leader";
-    let wakes =
-        line(8, "JetStream cluster no metadata leader") + &line(9, "JetStream cluster new metadata leader: b/c");
-    let report = merged(&[("a.log", &(line(1, leads) + &wakes)), ("b.log", &line(5, leads))]);
+    let report = merged(&[("a.log", &nats("01 leads; 08 none; 09 follows b")), ("b.log", &nats("05 leads"))]);
     let leaders: Vec<_> =
         report.leadership[0].leaders.iter().map(|reign| (&*reign.leader, reign.lost.is_some())).collect();
     assert_eq!(leaders, [("a", true), ("b", false)]);
@@ -290,6 +302,7 @@ fn a_leader_that_steps_down_late_was_not_reachable_unless_its_clock_may_be_ahead
     };
     let timeout = "33.000 read tcp 10.0.0.2:50000->10.0.0.1:8301: i/o timeout";
     assert_eq!((reason(timeout), reason("")), (Reason::Unreachable, Reason::Unknown));
+    assert_eq!(reason(&timeout.replace("10.0.0.1:", "10.0.0.11:")), Reason::Unknown);
 }
 
 #[test]
@@ -316,4 +329,64 @@ fn a_problem_is_not_about_its_messenger_or_about_a_list_of_members() {
         assert!(reading.go_on(u64::MAX).is_err(), "the line has no event");
         assert_eq!(reading.sightings()[0].peers, peers, "{line}");
     }
+}
+
+#[test]
+fn the_timers_of_etcd_limit_the_time_without_a_leader_if_each_voter_had_to_wait() {
+    let usual = "00.000 embed: heartbeat = 100ms; 00.000 embed: election = 1000ms";
+    let votes = "30.005 c3 [logterm: 2, index: 9, vote: 0] cast MsgVote for b2 [logterm: 2, index: 9] at term 3";
+    let restarts = "29.900 etcdserver: restarting member c3 in cluster c7c7 at commit index 9";
+    let gap = |timers: &str, voter: &str, of_third: &str| {
+        let first = etcd(&format!("{timers}; 01.000 a1 became leader at term 2"));
+        let second = etcd(&format!(
+            "30.000 b2 became candidate at term 3; 30.009 b2 received MsgVoteResp from {voter} at term 3; \
+             30.010 b2 became leader at term 3"
+        ));
+        let third = etcd(&format!("00.500 ready; {of_third}"));
+        ending(&merged(&[("a.log", &first), ("b.log", &second), ("c.log", &third)])).1
+    };
+    assert_eq!(gap(usual, "c3", votes), "at least 800ms");
+    assert_eq!(gap(&usual.replace("1000ms", "2550ms"), "c3", votes), "at least 2.3s");
+    assert_eq!(gap(&format!("{usual}; 00.100 embed: election = 5000ms"), "c3", votes), "at least 800ms");
+    for (timers, voter, of_third) in [
+        ("", "c3", votes),
+        (usual, "a1", "30.005 a1 became follower at term 3"),
+        (usual, "c3", ""),
+        (usual, "c3", &format!("{restarts}; {votes}")),
+    ] {
+        assert_eq!(gap(timers, voter, of_third), "at least 9ms", "{timers} | {voter} | {of_third}");
+    }
+}
+
+#[test]
+fn a_leader_of_nats_that_hangs_or_restarts_has_this_reason() {
+    for (first, second, reason, gap) in [
+        ("11 leads; 28 none", "11 follows a; 20 leads", Reason::Unreachable, "an unknown time"),
+        // The first clock is 8 seconds ahead.
+        ("11 leads; 28 none", "03 follows a; 20 leads", Reason::Unknown, "an unknown time"),
+        ("10 starts a; 11 leads; 15 starts a", "11 follows a; 20 leads", Reason::Stopped, "at least 5s"),
+        ("10 starts a; 11 leads; 15 starts a; 20 leads", "11 follows a", Reason::Stopped, "at least 5s"),
+        // The log of a further server follows in the same file.
+        ("10 starts a; 11 leads; 15 starts c", "11 follows a; 20 leads", Reason::Unknown, "an unknown time"),
+    ] {
+        let report = merged(&[("a.log", &nats(first)), ("b.log", &nats(second))]);
+        assert_eq!(ending(&report), (reason, gap.into()), "{first} | {second}");
+    }
+}
+
+#[test]
+fn the_last_leadership_ends_with_the_stop_and_not_with_the_next_start() {
+    let report = merged(&[("a.log", &nats("01 starts a; 02 leads; 05 Initiating Shutdown...; 50 starts a"))]);
+    let lost = report.leadership[0].leaders[0].lost.map(|(at, _)| at.to_string());
+    assert_eq!(lost.as_deref(), Some("2026-03-02 10:00:05.000"));
+}
+
+#[test]
+fn a_follower_of_hashicorp_raft_is_one_peer_under_its_id_and_its_address() {
+    let lines = "00.000 candidate 2; 00.010 leader; 00.020 pipelining replication: peer=\"{Voter 4a-b7 10.0.0.2:8300}\"; \
+                 05.000 failed to contact: server-id=4a-b7 time=501ms";
+    let log = hashicorp(1, lines);
+    let mut reading = Reading::new(&log, None).expect("a log");
+    while reading.go_on(u64::MAX) == Ok(false) {}
+    assert_eq!(reading.sightings()[0].peers, ["10.0.0.2:8300"]);
 }

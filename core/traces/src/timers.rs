@@ -1,0 +1,38 @@
+//! The timers that servers of etcd name in their first lines. All times are microseconds.
+
+use super::quantities::micros_after;
+
+/// The election timeout of a log that names none: that of etcd and hashicorp/raft.
+const USUAL_TIMEOUT: i64 = 1_000_000;
+/// etcd does not start with a longer timer.
+const LONGEST: i64 = 50_000_000;
+
+/// The shortest election timeout and the longest heartbeat interval of a log.
+#[derive(Clone, Copy, Default, Debug)]
+pub(crate) struct LoggedTimers {
+    election: Option<i64>,
+    heartbeat: Option<i64>,
+}
+
+impl LoggedTimers {
+    /// Reads a line.
+    pub(crate) fn read(&mut self, line: &str) {
+        let timer = |labels: &[&str]| micros_after(line, labels).filter(|time| (1..=LONGEST).contains(time));
+        self.election = timer(&["\"election-timeout\":\"", ": election = "]).into_iter().chain(self.election).min();
+        self.heartbeat = timer(&["\"heartbeat-interval\":\"", ": heartbeat = "]).max(self.heartbeat);
+    }
+
+    /// Returns the election timeout, or the usual one.
+    pub(crate) fn election_timeout(self) -> i64 {
+        self.election.unwrap_or(USUAL_TIMEOUT)
+    }
+
+    /// Returns the least time from the loss of a leader until its follower stands or votes. `None` without both timers.
+    ///
+    /// A follower does neither within an election timeout after the last heartbeat. It counts this time in ticks of one
+    /// heartbeat interval, of which the first can come at once. The leader can be lost just before its next heartbeat.
+    pub(crate) fn least_wait(self) -> Option<i64> {
+        let tick = self.heartbeat?;
+        Some((self.election? / tick - 2).max(0) * tick)
+    }
+}
