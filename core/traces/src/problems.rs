@@ -30,6 +30,7 @@ mod clues;
 mod evidence;
 mod phrases;
 mod recovery;
+mod renames;
 mod stack_traces;
 
 use raft_sim_scenario::text::Text;

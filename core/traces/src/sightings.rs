@@ -51,6 +51,8 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
     let sighting = |problem: &'static Problem| {
         let lines = || reader.signals.iter().filter(|signal| signal.problem.name == problem.name);
         let anchors = reader.evidence.anchors(problem);
+        let is_anchor = |signal: &&Signal| anchors.binary_search(&(signal.source, signal.line)).is_ok();
+        let count = anchors.len() + lines().filter(|signal| !is_anchor(signal)).count();
         let is_over = |signal: &Signal| reader.evidence.has_ended((signal.source, signal.line));
         let first =
             lines().min_by_key(|signal| (is_over(signal), signal.at)).map(|signal| (signal.source, signal.line));
@@ -58,9 +60,8 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
         let (has_ended, meaning) =
             (reader.evidence.has_ended((file, line)), reader.evidence.meaning(problem, (file, line)));
         let mut peers: Vec<String> = Vec::new();
-        let anchored =
-            reader.signals.iter().filter(|signal| anchors.binary_search(&(signal.source, signal.line)).is_ok());
-        let telling = lines().filter(|signal| is_over(signal) == has_ended).chain(anchored);
+        let telling =
+            lines().filter(|signal| is_over(signal) == has_ended).chain(reader.signals.iter().filter(is_anchor));
         for peer in telling.filter_map(|signal| signal.peer.as_deref()) {
             let name = reader.names.known(peer).map_or(peer, |id| reader.names.name(id));
             if peers.len() < PEERS && peers.iter().all(|other| other != name) {
@@ -68,7 +69,7 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
             }
         }
         let line = line - reader.sources.get(file).map_or(0, |file| file.before);
-        Some(Sighting { problem, count: lines().count() + anchors.len(), file, line, peers, has_ended, meaning })
+        Some(Sighting { problem, count, file, line, peers, has_ended, meaning })
     };
     let mut all: Vec<Sighting> =
         reader.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();

@@ -2,6 +2,7 @@
 
 use alloc::string::String;
 
+use super::renames::NameReader;
 use super::{Kind, Problem, TROUBLE};
 use crate::quantities::micros;
 use crate::tidy::leading_digits;
@@ -35,7 +36,7 @@ pub(super) const ROWS: &[Problem] = &[
         "became leader|elected leader|entering leader state|election won|new leader elected|\
         leadership acquired|since we have a leader",
     ),
-    clue("late-contact", "failed to contact: |failed to contact * in "),
+    clue("late-contact", "failed to contact: |failed to contact * in |failed to contact\",\""),
     clue("needs-one", "votes: needed=1|votes needed: 1|votes needed: needed=1"),
     clue("needs-three", "votes: needed=3|votes needed: 3|votes needed: needed=3"),
     clue("suspected", "refuting a suspect message"),
@@ -62,7 +63,11 @@ pub(super) const ROWS: &[Problem] = &[
     clue("compacts", "finished scheduled compaction"),
     clue("defragments", "finished defragmenting"),
     clue("in-store", "bbolt.(|bolt.(|raft-boltdb"),
-    clue("in-state-machine", "nomadfsm).|fsm).apply|fsm).restore"),
+    clue(
+        "in-state-machine",
+        "nomadfsm).|fsm).apply|fsm).restore|raftfsm).apply|raftfsm).restore|jetstream).applymeta|\
+        etcdserver).applyentrynormal",
+    ),
     clue("in-scheduler", "nomad/scheduler"),
     clue("recovers-peers", "found peers.json|raft recovery initiated"),
     clue("reloads", "reloaded: jetstream|trapped \"hangup|reloaded server configuration"),
@@ -84,8 +89,18 @@ pub(super) const ROWS: &[Problem] = &[
         error initializing storage|error initializing core|error initializing listener|stream: failed to start|\
         starting kubernetes: preparing server",
     ),
-    clue("part-of-etcd", "etcdmain: |etcdserver: |mvcc: |membership: "),
-    clue("error-of-raft", "err] raft: |error] raft: |error] *.raft: |error] *.fsm: |err] *.fsm: |err] raft ["),
+    clue(
+        "part-of-etcd",
+        "etcdmain: |etcdserver: |mvcc: |membership: |backend: |wal: |rafthttp: |embed: |etcdserver/|\
+        pkg/flags: ",
+    ),
+    clue(
+        "error-of-raft",
+        "err] raft: |error] raft: |error] *.raft: |error] *.fsm: |err] *.fsm: |err] raft [|err] snapshot: |\
+        error] snapshot: |error] *.snapshot: failed to|error] nomad: raft: |\
+        level\":\"error\"*\"@module\":\"*.raft\"|failed to add raft peer: |failed to remove raft peer: |\
+        failed to reconcile member: ",
+    ),
     clue("waits-in-vain", "deadline exceeded|timed out|timeout exceeded|context canceled"),
     clue("has-meta-leader", "new metadata leader|self is new jetstream cluster metadata leader"),
     clue("has-route", "route connection created"),
@@ -125,7 +140,11 @@ pub(super) const ROWS: &[Problem] = &[
     clue("found-peers", "found expected number of peers"),
     clue("replicates", "pipelining replication"),
     clue("promotes", "promoting server|promoting * to voter"),
-    clue("races", "fatal error: concurrent map|warning: data race|panic: send on closed|panic: close of closed"),
+    clue(
+        "races",
+        "fatal error: concurrent map|warning: data race|panic: send on closed|panic: close of closed|\
+        fatal error: sync: |panic: sync: ",
+    ),
     clue("bus-error", "signal sigbus"),
     clue("asks-health", "error getting server health"),
     clue(
@@ -135,7 +154,11 @@ pub(super) const ROWS: &[Problem] = &[
     clue("removes-peer", "removed peer*stopping replication"),
     clue("leader-replaced", "changed leader from"),
     clue("pre-vote-lost", "pre-vote campaign failed"),
-    clue("group-file-missing", "resource not found: open*/s-r|resource not found: open*/c-r"),
+    clue(
+        "group-file-missing",
+        "resource not found: open*/s-r|resource not found: open*/c-r|\
+        critical write error: open*/s-r*no such file|critical write error: open*/c-r*no such file",
+    ),
     clue("syncs-on-windows", "sync *\\snapshots: |sync *\\wal: "),
     clue("join-ends-early", "bootstrap/challenge*: eof"),
     clue(
@@ -146,6 +169,55 @@ pub(super) const ROWS: &[Problem] = &[
     clue("own-id", "node id: '"),
     clue("member-leaves", "eventmemberleave"),
     clue("member-joins", "eventmemberjoin"),
+    clue(
+        "file-not-found",
+        "open /*: no such file|stat /*: no such file|rename *: no such file|mkdir *: no such file|\
+        mkdir *: not a directory|open /*: not a directory|system cannot find the path|system cannot find the file",
+    ),
+    clue(
+        "file-denied",
+        "open *: permission denied|remove *: permission denied|unlinkat *: permission denied|\
+        open *: operation not permitted|mkdir *: operation not permitted|mkdir *: access is denied",
+    ),
+    clue("checks-pointers", "fatal error: checkptr"),
+    clue("no-object", "nil pointer dereference"),
+    clue(
+        "enters-store",
+        "bbolt.(*tx).bucket(|bolt.(*tx).bucket(|bbolt.(*db).begin|bolt.(*db).begin|\
+        assertion failed: tx closed",
+    ),
+    clue(
+        "reads-page",
+        "cursor).search|cursor).keyvalue|bucket).pagenode|bucket).openbucket|bbolt.(*node)|bolt.(*node)",
+    ),
+    clue("call-times-out", "rpc error making call: i/o deadline reached"),
+    clue("session-fails", "yamux: "),
+    clue("terms-differ", "previous log term mis-match"),
+    clue("copies-snapshot", "copied*to local snapshot"),
+    clue("enters-leader", "entering leader state"),
+    clue("first-write-lost", "failed to wait for barrier*leader|failed to add raft peer*leadership lost"),
+    clue(
+        "in-file-store",
+        "msgblock).|filestore).|filemsgstore).|filesubstore).|server.decodeconsumerstate|\
+        raft).readtermvote",
+    ),
+    clue("tears-down", "pre-seal teardown starting|finished leader stepdown actions"),
+    clue("error-of-core", "error] core: |err] core: |err] stream: |wrn] raft [|wrn] filestore ["),
+    clue(
+        "cannot-decode",
+        "json: cannot unmarshal|invalid character '*' looking for|invalid character '*' after|\
+        unexpected end of json input|invalid wire-format data|proto: wrong wiretype|proto: *illegal tag|\
+        unrecognized descriptor byte|only encoded map or array|invalid length of bytes for decoding|\
+        invalid byte descriptor|time.unmarshalbinary: |corrupt input|gzip: invalid|\
+        failed to decompress and/or decode|received malformed|could not parse snapshot|bad replicated|\
+        unable to unmarshal raftoperation|error decoding snapshot record",
+    ),
+    clue("gets-web-page", "invalid character '<' looking for beginning"),
+    clue(
+        "impossible",
+        "should never|should not happen|this is a bug|inconsistent state|invariant|assertion failed|\
+        missing value for index|object missing primary index",
+    ),
 ];
 
 pub(super) const fn clue(name: &'static str, phrases: &'static str) -> Problem {
@@ -161,6 +233,7 @@ pub(super) struct ClueReader {
     id: Option<String>,
     /// True if a server has started since the last stop.
     has_started: bool,
+    names: NameReader,
     /// The receiver of the last vote request.
     asked: Option<String>,
     /// The number of elections since the last leader.
@@ -227,6 +300,7 @@ impl ClueReader {
             "no-routes" | "no-winner" | "no-leader" | "no-meta-leader" | "not-started" | "vault-join-fails" => {
                 self.has_started.then_some("trouble-after-start")
             }
+            "own-name" | "own-store" | "server-stops" => self.names.read(clue, line)?.then_some("other-name"),
             "own-id" => {
                 self.id = Some(word("Node ID")?.trim_matches('\'').into());
                 None

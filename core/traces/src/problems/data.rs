@@ -1,6 +1,6 @@
 //! The data of a server: damaged, lost, outdated or of another cluster.
 
-use super::LineContext::Then;
+use super::LineContext::{Near, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -17,7 +17,7 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server meets a version or a format that it does not know",
         advice: "Usually a server was downgraded, skipped a version, or is older than the others. Compare the \
             versions of all servers with the steps of an upgrade that their documentation allows. Check that the data \
-            directory has no files of other programs.",
+            directory has no files of other programs. If all versions are the same, suspect a damaged entry or a bug.",
         phrases: "incompatible with current running cluster|version incompatibility|local version is too low|\
             unsupported snapshot version|snapshot version not supported|rpc does not have a header|\
             remote version is too low|version of remote member is not compatible|invalid downgrade|\
@@ -31,8 +31,8 @@ pub(super) const ROWS: &[Problem] = &[
             cannot create migration plan|is not a supported transaction operation|unsupported transaction operation|\
             unknown meta entry op type|unknown group entry op type|stopping unsupported stream|\
             raft_protocol must be 3|protocol version (*) is incompatible|deprecated data folder found|\
-            must have raft_protocol set to 3|snapshot version for * not supported|panic: failed to decode request",
-        ..OUTSIDE
+            must have raft_protocol set to 3|snapshot version for * not supported|unsupported file version: ",
+        ..TROUBLE
     },
     Problem {
         name: "backup-too-large",
@@ -123,8 +123,18 @@ pub(super) const ROWS: &[Problem] = &[
         name: "store-key",
         means: "JetStream cannot decrypt its files",
         advice: "Probably its encryption key or cipher has changed, so the files only look damaged. Start the server \
-            with the old key, or give that key as prev_key.",
+            with the old key, or give that key as prev_key. If only one stream fails, a hard stop has probably \
+            damaged its files.",
         phrases: "unable to recover keys|error decrypting our|encrypted store encountered with no main key",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "pointer-check",
+        means: "a pointer check of Go stops BoltDB",
+        advice: "A build with -race checks pointers, and old versions of BoltDB fail this check even with an intact \
+            file. Build with a current bbolt, or without -race.",
+        anchor: "checks-pointers",
+        context: &[Then("in-store")],
         ..OUTSIDE
     },
     Problem {
@@ -139,10 +149,10 @@ pub(super) const ROWS: &[Problem] = &[
             crc checksum failed|cannot open database*invalid database|failed to open database*invalid database|\
             failed to read wal|read wal error|wal: slice bounds out of range|do not increase continuously|\
             bolt file: invalid database|bolt file: checksum error|start raft: invalid database|but self identifies as|\
-            invalid page type|freelist.go:|panic: log not found|start raft: log not found|\
-            put with unexpected smaller revision|message block data missing|failed to get last log at index|\
-            failed to load current term|missing log entry|database disk image is malformed|corrupt wal|misaligned wal|\
-            snapshot corrupt|metafile*checksums do not match|need non-empty snapshot|malformed or corrupt message|\
+            invalid page type|freelist.go:|start raft: log not found|put with unexpected smaller revision|\
+            message block data missing|failed to get last log at index|failed to load current term|missing log entry|\
+            database disk image is malformed|corrupt wal|misaligned wal|snapshot corrupt|\
+            metafile*checksums do not match|need non-empty snapshot|malformed or corrupt message|\
             indexcachebuf corrupt|could not load * from wal|bbolt.(*db).loadfreelist|bbolt.(*db).freepages|\
             bbolt.(*freelist).read|sequence numbers for cache load did not match|snap.broken|\
             failed to read a snap file|corrupted snapshot file|load closed segment|mdb_corrupted|mdb_page_notfound|\
@@ -161,7 +171,31 @@ pub(super) const ROWS: &[Problem] = &[
             unable to verify file version|unable to recover * file*eof|raft: corrupt peer state|\
             missing stream checksum|missing consumer checksum|error proto unmarshaling log data|wal is corrupt|\
             unsealed segment is not at tail|sealed segment has no index block|failed to get last log: log not found|\
-            recovery failed: failed to get log at index|mdb_page_full|store for*unexpected record type",
+            recovery failed: failed to get log at index|mdb_page_full|store for*unexpected record type|\
+            has unexpected type/flags|unexpected bucket header flag|leading element count*overflows|\
+            page *: reachable freed|page *: already freed|open database*version mismatch|snap: empty snapshot|\
+            bad.snapshot.file|miss heading checksum|raft.log: unable to recover|\
+            unable to recover subscription store*eof|server file * corrupted: |stream assignment corrupt|\
+            bad stream encryption key length",
+        ..TROUBLE
+    },
+    Problem {
+        name: "closed-store",
+        means: "a server crashes, probably because it uses its BoltDB file after closing it",
+        advice: "This is usually a bug of this version, and the file is intact: a request meets a stop, a \
+            defragmentation or a snapshot of the leader. Keep the data, restart the server, and upgrade.",
+        anchor: "no-object|closed-transaction",
+        context: &[Near("enters-store"), Without("reads-page")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "log-has-gap",
+        means: "the log of a server lacks an entry that it needs after its snapshot",
+        advice: "Usually its newest snapshot is missing or was not loaded, while the log is already compacted: look \
+            for an error of a snapshot before this line. Otherwise a hard stop, a partial copy or a bug has left a \
+            gap in the log.",
+        phrases: "panic: log not found",
+        last_resort: Some(LastResort::Replace),
         ..TROUBLE
     },
     Problem {
@@ -188,6 +222,7 @@ pub(super) const ROWS: &[Problem] = &[
             return to the version that wrote them. Otherwise a hard stop or a full disk may have damaged them.",
         last_resort: Some(LastResort::Replace),
         phrases: "failed to load any existing snapshots|failed to restore any of the available snapshots",
+        minor_if: &[Near("missing-messages")],
         ..TROUBLE
     },
     Problem {
@@ -201,7 +236,8 @@ pub(super) const ROWS: &[Problem] = &[
             detected compaction hash mismatch|range failed to find revision pair|range cannot find rev|\
             failed to apply request*is a future revision|failed to apply request*revision in header is old|\
             found hash mismatch|mismatched hashes * for revision|same compact revision then hashes must match|\
-            alarm corrupt raised|alarm\":\"corrupt|alarm on etcd member*corrupt|auth revision is less than current",
+            alarm corrupt raised|alarm\":\"corrupt|alarm on etcd member*corrupt|auth revision is less than current|\
+            hash * at revision * from member*expected hash",
         ..TROUBLE
     },
     Problem {
@@ -305,7 +341,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "away-too-long",
         means: "a server refuses to start, because it was down for too long",
-        advice: "If the whole cluster was down, keep its files, and raise server_rejoin_age_max.",
+        advice: "If the whole cluster was down, keep its files, and raise server_rejoin_age_max. If it was not down \
+            for so long, the time in server_metadata.json is stale, or the clock is wrong.",
         last_resort: Some(LastResort::Replace),
         phrases: "refusing to rejoin cluster because server has been offline",
         ..TROUBLE
@@ -317,7 +354,8 @@ pub(super) const ROWS: &[Problem] = &[
             causes the same line, so read the error before it. Restart the server after the repair.",
         phrases: "jetstream out of*resources|not switching to candidate, no resources|\
             not processing inbound, no resources|jetstream out of space",
-        ..OUTSIDE
+        minor_if: &[Near("write-error|block-cache")],
+        ..TROUBLE
     },
     Problem {
         name: "orphaned",

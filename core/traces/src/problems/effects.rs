@@ -5,6 +5,16 @@ use super::{LastResort, OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
     Problem {
+        name: "log-not-stored",
+        means: "a server cannot write to the store of its Raft log",
+        advice: "The end of the line is the error of the store. Check the disk and its file system, and otherwise \
+            suspect a damaged file or a bug of the store. A leader steps down after a failed write, so elections may \
+            only be an effect.",
+        phrases: "failed to commit logs: |failed to append to logs: |failed to persist vote: |\
+            failed to clear log suffix: |failed to compact logs: ",
+        ..TROUBLE
+    },
+    Problem {
         name: "cannot-lead",
         means: "a server wins an election, and cannot finish its setup as the leader",
         advice: "The rest of the line says why. Usually a part such as the CA provider, a configuration entry, an \
@@ -117,7 +127,7 @@ pub(super) const ROWS: &[Problem] = &[
             snapshotting taking too long|failed to save incoming database snapshot|failed to send merged snapshot|\
             database snapshot*failed to be sent out|snapshotting is taking more than|\
             error sending snapshot to follower|raft error when restoring snapshot|\
-            failed to decode raft message*i/o timeout",
+            failed to decode raft message*i/o timeout|failed to stream snapshot",
         ..TROUBLE
     },
     Problem {
@@ -141,7 +151,8 @@ pub(super) const ROWS: &[Problem] = &[
             error on store update from snapshot|error loading message for catchup|catchup for stream*resetting first|\
             jetstream cluster could not decode|got stream sequence mismatch|expected sequence does not match store|\
             requested sequence*was larger th|could not find a starting entry for catchup|\
-            request from follower for*index|wrong sequence for skipped msg",
+            request from follower for*index|wrong sequence for skipped msg|error applying jetstream cluster*entries|\
+            got an error applying commit|got error on apply commit",
         ..TROUBLE
     },
     Problem {
@@ -192,6 +203,16 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "call-timeout",
+        means: "an agent of Consul stops waiting for the reply to a call",
+        advice: "If the servers are healthy and this began with an upgrade, the timeout of the agent probably ends \
+            blocking or long queries too early: raise limits.rpc_client_timeout, or upgrade. Otherwise the server is \
+            overloaded or cut off.",
+        anchor: "call-times-out",
+        context: &[Without("gossip|unreachable|lost-leader|no-leader|session-fails")],
+        ..TROUBLE
+    },
+    Problem {
         name: "no-reply",
         means: "a server does not answer in time",
         advice: "It hangs or is overloaded, often by a slow disk, or the network is cut or loses packets, for example \
@@ -201,7 +222,8 @@ pub(super) const ROWS: &[Problem] = &[
             appendentries*i/o timeout|failed to heartbeat*i/o timeout|requestvote rpc*i/o timeout|\
             i/o deadline reached|yamux: keepalive failed|router connection closed: stale connection|\
             error getting server health*deadline exceeded|failed retrieving server health|\
-            last request still outstanding|connection write timeout",
+            last request still outstanding|connection write timeout|read tcp*connection timed out|\
+            write tcp*connection timed out|conn accept failed*keepalive timeout",
         ..TROUBLE
     },
     Problem {
@@ -211,7 +233,8 @@ pub(super) const ROWS: &[Problem] = &[
             rejects the certificate or the address, often behind NAT or a proxy. The log of that server says which.",
         sign: Sign::Unreachable,
         phrases: "failed to heartbeat*eof|failed to appendentries*eof|requestvote rpc*eof|rpc error making call: eof|\
-            rpc error: eof|rpc error: stream closed|could not connect: eof",
+            rpc error: eof|rpc error: stream closed|could not connect: eof|rpc error*connection reset by peer|\
+            rpc error*connection was forcibly closed|failed to get conn: eof",
         ..TROUBLE
     },
     Problem {
@@ -224,13 +247,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "leader-not-ready",
+        means: "a leader has not finished its setup, and refuses consistent reads",
+        advice: "This is normal for a moment after an election or a restore. If it lasts, the leader still applies \
+            old entries, or its setup fails or hangs, which can be a bug. Look for \"failed to establish leadership\" \
+            in its log, and restart it.",
+        phrases: "not ready to serve consistent reads",
+        ..TROUBLE
+    },
+    Problem {
         name: "slow-read",
         means: "a read waits too long for the leader and a majority",
         advice: "Either the cluster has no leader or no majority, or a disk or the network is slow. Check that all \
             members are up, and then the durations of fsync and the round trips.",
         sign: Sign::Slow,
         phrases: "waiting for readindex response took too long|timed out waiting for read index response|\
-            ignored out-of-date read index|not ready to serve consistent reads|agreement among raft nodes before",
+            ignored out-of-date read index|agreement among raft nodes before",
         ..TROUBLE
     },
     Problem {
@@ -289,7 +321,8 @@ pub(super) const ROWS: &[Problem] = &[
             did not receive all*info results|the connection to peer * is unhealthy|snapshot failed, resumed sending|\
             did not receive stream info results|did not receive consumer info results|\
             error connecting to*plicit gateway|error trying to connect as leafnode|failed to confirm peer status|\
-            heartbeat time out peer|failed to get version*remote-member-id",
+            heartbeat time out peer|failed to get version*remote-member-id|failed to contact\",\"|\
+            failed to start pipeline replication",
         ..TROUBLE
     },
     Problem {
@@ -361,6 +394,16 @@ pub(super) const ROWS: &[Problem] = &[
             its data directory, or messages to it get lost.",
         anchor: "append-rejected",
         context: &[Then("append-rejected")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "conflict-after-snapshot",
+        means: "a follower gets a snapshot, and has an entry that conflicts with the log of the leader",
+        advice: "Once, the snapshot repairs this. If it repeats, old entries probably survive each snapshot, a bug of \
+            old versions of hashicorp/raft: upgrade. Otherwise the follower has data from another cluster or from \
+            before a recovery.",
+        anchor: "terms-differ",
+        context: &[Near("copies-snapshot|installs-snapshot")],
         ..TROUBLE
     },
     Problem {
@@ -454,6 +497,25 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "entry-refused",
+        means: "the state machine rejects a committed request",
+        advice: "Once, this is usually a race with a deletion, and a restart repeats the old line. If it goes on, a \
+            bug has probably left records that contradict each other. Look at the job, volume or node in the line, \
+            and upgrade.",
+        phrases: "nomad.fsm: * failed: |fsm: ensureregistration failed",
+        minor_if: &[Near("no-winner|no-leader|lost-leader|leader-queue")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "request-crashes",
+        means: "the handler of a request crashes",
+        advice: "This is a bug of this version, which a certain request triggers. The server goes on, and the client \
+            sees a closed connection. Upgrade.",
+        phrases: "http: panic serving|http2: panic serving",
+        overrides: Some("crashed"),
+        ..TROUBLE
+    },
+    Problem {
         name: "unknown-error",
         means: "Raft or its state machine reports an error that is not a known problem",
         advice: "Start with this line: its last part is the innermost error. Look for these words in the notes of \
@@ -490,6 +552,19 @@ pub(super) const ROWS: &[Problem] = &[
             that a firewall leaves their peer port open (2380 in etcd), and that the data directory is not from an \
             attempt with other addresses. A very slow disk causes this, too.",
         phrases: "failed to publish local member|publish error: etcdserver|publish error: context deadline",
+        ..TROUBLE
+    },
+    Problem {
+        name: "deposed-at-once",
+        means: "a server wins an election and loses its leadership, and no line shows a failed connection",
+        advice: "If this repeats within a second of each election, it probably receives its own heartbeats: its list \
+            of members also has it under an old or second address or id. Bind and advertise one fixed address, and \
+            compare the list with it. Otherwise look for a slow disk or network.",
+        anchor: "first-write-lost",
+        context: &[
+            After("enters-leader"),
+            Without("no-majority|higher-term|unreachable|told-to-stop|leaves|transfer|removed"),
+        ],
         ..TROUBLE
     },
     Problem {
@@ -670,7 +745,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "no-servers",
         means: "an agent knows no server of its cluster or region",
         advice: "Check its addresses to join, the name of the datacenter or region, the ports, and the addresses that \
-            the servers advertise.",
+            the servers advertise. Another datacenter or region needs the WAN gossip or its mesh gateways. A client \
+            of Nomad without a region asks for \"global\".",
         phrases: "no known consul servers|no path to region|no path to datacenter|error registering*no servers|\
             no path found to region|rpc request for region*no path found|remote dc has no server currently reachable|\
             currently failing as no path was found",

@@ -16,7 +16,8 @@ use super::{Kind, LineContext, Phrases, Problem, all, has_name, stack_traces};
 pub(super) const NEAR: u64 = 100;
 
 /// The problems that say no more than that a program has crashed.
-pub(super) const CRASHES: &str = "crashed|panic|data-race|crash-on-entry|crash-in-scheduler";
+pub(super) const CRASHES: &str =
+    "crashed|panic|crash-in-files|crash-in-teardown|data-race|crash-on-entry|crash-in-scheduler";
 
 /// The file of a line, from 0, and its number.
 pub(crate) type LinePlace = (usize, u64);

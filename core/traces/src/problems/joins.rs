@@ -83,7 +83,8 @@ pub(super) const ROWS: &[Problem] = &[
             could not retrieve cluster information|join cluster failed|retry join failed|join failed*retrying|\
             failed to get bootstrap data|failed to bootstrap cluster data|failed to get memberlist|\
             waiting to retrieve etcd cluster member list|failed to get raft cluster member|max join retry exhausted|\
-            joiner: join failed|cannot join the cluster via given peers|fail on join request",
+            joiner: join failed|cannot join the cluster via given peers|fail on join request|\
+            cannot connect to existing peers|cannot connect to previous cluster",
         ..TROUBLE
     },
     Problem {

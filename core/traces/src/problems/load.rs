@@ -1,9 +1,31 @@
 //! Servers that are too slow for their work.
 
-use super::LineContext::{Near, NotInLine, Then, Without};
+use super::LineContext::{Near, NotInLine, SameLine, Then, Without};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
+    Problem {
+        name: "web-page",
+        means: "a server expects JSON, and gets HTML or XML",
+        advice: "Probably a proxy, a load balancer or another service answers with its own page. Call the same \
+            address with curl from this machine, and check HTTP_PROXY.",
+        anchor: "gets-web-page",
+        context: &[SameLine("fatal|panics|error-of-raft|error-of-core|vault-join-fails")],
+        ..OUTSIDE
+    },
+    Problem {
+        name: "undecodable",
+        means: "a server cannot decode stored data or a message",
+        advice: "Usually another version wrote it: compare the versions, and suspect a bug if this began with an \
+            upgrade. Otherwise a file is incomplete or has a wrong value, or a connection has lost data or comes from \
+            another program. Keep the files.",
+        anchor: "cannot-decode",
+        context: &[SameLine(
+            "fatal|panics|error-of-raft|error-of-core|cannot-lead|caller-gone|snapshot-fails|\
+                replica-differs|unreachable",
+        )],
+        ..TROUBLE
+    },
     Problem {
         name: "too-large",
         means: "a request or a message is larger than its limit",
@@ -13,7 +35,8 @@ pub(super) const ROWS: &[Problem] = &[
             put failed due to value being too large|maximum payload violation|maximum payload exceeded|\
             send message larger than max|attempting to apply large raft entry|entry value is too large|\
             value exceeds * byte limit|request body*too large, max size|request entity too large|\
-            too many operations in txn|rafthttp: error limit exceeded|maximum control line exceeded",
+            too many operations in txn|rafthttp: error limit exceeded|maximum control line exceeded|\
+            user event exceeds*limit|length of tags exceeds limit",
         ..OUTSIDE
     },
     Problem {
@@ -59,7 +82,7 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Most often the disk is slow: look at the durations of fsync. Otherwise the processor is overloaded \
             or throttled, the machine was paused, or the heartbeat interval is too short for the network.",
         sign: Sign::Stall,
-        phrases: "failed to send out heartbeat on time",
+        phrases: "failed to send out heartbeat on time|heartbeat near election timeout",
         ..TROUBLE
     },
     Problem {
@@ -98,9 +121,18 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Slow,
         phrases: "etcdserver: too many requests|api queue limit reached|has high message lag|append entries pending|\
             leader falling behind|quorum paused, falling behind|internal subscription on*took too long|\
-            readloop processing time|metalayer*snapshot took|handler queue full, dropping message|\
-            too many pending push/pull requests|queue depth*exceeds limit|failed to be placed on internal channel|\
+            readloop processing time|metalayer*snapshot took|failed to be placed on internal channel|\
             rate limit exceeded, try|dropping messages due to excessive|metalayer log size has exceeded",
+        ..TROUBLE
+    },
+    Problem {
+        name: "gossip-flood",
+        means: "an agent does not keep up with the messages of the gossip",
+        advice: "Usually very many agents join, leave or fail at once, or this one lacks processor time. If the queue \
+            stays full, old messages probably circulate, after two clusters have met or through a bug: look for \
+            foreign members, and upgrade.",
+        phrases: "handler queue full, dropping message|too many pending push/pull requests|queue depth*exceeds limit",
+        sign: Sign::Slow,
         ..TROUBLE
     },
     Problem {
@@ -117,6 +149,16 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a client or another server reads its messages too slowly",
         advice: "The receiver is overloaded, or the network is too slow for the traffic or loses packets.",
         phrases: "slow consumer detected|slow consumer state|connection closed: slow consumer",
+        ..TROUBLE
+    },
+    Problem {
+        name: "broken-invariant",
+        means: "a server finds a state that its own code rules out",
+        advice: "This is probably a bug. An earlier version or a hard stop may have left this state in the stored \
+            data, and then a restart does not help. Keep the files, and look for these words in the notes of newer \
+            versions.",
+        anchor: "impossible",
+        context: &[SameLine("fatal|panics|error-of-raft|error-of-core|cannot-lead|entry-refused")],
         ..TROUBLE
     },
     Problem {

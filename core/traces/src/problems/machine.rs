@@ -1,6 +1,6 @@
 //! The machine of a server: its disk, its memory, its files and its limits.
 
-use super::LineContext::SameLine;
+use super::LineContext::{Near, SameLine};
 use super::{OUTSIDE, Problem, Sign, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -10,7 +10,17 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "On 32 bits, as on older ARM systems, the store cannot grow beyond 2 GB, and some versions crash in \
             an unaligned atomic operation. Use a supported 64-bit system and build.",
         phrases: "panic: unaligned|atomic/asm_386.s|atomic/asm_arm.s|atomic.goload64|atomic.gostore64|atomic.goxadd64|\
-            unaligned 64-bit atomic",
+            unaligned 64-bit atomic|atomic/64bit_arm.go|atomic.panicunaligned",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "wrong-build",
+        means: "a program does not fit the processor of its machine",
+        advice: "Usually the binary or the image is for another architecture, such as amd64 on ARM or ARMv7 on ARMv6: \
+            compare it with uname -m. Otherwise the file is empty or damaged.",
+        phrases: "exec format error|sigill: illegal instruction|can only be run on amd64 processors|\
+            illegal instruction (core dumped)|status=4/ill",
+        minor_if: &[SameLine("side-traffic"), Near("campaigns|no-leader|unreachable")],
         ..OUTSIDE
     },
     Problem {
@@ -67,6 +77,17 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "no-address-space",
+        means: "the operating system refuses the memory to map a store",
+        advice: "The server probably lacks address space, not RAM: etcd and Vault reserve many GB of it. Check for a \
+            system with 32 bits, and for a limit such as ulimit -v. If the file has an absurd size, it is damaged. \
+            VAULT_RAFT_INITIAL_MMAP_SIZE lowers what Vault reserves.",
+        phrases: "open database*cannot allocate memory|bolt file: cannot allocate memory|\
+            mmap allocate error: cannot allocate memory|failed to create fsm*cannot allocate memory",
+        sign: Sign::Fails,
+        ..OUTSIDE
+    },
+    Problem {
         name: "no-memory",
         means: "a process has no memory left",
         advice: "Give the server more memory, or find out what uses it: often a large store, large reads, a snapshot, \
@@ -74,13 +95,25 @@ pub(super) const ROWS: &[Problem] = &[
             damaged.",
         sign: Sign::Fails,
         phrases: "runtime: out of memory|out of memory: kill|cannot allocate memory|oom-kill|oomkilled|\
-            fatal error: out of memory|oom killer|paging file is too small|oom_reaper",
+            fatal error: out of memory|oom killer|paging file is too small|oom_reaper|runtime: virtualalloc of*failed|\
+            runtime: cannot map pages|failed to reserve page summary memory",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-threads",
+        means: "a process cannot start another thread",
+        advice: "Usually it has reached a limit: TasksMax, ulimit -u or the pids of its container. Threads also pile \
+            up behind a disk that hangs. If the operation is not permitted, the container runtime is probably too old \
+            for the image.",
+        phrases: "pthread_create failed|failed to create new os thread|fatal error: thread exhaustion|\
+            fatal error: newosproc|program exceeds *-thread limit",
         ..OUTSIDE
     },
     Problem {
         name: "open-files",
         means: "a process has too many open files",
-        advice: "Raise its limit (ulimit -n), or find the clients that leave connections open.",
+        advice: "Raise its limit (ulimit -n), or find the clients that leave connections open. If the number only \
+            grows, this version may leak them: lsof shows which kind.",
         phrases: "too many open files|of file descriptors are used|of the file descriptor limit is used|\
             file descriptor limit*of etcd process is too low",
         ..OUTSIDE
@@ -105,17 +138,24 @@ pub(super) const ROWS: &[Problem] = &[
             file system permission denied|unable to open * for writing*permission denied|open *.db: permission denied|\
             open *: access is denied|rename *: permission denied|failed to setup node id*permission denied|\
             cannot write to * directory*permission denied|filesystem permission denied|\
-            permission denied for data folder|failed to open wal*permission denied",
+            permission denied for data folder|failed to open wal*permission denied|open *.part: permission denied|\
+            open *.pem: permission denied|open *.key: permission denied",
         minor_if: &[SameLine("side-traffic")],
+        anchor: "file-denied",
+        context: &[SameLine("fatal|panics")],
         ..OUTSIDE
     },
     Problem {
         name: "disk-error",
         means: "the operating system cannot read or write a file",
-        advice: "Check the disk and its mount: the volume may be broken, detached or mounted read-only.",
+        advice: "Check the disk and its mount: the volume may be broken, detached or mounted read-only. If it is \
+            read-only from the start, check the path, ProtectSystem of systemd and the mounts of the container.",
         sign: Sign::Fails,
         phrases: "input/output error|read-only file system|stale nfs file handle|stale file handle|\
-            structure needs cleaning",
+            structure needs cleaning|open /*: transport endpoint is not connected|\
+            write /*: transport endpoint is not connected|open /*: host is down|write /*: host is down|\
+            open /*: bad message|ext4-fs error|i/o error, dev sd|i/o error, dev vd|i/o error, dev nvme|\
+            i/o error, dev mmc|remounting filesystem read-only|file or directory is corrupted and unreadable",
         ..OUTSIDE
     },
     Problem {
@@ -127,7 +167,19 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "failed to create fsm*invalid argument|bolt file: invalid argument|open database*invalid argument|\
             sync /*: invalid argument|failed to start raft: invalid argument|no locks available|\
             failed to fsync the parent|raft.db: invalid argument|failed to allocate space*not supported|\
-            wal*device or resource busy|create wal error*invalid argument",
+            wal*device or resource busy|create wal error*invalid argument|open database*no such device|\
+            bolt file: no such device|open database*function not implemented|open database*operation not supported|\
+            bolt file: operation not supported|sync /*: operation not supported|sync /*: inappropriate ioctl|\
+            create wal*operation not supported|create wal*inappropriate ioctl|create wal*function not implemented",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "mount-point",
+        means: "a server cannot move or remove a path, probably because of a mount",
+        advice: "It renames its files and directories, for example in a restore. This fails for a mount point, and \
+            between two file systems. Mount the volume one level higher.",
+        phrases: "rename *: device or resource busy|rename *: invalid cross-device link|\
+            unlinkat */etcd: device or resource busy",
         ..OUTSIDE
     },
     Problem {
@@ -143,12 +195,25 @@ pub(super) const ROWS: &[Problem] = &[
         name: "missing-file",
         means: "a file or a directory of a server is missing",
         advice: "Check the path in the settings, and that its volume is mounted. If the file was there before, find \
-            out what deleted it, such as a cleaner of /tmp or a second server with the same directory.",
+            out what deleted it, such as a cleaner of /tmp or a second server with the same directory. If the server \
+            manages this file itself, a bug can also be the cause.",
         phrases: "bolt file*no such file|open *raft/*: no such file|open *jetstream*: no such file|\
             open *member/*: no such file|open *.pem: no such file|open *.crt: no such file|open *.key: no such file|\
             status=200/chdir|failed to get etcd-snapshot-dir*no such file|failed to get the snapshot dir*no such file|\
-            storage directory is not a directory",
-        minor_if: &[SameLine("side-traffic")],
+            storage directory is not a directory|read *.pem: is a directory|read *.crt: is a directory|\
+            read *.key: is a directory",
+        minor_if: &[SameLine("group-file-missing"), SameLine("side-traffic")],
+        anchor: "file-not-found",
+        context: &[SameLine("fatal|panics")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "port-forbidden",
+        means: "the operating system does not let a server listen at its address",
+        advice: "A port below 1024 needs CAP_NET_BIND_SERVICE, and SELinux or Windows can reserve other ports. If the \
+            address family is not supported, IPv6 is off: switch it on, or listen at an IPv4 address.",
+        phrases: "listen tcp*bind: permission denied|listen udp*bind: permission denied|\
+            bind: an attempt was made to access a socket|listen tcp*address family not supported",
         ..OUTSIDE
     },
     Problem {
@@ -166,7 +231,8 @@ pub(super) const ROWS: &[Problem] = &[
             none, a network file system has kept an old lock, or a very large file on a slow disk causes the timeout.",
         phrases: "file already locked|db file is flocked by another process|another etcd process is using|\
             bolt file: timeout|failed to create fsm: timeout|cannot lock data directory|failed to start raft: timeout|\
-            is another nomad process accessing data_dir",
+            is another nomad process accessing data_dir|another etcd process is running with|\
+            another process has locked a portion|timed out waiting to acquire lock on",
         ..OUTSIDE
     },
     Problem {

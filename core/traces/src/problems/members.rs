@@ -1,6 +1,6 @@
 //! Membership changes, and servers that stop.
 
-use super::LineContext::{After, Then, Without};
+use super::LineContext::{After, NotInLine, Then, Without};
 use super::{LastResort, OUTSIDE, Problem, TROUBLE};
 
 pub(super) const ROWS: &[Problem] = &[
@@ -47,6 +47,16 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "crash-in-files",
+        means: "NATS crashes while it uses the files of its store",
+        advice: "This is probably a bug of its file store. At a start, it usually meets a file that a hard stop has \
+            left empty or incomplete. Later, suspect a race with the removal of messages. Copy the store, and upgrade \
+            to the newest patch release.",
+        anchor: "crashed",
+        context: &[Then("in-file-store")],
+        ..TROUBLE
+    },
+    Problem {
         name: "crash-on-entry",
         means: "a server crashes while it applies an entry or a snapshot",
         advice: "This is probably a bug of its state machine, which a stored request triggers. All servers apply the \
@@ -66,6 +76,25 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "crash-in-teardown",
+        means: "a server crashes after it steps down or begins to stop",
+        advice: "This is probably a bug of this version: a task still uses something that the server has just closed. \
+            Restart the server, and upgrade. The earlier lines say why it stepped down or stopped.",
+        anchor: "crashed",
+        context: &[After("steps-down|tears-down|jetstream-stops"), Without("starts|has-leader|unsealed")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "deadlock",
+        means: "a thread of a server waits too long for a lock",
+        advice: "Either this is a deadlock, which is a bug of this version, or the holder of the lock waits for a \
+            slow storage. Keep the stack traces, restart the server if it hangs, and upgrade.",
+        phrases: "potential deadlock:$|potential deadlock: recursive locking|have been trying to lock it again for|\
+            mutex.lock, * minutes]:|rwmutex.lock, * minutes]:|rwmutex.rlock, * minutes]:",
+        minor_if: &[After("crashed|panics")],
+        ..TROUBLE
+    },
+    Problem {
         name: "crashed",
         means: "a program stopped with an internal error",
         advice: "This is usually a bug of this version. Keep its log and its files, and upgrade: the notes of newer \
@@ -75,7 +104,11 @@ pub(super) const ROWS: &[Problem] = &[
             fatal error: stack overflow|all goroutines are asleep|panic: close of|panic: send on closed|\
             fatal error: sync:|panic: interface conversion|panic: assignment to entry|panic: unexpected|\
             warning: data race|nil pointer dereference|panic: non-positive|panic: sync:|panic: reflect|\
-            panic: node is not the leader|panic: leadership lost|signal arrived during cgo execution",
+            panic: node is not the leader|panic: leadership lost|signal arrived during cgo execution|\
+            fatal error: unexpected signal|fatal error: fault|fatal error: found bad pointer|\
+            fatal error: found pointer to free|goroutine stack exceeds|runtime error: index out of range|\
+            runtime error: slice bounds out of range|runtime error: integer divide by zero|exception 0xc0000005|\
+            signal 0xc0000005",
         ..TROUBLE
     },
     Problem {
@@ -84,14 +117,15 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "The line names the check that failed. Usually this is a bug of this version: keep the log and the \
             files, and look for these words in the notes of newer versions.",
         anchor: "panics",
-        context: &[Without("crashed|lease-lost|unreachable-code")],
+        context: &[NotInLine("cannot-decode"), Without("crashed|lease-lost|unreachable-code")],
         ..TROUBLE
     },
     Problem {
         name: "leader-setup-ca",
         means: "a new leader of Consul fails to set up the CA of the service mesh",
         advice: "Unless the line names a timeout or a lost leadership, check the CA provider: its settings, its \
-            credentials, or a stored root that it no longer has.",
+            credentials, or a stored root that it no longer has. If this began with an upgrade or a restore, suspect \
+            a bug with the stored settings of the CA.",
         phrases: "failed to establish leadership* ca |failed to establish leadership*provider",
         ..OUTSIDE
     },
@@ -112,7 +146,8 @@ pub(super) const ROWS: &[Problem] = &[
         phrases: "not enough started members|etcdserver: unhealthy cluster|not healthy for reconfigure|\
             rejecting member add|removing a majority of servers|too many dead servers|rejecting member remove|\
             reconfigure breaks active quorum|member request: the number of started member|\
-            rejecting member promote*quorum|rejecting member promote*not enough healthy",
+            rejecting member promote*quorum|rejecting member promote*not enough healthy|\
+            removal of a majority of*servers is not safe|would leave less voters than the minimum",
         ..TROUBLE
     },
 ];

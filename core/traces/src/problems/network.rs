@@ -141,6 +141,20 @@ pub(super) const ROWS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "blocked-locally",
+        means: "the machine of a server blocks or drops its packets",
+        advice: "If this always happens, a local firewall or a policy such as SELinux forbids them. If it comes and \
+            goes, a table or buffer of the kernel is probably full: look at dmesg, and raise nf_conntrack_max or \
+            gc_thresh3.",
+        phrases: "write udp*operation not permitted|dial tcp*connect: operation not permitted|\
+            dial tcp*connect: permission denied|connectex: an attempt was made to access a socket|\
+            nf_conntrack: table full|neighbor table overflow|write udp*no buffer space available|\
+            dial tcp*no buffer space available",
+        sign: Sign::Unreachable,
+        minor_if: &[SameLine("side-traffic")],
+        ..OUTSIDE
+    },
+    Problem {
         name: "udp-not-sent",
         means: "the operating system refuses to send a packet of the gossip",
         advice: "Usually the agent is bound to 127.0.0.1 or to an address that the machine has lost. With about a \
@@ -155,7 +169,7 @@ pub(super) const ROWS: &[Problem] = &[
             mapping of a container. If it is open, one of the two servers may advertise an address that the other \
             cannot reach, or the network loses packets.",
         sign: Sign::Unreachable,
-        phrases: "udp probes failed|other probes failed, network may be misconfigured",
+        phrases: "udp probes failed|other probes failed, network may be misconfigured|via tcp but not udp",
         ..OUTSIDE
     },
     Problem {
@@ -211,8 +225,11 @@ pub(super) const ROWS: &[Problem] = &[
         means: "a server gets no local address or port for a connection",
         advice: "Usually very many short connections have used up the local ports: limit or reuse them. Otherwise the \
             target is an IPv6 address, and IPv6 is off.",
-        phrases: "connect: cannot assign requested address",
+        phrases: "connect: cannot assign requested address|dial tcp*bind: address already in use|\
+            connectex: only one usage of each socket address|system lacked sufficient buffer space|\
+            connect: can't assign requested address",
         minor_if: &[SameLine("side-traffic")],
+        overrides: Some("port-in-use"),
         ..OUTSIDE
     },
     Problem {
@@ -235,7 +252,7 @@ pub(super) const ROWS: &[Problem] = &[
         sign: Sign::Unreachable,
         phrases: "dial tcp*i/o timeout|no route to host|network is unreachable|connect: connection timed out|\
             host is down|dial tcp*operation timed out|connected party did not properly respond|\
-            write udp*operation not permitted",
+            operation was attempted to an unreachable|dial tcp*connection timed out",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -256,7 +273,8 @@ pub(super) const ROWS: &[Problem] = &[
             timeout points to a busy server, or to one without TLS.",
         anchor: "error-of-tls",
         context: &[NotInLine(
-            "of-client|side-traffic|certificate|certificate-usage|certificate-time|certificate-refused|encryption|cluster-port",
+            "of-client|side-traffic|certificate|certificate-usage|certificate-time|certificate-refused|encryption|\
+            tls-versions|cluster-port",
         )],
         ..OUTSIDE
     },

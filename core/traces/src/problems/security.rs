@@ -28,10 +28,11 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "route-protocol",
         means: "a server of NATS does not understand what comes over a route",
-        advice: "Compare the versions: servers before 2.0 and later ones cannot form one cluster. Also check that each \
-            route names the port of the cluster, and not that for clients.",
-        phrases: "route error*unknown protocol operation",
-        ..OUTSIDE
+        advice: "Compare the versions: servers before 2.0 and later ones cannot form one cluster. Also check that \
+            each route names the port of the cluster, and not that for clients. A health check at this port causes \
+            such a line, too. If the route worked before, suspect a bug that garbles its data under load.",
+        phrases: "route error*unknown protocol operation|router parser error",
+        ..TROUBLE
     },
     Problem {
         name: "no-etcd",
@@ -55,12 +56,13 @@ pub(super) const ROWS: &[Problem] = &[
         name: "wrong-key",
         means: "a server cannot decrypt data with its key",
         advice: "The data was probably encrypted with another key. Give all servers the same seal, key or token as \
-            when the cluster began, also after a restore, and use the unseal keys of this cluster.",
+            when the cluster began, also after a restore, and use the unseal keys of this cluster. If the key is \
+            right, the data is damaged or only partly copied, or this server has missed a rotation of the key.",
         phrases: "cipher: message authentication failed|failed to decrypt encrypted stored keys|\
             error decrypting challenge|invalid answer given|unseal failed, invalid key|\
             recovery key does not match submitted|neither the old nor new seal can read|\
             no decryption key available for term",
-        ..OUTSIDE
+        ..TROUBLE
     },
     Problem {
         name: "key-service",
@@ -118,6 +120,26 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "certificate-form",
+        means: "Go does not accept the algorithm or a field of a TLS certificate",
+        advice: "The line names the reason, such as SHA-1, or a CA without the right to sign. Newer versions are \
+            stricter, so this can begin with an upgrade. Issue this certificate again.",
+        phrases: "cannot verify signature: insecure algorithm|cannot verify signature: algorithm unimplemented|\
+            parent certificate cannot sign|x509: unhandled critical extension|x509: negative serial number|\
+            not authorized to sign other certificates|x509: unsupported elliptic curve",
+        minor_if: &[SameLine("of-client|side-traffic")],
+        ..OUTSIDE
+    },
+    Problem {
+        name: "authority-replaced",
+        means: "a TLS certificate is from another authority with the same name as the trusted one",
+        advice: "Probably the CA was generated twice: on each server, or again by a new installation. Compare the \
+            fingerprints of the CA files at both ends, issue all certificates from one CA, and restart the servers.",
+        phrases: "possibly because of*rsa: verification error|possibly because of*ecdsa verification failure",
+        minor_if: &[SameLine("of-client|side-traffic")],
+        ..OUTSIDE
+    },
+    Problem {
         name: "certificate-authority",
         means: "a TLS certificate is from an authority that the other end does not trust",
         advice: "Give both ends the same CA file, with its intermediate certificates. A server that made its own CA, \
@@ -146,8 +168,11 @@ pub(super) const ROWS: &[Problem] = &[
         name: "certificate-files",
         means: "a server cannot load a certificate with its key",
         advice: "A setting is empty, names the wrong file, or has a path where it needs the text in PEM format, or \
-            the key belongs to another certificate. In a chain, the certificate of the server comes first.",
-        phrases: "tls: private key does not match|tls: failed to find*pem |error loading tls cert: open : ",
+            the key belongs to another certificate. In a chain, the certificate of the server comes first. A key with \
+            a password fails, too.",
+        phrases: "tls: private key does not match|tls: failed to find*pem |error loading tls cert: open : |\
+            tls: failed to parse private key|tls: private key type does not match|\
+            tls: found a certificate rather than a key",
         ..OUTSIDE
     },
     Problem {
@@ -183,7 +208,18 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Give all of them the same encrypt setting. An agent reads it only at its first start, and then uses \
             the keyring file in its data directory.",
         phrases: "no installed keys could decrypt|remote state is not encrypted|\
-            remote state is encrypted and encryption is not configured|encryption is configured but",
+            remote state is encrypted and encryption is not configured|encryption is configured but|\
+            encrypted and secretkey is not configured",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "tls-versions",
+        means: "the two ends of a connection have no version or cipher of TLS in common",
+        advice: "Compare their lowest versions and their lists of ciphers, which must also fit the kind of key: RSA \
+            or ECDSA. An old client or a security scanner causes the same line.",
+        phrases: "tls: protocol version not supported|tls: no cipher suite supported|\
+            tls: client offered only unsupported versions|tls: unsupported sslv2 handshake",
+        minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },
     Problem {
@@ -193,9 +229,8 @@ pub(super) const ROWS: &[Problem] = &[
             the stored list of members, which a changed setting does not update. Otherwise compare the versions and \
             ciphers of TLS.",
         phrases: "first record does not look like a tls handshake|server gave http response to https client|\
-            tls: oversized record received|tls: protocol version not supported|tls: no cipher suite supported|\
-            client sent an http request to an https server|malformed http response|non-tls connection attempted|\
-            server not configured for tls",
+            tls: oversized record received|client sent an http request to an https server|malformed http response|\
+            non-tls connection attempted|server not configured for tls",
         minor_if: &[SameLine("of-client|side-traffic")],
         ..OUTSIDE
     },

@@ -55,11 +55,22 @@ pub(super) const ROWS: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "ip-family",
+        means: "a server uses IPv6 where only IPv4 works, or the reverse",
+        advice: "Usually it is bound to an address of one kind and calls one of the other kind, or IPv6 is off on \
+            this machine. Use one kind for all addresses. If they already agree, suspect a bug of this version with \
+            IPv6.",
+        phrases: "dial*no suitable address found|socket: address family not supported",
+        minor_if: &[SameLine("side-traffic")],
+        ..OUTSIDE
+    },
+    Problem {
         name: "foreign-address",
         means: "a server cannot listen at an address that its machine does not have",
         advice: "The address has changed, is not up yet, or is a public one behind NAT or outside the container. \
             Listen at a local address or 0.0.0.0, and only advertise the other one.",
-        phrases: "bind: cannot assign requested address",
+        phrases: "bind: cannot assign requested address|bind: can't assign requested address|\
+            bind: the requested address is not valid",
         ..OUTSIDE
     },
     Problem {
@@ -112,15 +123,16 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "no-address",
         means: "a server does not know which address to advertise",
-        advice: "Set the address at which the others reach it: advertise in Consul and Nomad, cluster_addr in Vault. \
-            It cannot be 0.0.0.0.",
+        advice: "Set the address at which the others reach it: advertise in Consul and Nomad, api_addr and \
+            cluster_addr in Vault. It cannot be 0.0.0.0.",
         phrases: "multiple private ipv4 addresses found|no private ip*address found|address is not advertisable|\
             cluster address must be set when using raft|cannot use unspecified ip|advertise to localhost is unsafe|\
             advertise address cannot be|failed to get*advertise address|empty address in configuration|\
             cluster_addr config not set|multiple private ips found|missing api address|no valid advertise addresses|\
             no default interface found|no default routes found|advertise wan address cannot be|\
             multiple public ipv6 addresses found|no public ipv6 address found|failed to resolve*advertise address|\
-            eventmemberjoin: * 0.0.0.0",
+            eventmemberjoin: * 0.0.0.0|failed to parse advertise address|failed to get interface addresses|\
+            core: missing redirect address",
         ..OUTSIDE
     },
     Problem {
@@ -155,7 +167,8 @@ pub(super) const ROWS: &[Problem] = &[
             leaves out.",
         phrases: "too many colons in address|missing port in address|first path segment in url cannot contain|\
             unsupported protocol scheme|redirect address must include scheme|redirect address is not valid url|\
-            error parsing cluster address",
+            error parsing cluster address|lookup *:*:8301: no such host|lookup *:*:8302: no such host|\
+            lookup *:*:4648: no such host",
         minor_if: &[SameLine("side-traffic")],
         ..OUTSIDE
     },
@@ -171,19 +184,20 @@ pub(super) const ROWS: &[Problem] = &[
             multiple discovery or bootstrap flags|is not a valid flag|invalid flag use|invalid retry_join|\
             bootstrap_expect > 0' requires|bootstrap_expect > 0' and|bootstrap requires server mode|\
             solicited routes require cluster|unknown or unsupported field retry_join|failed to parse retry_join|\
-            both member and proxy directories|discovery url should not be set when joining|\
-            unknown auto-compaction-mode|error parsing compactionretention|unexpected tls cipher suite|\
-            logger=capnslog is removed|unknown log-output|given member urls are invalid|invalid cluster-cidr|\
-            invalid service-cidr|failed to decode retry_join|cannot provide both a leader_api_addr|\
-            used for both api and cluster addresses|only valid if at least one retry_join|min_quorum must be set when|\
-            shamir seals cannot be set disabled|unknown storage type|require a system account to also be configured|\
-            data_dir cannot be empty|must specify data directory|must specify either server, client or dev mode|\
+            discovery url should not be set when joining|unknown auto-compaction-mode|\
+            error parsing compactionretention|unexpected tls cipher suite|logger=capnslog is removed|\
+            unknown log-output|given member urls are invalid|invalid cluster-cidr|invalid service-cidr|\
+            failed to decode retry_join|cannot provide both a leader_api_addr|used for both api and cluster addresses|\
+            only valid if at least one retry_join|min_quorum must be set when|shamir seals cannot be set disabled|\
+            unknown storage type|require a system account to also be configured|data_dir cannot be empty|\
+            must specify data directory|must specify either server, client or dev mode|\
             must be given as an absolute path|bootstrap = true' requires|not allowed in dev mode|\
             join*cannot both be defined|raft_multiplier cannot be|can only be used on a client|\
             can only be used on a server|error parsing *.hcl: |error parsing *.json: invalid character|\
             invalid config key|unsupported raft log store backend|number of schedulers should be between|\
             is incompatible with 'connect.|should only be configured in a secondary|unsupported tls cipher|\
-            must provide leader address|if auto_encrypt.allow_tls is turned on",
+            must provide leader address|if auto_encrypt.allow_tls is turned on|failed sanitizing configuration",
+        minor_if: &[SameLine("discovery")],
         ..OUTSIDE
     },
     Problem {
@@ -193,14 +207,17 @@ pub(super) const ROWS: &[Problem] = &[
         // Vault names its listener in "Node at [::]:8201", which is no fault.
         phrases: "requestvote rpc*dial tcp*127.0.0.1:|failed to heartbeat to*dial tcp*127.0.0.1:|\
             dial tcp 127.0.0.1:2380:|dial tcp [::1]:2380:|appendentries to*dial tcp 127.0.0.1:|\
-            requestvote rpc*dial tcp 0.0.0.0:|remote peer 127.0.0.1:*does not have local node",
+            requestvote rpc*dial tcp 0.0.0.0:|remote peer 127.0.0.1:*does not have local node|\
+            failed to get conn: dial tcp 127.0.0.1:4647",
+        minor_if: &[Near("crashed")],
         ..OUTSIDE
     },
     Problem {
         name: "wrong-port",
         means: "a port receives another protocol than it expects",
         advice: "Usually an address to join has the wrong port, or only one end uses TLS or the gossip key. A health \
-            check or a port scanner causes the same line.",
+            check or a port scanner causes the same line. If the reply is a web page, a proxy may answer: check \
+            HTTP_PROXY.",
         phrases: "unrecognized rpc byte|received invalid msgtype|unknown rpc type|attempted to connect to route port|\
             attempted to connect to wrong port|connection closed: incorrect port|route parser error|\
             from gateway*on the route port|from gateway*on the leafnode port|attempted to connect to leaf node port|\
@@ -208,6 +225,7 @@ pub(super) const ROWS: &[Problem] = &[
             memberlist: msg type (*) not supported|unrecognized first rpc byte|could not unmarshal cluster response|\
             4222 - rid:*route error",
         overrides: Some("route-protocol"),
+        minor_if: &[Near("crashed")],
         ..OUTSIDE
     },
     Problem {
@@ -230,6 +248,9 @@ pub(super) const ROWS: &[Problem] = &[
             bad discovery cluster|could not find valid cluster configuration|discovery: cluster status check|\
             discovery: too many retries|discovery cluster is full|discovery cluster full|srv discovery failed|\
             discovering join addresses failed|determining join addresses failed|no reachable peers are registered",
+        anchor: "bad-settings",
+        context: &[SameLine("discovery")],
+        minor_if: &[Near("crashed")],
         ..OUTSIDE
     },
 ];

@@ -12,7 +12,8 @@ use super::Problem;
 
 /// The log has a cause that stops a server, or separates it from the others.
 const GRAVER: LineContext = Anywhere(
-    "disk-full|no-memory|open-files|disk-error|port-in-use|damaged-files|version|crashed|panics|two-bootstraps",
+    "disk-full|no-memory|open-files|disk-error|port-in-use|damaged-files|log-has-gap|entry-not-decoded|\
+    version|crashed|panics|two-bootstraps",
 );
 
 /// The log has trouble between the servers.

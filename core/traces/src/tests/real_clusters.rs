@@ -390,3 +390,11 @@ fn a_follower_of_hashicorp_raft_is_one_peer_under_its_id_and_its_address() {
     while reading.go_on(u64::MAX) == Ok(false) {}
     assert_eq!(reading.sightings()[0].peers, ["10.0.0.2:8300"]);
 }
+
+#[test]
+fn a_line_that_shows_a_problem_in_two_ways_counts_once() {
+    let mut reading = Reading::new("panic: open /etc/a.pem: permission denied", None).expect("a log");
+    assert!(reading.go_on(u64::MAX).is_err(), "the line has no event");
+    let first = &reading.sightings()[0];
+    assert_eq!((first.problem.name, first.count), ("permissions", 1));
+}

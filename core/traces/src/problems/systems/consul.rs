@@ -38,6 +38,15 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "entry-not-decoded",
+        means: "a server stops at an entry that it cannot decode",
+        advice: "After an upgrade, this is probably a bug: two versions encode the request differently. Keep the \
+            data, and use the version that wrote the entry, or a newer patch release. If no version has changed and \
+            only this server fails, its log may be damaged.",
+        phrases: "panic: failed to decode request",
+        ..TROUBLE
+    },
+    Problem {
         name: "enterprise-snapshot",
         means: "the community edition of Consul meets data of Consul Enterprise",
         advice: "An Enterprise server wrote this snapshot. Restore it with Enterprise, and follow the guide for a \
@@ -68,9 +77,17 @@ const CAUSES: &[Problem] = &[
         name: "backup-scratch-file",
         means: "a server cannot write the temporary copy of a backup",
         advice: "Saving and restoring go through /tmp on the server, which is full or not writable. Set TMPDIR of the \
-            server to a writable directory with room for the whole snapshot.",
+            server to a writable directory with room for the whole snapshot. A minimal container may have no /tmp.",
         phrases: "write /tmp/snapshot*no space left|snapshot file: open /tmp/snapshot*read-only|\
-            snapshot file: open /tmp/snapshot*permission denied",
+            snapshot file: open /tmp/snapshot*permission denied|snapshot file: open /tmp/snapshot*no such file",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "lmdb-limit",
+        means: "the LMDB store of an early version of Consul reaches a fixed limit",
+        advice: "It has too much data or too many readers at once, even if the disk has room. Upgrade: newer versions \
+            do not use LMDB.",
+        phrases: "mdb_map_full|mdb_readers_full",
         ..OUTSIDE
     },
     Problem {
@@ -245,7 +262,39 @@ const SYMPTOMS: &[Problem] = &[
         advice: "Before Consul 0.8.5, this is how another gossip key shows: compare encrypt and the keyring files. \
             Otherwise the address is no gossip port (8301 in Consul, 4648 in Nomad). The log of the other agent says \
             which.",
-        phrases: "failed to join *.*.*.*: eof|reading remote state failed: eof|joined: 0 err: eof",
+        phrases: "failed to join *.*.*.*: eof|reading remote state failed: eof|joined: 0 err: eof|\
+            failed to join *.*.*.*: read tcp*reset by peer",
+        ..OUTSIDE
+    },
+    Problem {
+        name: "gossip-garbled",
+        means: "an agent cannot read a packet of the gossip",
+        advice: "If the sender is no agent, it is usually a scanner or a health check. Otherwise only one of the two \
+            has a gossip key, or the network cuts or damages packets: check the MTU.",
+        phrases: "invalid checksum for udp packet|memberlist: failed to decode|memberlist: failed to decompress|\
+            udp packet too short|compound request had*truncated|memberlist: decrypt packet failed|\
+            remote node state is larger than limit",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
+        name: "gossip-file",
+        means: "an agent cannot update the file with its known members of the gossip",
+        advice: "This file in the directory serf only helps it to join again. Usually the disk was full, or the \
+            directory is gone. Consul before 0.9.0 needs a restart after such an error, and before 0.4.1 has a bug \
+            here on Windows.",
+        phrases: "serf: failed to update snapshot|serf: compaction failed|serf: failed to flush snapshot|\
+            serf: failed to sync snapshot",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
+        name: "bad-coordinates",
+        means: "the gossip has an invalid estimate of a network distance",
+        advice: "These estimates only sort nodes by distance. Before Consul 0.8.4, a bug lets an invalid value \
+            spread: upgrade. An invalid round trip usually comes from a coarse or jumping clock, or a paused machine.",
+        phrases: "coordinate*unsupported value: nan|err] serf: rejected coordinate",
+        minor_if: BACKGROUND,
         ..OUTSIDE
     },
     Problem {

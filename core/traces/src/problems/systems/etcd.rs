@@ -72,6 +72,15 @@ const CAUSES: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "crash-in-wal",
+        means: "etcd crashes while it reads a record of its WAL",
+        advice: "Probably a hard stop or the disk has damaged the record, so that its length is absurd. This member \
+            then needs the data of a healthy one, or a backup.",
+        anchor: "crashed",
+        context: &[Then("in-wal-decoder"), Without("no-object")],
+        ..TROUBLE
+    },
+    Problem {
         name: "wal-missing",
         means: "etcd does not find the part of its WAL that it needs to start",
         advice: "Usually files in member/wal or member/snap were deleted, damaged in a crash, or copied at different \
@@ -99,6 +108,16 @@ const CAUSES: &[Problem] = &[
             from the leader. Keep the data, and upgrade to the newest 3.5.",
         anchor: "closed-transaction",
         context: &[Near("recovers-backend")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "crash-in-watch",
+        means: "etcd crashes while it reads old events for a watch",
+        advice: "Probably this is a race, as in 3.5.0 and 3.5.1, and the data is intact: restart the member, and \
+            upgrade. Suspect a damaged database only if it repeats at each start.",
+        phrases: "watchable_store.go*failed to unmarshal mvccpb",
+        anchor: "crashed|damaged-files",
+        context: &[Then("in-watch-sync")],
         ..TROUBLE
     },
     Problem {
@@ -152,6 +171,29 @@ const CAUSES: &[Problem] = &[
             join. Check on the leader whether it is a member. If so, restart it, and hold back health checks until it \
             has caught up.",
         phrases: "failed to find local id",
+        ..TROUBLE
+    },
+    Problem {
+        name: "keys-contradict",
+        means: "the keys, the leases and the index of etcd contradict each other",
+        advice: "This is probably a bug in how etcd rebuilds them after a restart or a snapshot, as in 3.2.0. Keep \
+            the files, and upgrade. If only one member fails at each start, check its database with bbolt check.",
+        phrases: "unexpected error from lease attach|unexpected error from lease detach|unexpected attach error|\
+            cannot tombstone an existing key|failed to tombstone an existing key|unexpected*empty keyindex|\
+            cannot restore non-empty keyindex|unexpected delete failure during compaction",
+        minor_if: &[Near("damaged-files|disk-error")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "indexes-contradict",
+        means: "the log of etcd or its Raft library does not fit what was committed or applied",
+        advice: "Either a bug has applied a snapshot and entries in the wrong order, or the members have different \
+            histories after a restore or a reset of only some of them. Keep all files, and upgrade. In your own \
+            program, check how it stores each Ready.",
+        phrases: "conflict with committed entry [|is out of range [prevapplied|is out of range [committed|\
+            first index of committed entry[|unexpected committed entry index|snapshot index [*should > appliedi|\
+            unexpected leader snapshot from outdated|is out of bound lastindex(",
+        minor_if: &[Near("damaged-files|disk-error|disk-full")],
         ..TROUBLE
     },
     Problem {
@@ -227,6 +269,15 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "member-and-proxy",
+        means: "the data directory of etcd has files of both a member and a proxy",
+        advice: "Usually etcd 2 has fallen back to a proxy because its discovery cluster was full, and a bug has left \
+            the directory member behind. Otherwise its role was changed. Move the directory of the unwanted role to a \
+            safe place.",
+        phrases: "both member and proxy directories",
+        ..TROUBLE
+    },
+    Problem {
         name: "discovery-url",
         means: "the discovery URL of etcd does not lead to a valid token",
         advice: "The token is mistyped, has expired or was created without a size, or a proxy or another service \
@@ -288,6 +339,15 @@ const SYMPTOMS: &[Problem] = &[
         ..TROUBLE
     },
     Problem {
+        name: "many-pings",
+        means: "a server closes a connection of gRPC, because its client pings too often",
+        advice: "The keepalive time of the client is below the limit of the server (--grpc-keepalive-min-time in \
+            etcd), or it pings without an open request. The client connects again.",
+        phrases: "too_many_pings|goaway with http2.errcodeenhanceyourcalm",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
         name: "etcd-login",
         means: "etcd rejects the user of a request",
         advice: "Authentication is on, and the client sends no user or a wrong password, or its role lacks the \
@@ -323,5 +383,7 @@ const CLUES: &[Problem] = &[
     clue("in-read-transaction", "warnofexpensivereadonlytxnrequest("),
     clue("defragment-fails", "failed to defragment"),
     clue("in-promotion", "raftcluster).promotemember("),
+    clue("in-watch-sync", "mvcc.kvstoevents"),
+    clue("in-wal-decoder", "wal.(*decoder).decode"),
     clue("dials-itself", "failed to dial 127.0.0.1:2379|failed to dial 0.0.0.0:2379"),
 ];

@@ -19,6 +19,14 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "bootstrap-format",
+        means: "k3s cannot use the stored certificates and keys of its cluster",
+        advice: "Probably another version has stored them in another format, and a bug keeps this version from \
+            reading them. Keep the data, and run the same, newest patch release on all servers.",
+        phrases: "into go value of type bootstrap.file|failed to write to : open : no such",
+        ..TROUBLE
+    },
+    Problem {
         name: "other-token",
         means: "k3s does not have the token with which its stored data was encrypted",
         advice: "Without --token, a new server makes a random one. Pass the content of server/token from the server \
@@ -131,6 +139,13 @@ const CAUSES: &[Problem] = &[
             upgrade k3s, and start all servers with KINE_SCHEMA_MIGRATION=1.",
         phrases: "reached maximum value of sequence*kine_id_seq|duplicate entry '2147483647' for key 'kine",
         ..OUTSIDE
+    },
+    Problem {
+        name: "snapshot-path-twice",
+        means: "k3s puts its directory of snapshots before a path that is already complete",
+        advice: "This is a bug in the restore of a compressed snapshot. Unzip the file, and restore the result.",
+        phrases: "db/snapshots/*/*.zip: no such file",
+        ..TROUBLE
     },
     Problem {
         name: "restore-without-secret",

@@ -1,7 +1,7 @@
 //! The bugs, limits and errors of NATS alone.
 
 use super::{BACKGROUND, GRAVER};
-use crate::problems::LineContext::{Near, NotInLine, Without};
+use crate::problems::LineContext::{Near, NotInLine, Then, Without};
 use crate::problems::clues::clue;
 use crate::problems::{OUTSIDE, Problem, TROUBLE};
 
@@ -23,6 +23,17 @@ const CAUSES: &[Problem] = &[
         phrases: "server name cannot contain spaces|cluster name cannot contain spaces|\
             gateway name cannot contain spaces",
         ..OUTSIDE
+    },
+    Problem {
+        name: "renamed-server",
+        means: "a server of JetStream seems to restart with its old store and another name",
+        advice: "If both starts are of one server, it is now a new member. Its old name still counts for the \
+            majority, and its streams belong to that name. Copy its store, return to the old server_name, and remove \
+            the new name with peer-remove.",
+        anchor: "other-name",
+        context: &[Then("has-metadata")],
+        minor_if: &[GRAVER],
+        ..TROUBLE
     },
     Problem {
         name: "needs-restart",
@@ -93,6 +104,14 @@ const CAUSES: &[Problem] = &[
             each node id.",
         phrases: "peer name contains ','",
         ..OUTSIDE
+    },
+    Problem {
+        name: "shared-database",
+        means: "the database of NATS Streaming already has a message that this server stores",
+        advice: "Usually several members of a cluster use one database: each needs its own. Otherwise the server \
+            repeats an entry after a restart, which is a bug.",
+        phrases: "failed to store replicated message*duplicate key|failed to store replicated message*duplicate entry",
+        ..TROUBLE
     },
     Problem {
         name: "store-lock",
@@ -252,9 +271,19 @@ const SYMPTOMS: &[Problem] = &[
             wrong state from an old index.",
         phrases: "stream state outdated|stream state detected prior state|recovering stream state from index errored|\
             stream state checksum did not match|stream state magic and version mismatch|stream state too short|\
-            stream state block does not exist|ttl state is outdated",
+            stream state block does not exist|ttl state is outdated|stream state bad subject len|\
+            stream state corrupt subject|stream state error decoding|scheduling state is outdated",
         overrides: Some("damaged-files"),
         minor_if: &[Near("replica-differs|stream-without-majority")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "streaming-index",
+        means: "the index of a channel of NATS Streaming does not match its messages",
+        advice: "Usually a hard stop or a bug of an older release has left a gap in the sequence numbers. Copy the \
+            store, and upgrade: later releases skip such gaps or rebuild the index.",
+        phrases: "wrong sequence, wanted|skip expiration of missing sequence|last message sequence in index is|\
+            error with index file",
         ..TROUBLE
     },
     Problem {
@@ -313,6 +342,9 @@ const SYMPTOMS: &[Problem] = &[
 ];
 
 const CLUES: &[Problem] = &[
+    clue("has-metadata", "jetstream cluster recovering state"),
+    clue("own-store", "store directory: "),
+    clue("own-name", "inf]   name: "),
     clue("drops-entry", "failed to be placed on internal channel|failed to place*onto*channel"),
     clue("corrupt-entry", "channel: corrupt entry"),
     clue("stream-lags", "has high message lag|excessive stream ingest rate"),

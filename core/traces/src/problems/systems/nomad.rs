@@ -144,6 +144,14 @@ const CAUSES: &[Problem] = &[
 
 const SYMPTOMS: &[Problem] = &[
     Problem {
+        name: "periodic-job-blocks",
+        means: "a new leader of Nomad cannot finish its setup, because a periodic job fails to start",
+        advice: "This is probably a bug that the job in the line triggers on each new leader. Nomad 0.7.1 repairs \
+            one: upgrade, or stop this job.",
+        phrases: "establish leadership*run non-tracked job",
+        ..TROUBLE
+    },
+    Problem {
         name: "brief-leadership",
         means: "a server of Nomad gains and loses its leadership in quick succession",
         advice: "Usually it swaps or lacks processor time, or the network stalls. Give the servers more resources, or \
@@ -174,7 +182,7 @@ const SYMPTOMS: &[Problem] = &[
         means: "a server does not know a request of another agent",
         advice: "Usually the caller has a newer version or another edition: upgrade the servers before the clients. \
             Otherwise Nomad calls a port of Consul, or the reverse.",
-        phrases: "rpc: can't find method|rpc: can't find service|unknown rpc method",
+        phrases: "rpc: can't find method|rpc: can't find service|unknown rpc method|nomad enterprise only endpoint",
         minor_if: BACKGROUND,
         ..OUTSIDE
     },
@@ -194,6 +202,24 @@ const SYMPTOMS: &[Problem] = &[
             probably a bug, often with colliding ports. Drain that node, and upgrade: since 1.3.2, \
             plan_rejection_tracker can exclude such nodes.",
         phrases: "plan for node rejected|unexpected node port collision",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
+        name: "client-state",
+        means: "a client of Nomad cannot restore its local state",
+        advice: "Usually a hard stop has left client/state.db incomplete, or this version cannot read a record of \
+            another one. The data of the servers is separate from this file.",
+        phrases: "client: failed to restore state|client setup failed: failed to restore state",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
+        name: "no-path-to-client",
+        means: "no server of Nomad has a connection to a client",
+        advice: "Usually that client is down, or does not reach port 4647. If it is ready, the servers have probably \
+            lost track of its connection through a bug: restart the client, and upgrade.",
+        phrases: "error*no path to node|exists in node connection map without",
         minor_if: BACKGROUND,
         ..OUTSIDE
     },

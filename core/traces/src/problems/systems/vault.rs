@@ -133,7 +133,7 @@ const CAUSES: &[Problem] = &[
             or lack a permission, the key was disabled or replaced, or the service is unreachable. Recovery keys \
             cannot replace this key.",
         anchor: "uses-key-service",
-        context: &[NotInLine("key-does-not-fit|certificate|encryption")],
+        context: &[NotInLine("key-does-not-fit|certificate|encryption|tls-versions")],
         minor_if: &[GRAVER],
         ..OUTSIDE
     },
@@ -217,7 +217,7 @@ const CAUSES: &[Problem] = &[
         advice: "This is usually the cluster port, which does not serve the API. leader_api_addr, auto_join_port and \
             raft join need the API port, by default 8200.",
         anchor: "joins-at-8201",
-        context: &[SameLine("error-of-tls|encryption|join-ends-early")],
+        context: &[SameLine("error-of-tls|encryption|tls-versions|join-ends-early")],
         ..OUTSIDE
     },
     Problem {
@@ -238,17 +238,66 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "redirect-fails",
+        means: "a client of Vault cannot follow a redirect to the active server",
+        advice: "Send the request to the active server itself: some versions cannot repeat the upload of a snapshot. \
+            If the redirects form a loop, api_addr probably names a load balancer or a standby server.",
+        phrases: "redirect failed*file already closed|v1/*stopped after 10 redirects",
+        minor_if: BACKGROUND,
+        ..OUTSIDE
+    },
+    Problem {
         name: "external-storage",
         means: "Vault cannot read its storage when it starts",
         advice: "This is only its first read, and no migration. Check the address and the credentials in the storage \
             stanza. In HA mode, the Helm chart expects Consul at port 8500, unless server.ha.raft.enabled is set.",
         anchor: "first-read-fails",
-        context: &[NotInLine("permissions|certificate|encryption|no-leader|no-servers|disk-error|bad-address")],
+        context: &[NotInLine(
+            "permissions|certificate|encryption|tls-versions|no-leader|no-servers|disk-error|bad-address",
+        )],
         ..OUTSIDE
     },
 ];
 
 const SYMPTOMS: &[Problem] = &[
+    Problem {
+        name: "storage-throttles",
+        means: "the storage of Vault rejects requests at a limit of its rate or connections",
+        advice: "Raise that limit, or lower max_parallel. The load is highest when a new active server reads all \
+            leases. All servers also compete for the one object that is their lock.",
+        anchor: "throttled",
+        context: &[SameLine("uses-storage")],
+        ..OUTSIDE
+    },
+    Problem {
+        name: "lock-session",
+        means: "Vault has no valid session for its lock in its storage",
+        advice: "Usually the storage was slow or cut off for too long, or Consul takes the local agent for failed. \
+            Look at their logs at the same time. If the storage is healthy and this repeats, suspect a bug that keeps \
+            the old session: restart Vault.",
+        anchor: "session-ends",
+        context: &[SameLine("uses-storage")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "storage-rejects",
+        means: "the external storage of Vault answers with an error",
+        advice: "The end of the line says which. Usually a table or a bucket is missing, such as the table for locks, \
+            Vault lacks a permission, or the database has restarted. In Consul, the token needs to write sessions, \
+            and a copied core/lock can lack the flag of a lock. If this began with an upgrade, suspect the new \
+            version.",
+        anchor: "backend-error",
+        context: &[SameLine("uses-storage"), NotInLine("throttled|session-ends")],
+        ..TROUBLE
+    },
+    Problem {
+        name: "keyring-timeout",
+        means: "Vault does not write its keyring in time",
+        advice: "Its storage is slow or far away. Some versions allow only one second for this write, also during the \
+            initialisation, which is a bug: upgrade.",
+        phrases: "failed to persist keyring*deadline exceeded",
+        ..TROUBLE
+    },
     Problem {
         name: "ha-lock",
         means: "a server of Vault cannot get the lock that makes it the active one",
@@ -305,6 +354,27 @@ const SYMPTOMS: &[Problem] = &[
 ];
 
 const CLUES: &[Problem] = &[
+    clue(
+        "uses-storage",
+        "core: failed to acquire lock|unlocking ha lock failed|leader advertisement*failed|\
+        error restoring leases|barrier init check failed|core: failed to read|core: failed to persist|\
+        periodic upgrade check failed|error initializing storage of type",
+    ),
+    clue(
+        "backend-error",
+        "pq: |sqlstate|driver: bad connection|zk: |googleapi: error|nosuchbucket|resourcenotfoundexception|\
+        gocql: |existing key does not match lock use|failed to create session*403",
+    ),
+    clue(
+        "session-ends",
+        "session has been expired by the server|requested lease not found|serfhealth' is in critical|\
+        missing check 'serfhealth|missing node registration|invalid session|not held by this session",
+    ),
+    clue(
+        "throttled",
+        "provisionedthroughputexceeded|googleapi: error 429|ratelimitexceeded|slowdown: please reduce|\
+        too many clients already|error 1040: too many|remaining connection slots are reserved",
+    ),
     clue("negative-ticker", "non-positive interval for"),
     clue("rotates-tls-key", "rafttlsrotatephased"),
     clue("iterates-changing-map", "concurrent map iteration and map write"),
