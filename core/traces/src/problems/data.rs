@@ -55,8 +55,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "copied-store",
         means: "a backup of etcd has no checksum",
-        advice: "It is a copy of member/snap/db, or its download was cut off. Use etcdctl snapshot save. A complete \
-            copy can be restored with --skip-hash-check, but may lack the last writes.",
+        advice: "Usually it is a copy of member/snap/db, or its download was cut off. Use etcdctl snapshot save. A \
+            complete copy can be restored with --skip-hash-check, but may lack the last writes.",
         phrases: "snapshot missing hash|sha256 checksum not found",
         ..OUTSIDE
     },
@@ -243,7 +243,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "no-raft-log",
         means: "NATS Streaming has its messages, but no log of Raft",
-        advice: "Either cluster_log_path is not on a persistent volume, or the store is from a server that ran \
+        advice: "Usually cluster_log_path is not on a persistent volume, or the store is from a server that ran \
             without clustering, or is shared. Each server needs its own store and log, and both must survive a \
             restart.",
         last_resort: Some(LastResort::Replace),
@@ -300,8 +300,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "known-member",
         means: "a server starts as a new one, but the cluster already knows it",
         answer: Some("empty-disk"),
-        advice: "Its data directory is empty or is another one than before, and --initial-cluster-state is new. Look \
-            for its old directory, and check that its volume is persistent.",
+        advice: "Usually its data directory is empty or is another one than before, and --initial-cluster-state is \
+            new. Look for its old directory, and check that its volume is persistent.",
         last_resort: Some(LastResort::Replace),
         phrases: "has already been bootstrapped",
         ..TROUBLE
@@ -309,10 +309,10 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "other-cluster",
         means: "two servers belong to different clusters",
-        advice: "One of them began a cluster of its own, has an old data directory, or is a member of an old cluster \
-            that still runs and knows this address: find out which one. A server begins its own cluster if it joins \
-            with --initial-cluster-state new, if --initial-cluster or its token differ, and after a restore or reset \
-            of only some servers.",
+        advice: "Usually one of them began a cluster of its own, has an old data directory, or is a member of an old \
+            cluster that still runs and knows this address: find out which one. A server begins its own cluster if it \
+            joins with --initial-cluster-state new, if --initial-cluster or its token differ, and after a restore or \
+            reset of only some servers.",
         last_resort: Some(LastResort::Replace),
         phrases: "cluster id mismatch",
         ..OUTSIDE
@@ -331,10 +331,10 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "newer-files",
         means: "certificates or passwords on a server's disk differ from those in the store",
-        advice: "The files were changed or restored, the token has changed, or this server once began a cluster of \
-            its own. The store can be the wrong side, so compare the files with those of a working server or a \
-            backup. If the files are wrong: move the files that the line names to a safe place, and k3s takes them \
-            from the store.",
+        advice: "Usually the files were changed or restored, the token has changed, or this server once began a \
+            cluster of its own. The store can be the wrong side, so compare the files with those of a working server \
+            or a backup. If the files are wrong: move the files that the line names to a safe place, and k3s takes \
+            them from the store.",
         phrases: "newer than datastore",
         ..OUTSIDE
     },

@@ -197,8 +197,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "late-votes",
         means: "votes arrive only after the next election has begun",
-        advice: "A slow disk, a busy machine or the network delays them by more than the election timeout. Remove \
-            this delay, or raise the timeout.",
+        advice: "Usually a slow disk, a busy machine or the network delays them by more than the election timeout. \
+            Remove this delay, or raise the timeout.",
         phrases: "ignored a msgvoteresp message with lower term",
         ..TROUBLE
     },
@@ -258,7 +258,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "slow-read",
         means: "a read waits too long for the leader and a majority",
-        advice: "Either the cluster has no leader or no majority, or a disk or the network is slow. Check that all \
+        advice: "Usually the cluster has no leader or no majority, or a disk or the network is slow. Check that all \
             members are up, and then the durations of fsync and the round trips.",
         sign: Sign::Slow,
         phrases: "waiting for readindex response took too long|timed out waiting for read index response|\
@@ -354,8 +354,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "caller-gone",
         means: "the other end of a connection leaves in the middle of a request",
-        advice: "It has stopped, or has given up because this server or the network is too slow. A health check at the \
-            port of Raft causes the same line.",
+        advice: "Usually it has stopped, or has given up because this server or the network is too slow. A health \
+            check at the port of Raft causes the same line.",
         phrases: "failed to decode incoming command|failed to flush response",
         ..TROUBLE
     },
@@ -509,8 +509,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "request-crashes",
         means: "the handler of a request crashes",
-        advice: "This is a bug of this version, which a certain request triggers. The server goes on, and the client \
-            sees a closed connection. Upgrade.",
+        advice: "This is a bug of this version, which a certain request or setting triggers. The server goes on, and \
+            the client sees a closed connection. Upgrade.",
         phrases: "http: panic serving|http2: panic serving",
         overrides: Some("crashed"),
         ..TROUBLE

@@ -17,7 +17,7 @@ pub(super) const NEAR: u64 = 100;
 
 /// The problems that say no more than that a program has crashed.
 pub(super) const CRASHES: &str =
-    "crashed|panic|crash-in-files|crash-in-teardown|data-race|crash-on-entry|crash-in-scheduler";
+    "crashed|panic|request-crashes|crash-in-files|crash-in-teardown|data-race|crash-on-entry|crash-in-scheduler";
 
 /// The file of a line, from 0, and its number.
 pub(crate) type LinePlace = (usize, u64);
@@ -78,7 +78,7 @@ impl LogEvidence {
     }
 
     fn read_crash(&mut self, found: &[&Problem], line: &str, place: LinePlace) {
-        if found.iter().any(|row| has_name("crashed|panics", row.name)) {
+        if found.iter().any(|row| has_name("crashed|request-crashes|panics", row.name)) {
             self.crash.get_or_insert((place, None));
         }
         if let Some(((file, start), function @ None)) = &mut self.crash

@@ -43,8 +43,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "slow-disk",
         means: "a write to disk took too long",
         answer: Some("slow-disk"),
-        advice: "The disk is too slow, throttled, or shared with other work. Each write waits for it, so requests \
-            time out and leaders change. Give the server a fast SSD of its own.",
+        advice: "Usually the disk is too slow, throttled, or shared with other work. Each write waits for it, so \
+            requests time out and leaders change. Give the server a fast SSD of its own.",
         sign: Sign::Slow,
         phrases: "slow fdatasync|sync duration of ",
         ..TROUBLE
@@ -147,7 +147,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "slow-reader",
         means: "a client or another server reads its messages too slowly",
-        advice: "The receiver is overloaded, or the network is too slow for the traffic or loses packets.",
+        advice: "Usually the receiver is overloaded, or the network is too slow for the traffic or loses packets. If \
+            this began with an upgrade, suspect the new version.",
         phrases: "slow consumer detected|slow consumer state|connection closed: slow consumer",
         ..TROUBLE
     },

@@ -246,7 +246,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "open-on-windows",
         means: "Windows does not rename or remove a file, because it is still open",
-        advice: "Either a virus scanner or a second server has it open, or the server itself, which is a bug of \
+        advice: "Usually a virus scanner or a second server has it open, or the server itself, which is a bug of \
             several versions on Windows. Exclude the data directory from scans, and upgrade.",
         phrases: "being used by another process|rename *: access is denied|user-mapped section open",
         ..OUTSIDE

@@ -33,8 +33,8 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "no-voter-left",
         means: "a membership change would leave the cluster without a voter",
-        advice: "The last voter is being removed, or the cluster was reset on a member that is a learner or was \
-            removed before. Use the data of a voter, or a backup.",
+        advice: "Usually the last voter is being removed, or the cluster was reset on a member that is a learner or \
+            was removed before. Use the data of a voter, or a backup.",
         phrases: "panic: removed all voters|need at least one voter",
         ..TROUBLE
     },
@@ -87,7 +87,7 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "deadlock",
         means: "a thread of a server waits too long for a lock",
-        advice: "Either this is a deadlock, which is a bug of this version, or the holder of the lock waits for a \
+        advice: "Usually this is a deadlock, which is a bug of this version, or the holder of the lock waits for a \
             slow storage. Keep the stack traces, restart the server if it hangs, and upgrade.",
         phrases: "potential deadlock:$|potential deadlock: recursive locking|have been trying to lock it again for|\
             mutex.lock, * minutes]:|rwmutex.lock, * minutes]:|rwmutex.rlock, * minutes]:",
@@ -98,8 +98,8 @@ pub(super) const ROWS: &[Problem] = &[
         name: "crashed",
         means: "a program stopped with an internal error",
         advice: "This is usually a bug of this version. Keep its log and its files, and upgrade: the notes of newer \
-            versions may name this error. If it repeats at each start or on each new leader, stored data probably \
-            triggers the bug.",
+            versions may name this error. If it repeats at each start or on each new leader, stored data or a wrong \
+            setting probably triggers the bug: check what has changed last.",
         phrases: "panic: runtime error|fatal error: concurrent map|segmentation violation|unexpected fault address|\
             fatal error: stack overflow|all goroutines are asleep|panic: close of|panic: send on closed|\
             fatal error: sync:|panic: interface conversion|panic: assignment to entry|panic: unexpected|\

@@ -127,7 +127,8 @@ pub(super) const ROWS: &[Problem] = &[
         means: "the list of members has a server whose address is not known",
         advice: "This is normal for some seconds after a start. If it stays so, that server is usually gone, or came \
             back with a new id or address, and the old one still counts for the majority: with a leader, remove it. \
-            If it still runs, keep it, and check the gossip port.",
+            If it still runs, keep it, and check the gossip port. A server with a new name and its old id can be \
+            removed and added again and again: give it its old name.",
         sign: Sign::Unreachable,
         phrases: "unable to get address for server|could not find address for server|unable to get address for sever",
         ..TROUBLE
@@ -246,9 +247,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "no-connection",
         means: "a server cannot be reached: its address does not answer",
-        advice: "A firewall drops the packets, or the machine is down or gone, or the server advertises a wrong \
-            address or has a new one. Open the ports between all servers, and compare the list of members with the \
-            real addresses: an old member still counts for the majority.",
+        advice: "Usually a firewall drops the packets, or the machine is down or gone, or the server advertises a \
+            wrong address or has a new one. Open the ports between all servers, and compare the list of members with \
+            the real addresses: an old member still counts for the majority.",
         sign: Sign::Unreachable,
         phrases: "dial tcp*i/o timeout|no route to host|network is unreachable|connect: connection timed out|\
             host is down|dial tcp*operation timed out|connected party did not properly respond|\

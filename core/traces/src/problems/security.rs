@@ -31,14 +31,14 @@ pub(super) const ROWS: &[Problem] = &[
         advice: "Compare the versions: servers before 2.0 and later ones cannot form one cluster. Also check that \
             each route names the port of the cluster, and not that for clients. A health check at this port causes \
             such a line, too. If the route worked before, suspect a bug that garbles its data under load.",
-        phrases: "route error*unknown protocol operation|router parser error",
+        phrases: "route error*unknown protocol operation|router parser error|route error*parser error",
         ..TROUBLE
     },
     Problem {
         name: "no-etcd",
         means: "a server of k3s is refused by the server that it wants to join",
-        advice: "Either the first server was started without --cluster-init, so that it has SQLite and no etcd, or the \
-            token is not its server token.",
+        advice: "Usually the first server was started without --cluster-init, so that it has SQLite and no etcd, or \
+            the token is not its server token.",
         overrides: Some("token"),
         phrases: "server-bootstrap: 401|server-bootstrap: 403|server-bootstrap: 400|preparing server*etcd disabled",
         ..OUTSIDE
@@ -167,9 +167,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "certificate-files",
         means: "a server cannot load a certificate with its key",
-        advice: "A setting is empty, names the wrong file, or has a path where it needs the text in PEM format, or \
-            the key belongs to another certificate. In a chain, the certificate of the server comes first. A key with \
-            a password fails, too.",
+        advice: "Usually a setting is empty, names the wrong file, or has a path where it needs the text in PEM \
+            format, or the key belongs to another certificate. In a chain, the certificate of the server comes first. \
+            A key with a password fails, too.",
         phrases: "tls: private key does not match|tls: failed to find*pem |error loading tls cert: open : |\
             tls: failed to parse private key|tls: private key type does not match|\
             tls: found a certificate rather than a key",

@@ -67,8 +67,9 @@ pub(super) const ROWS: &[Problem] = &[
     Problem {
         name: "foreign-address",
         means: "a server cannot listen at an address that its machine does not have",
-        advice: "The address has changed, is not up yet, or is a public one behind NAT or outside the container. \
-            Listen at a local address or 0.0.0.0, and only advertise the other one.",
+        advice: "Usually the address has changed, is not up yet, or is a public one behind NAT or outside the \
+            container. Listen at a local address or 0.0.0.0, and only advertise the other one. If the setting has a \
+            name, also localhost, check what it resolves to.",
         phrases: "bind: cannot assign requested address|bind: can't assign requested address|\
             bind: the requested address is not valid",
         ..OUTSIDE

@@ -119,6 +119,13 @@ fn advice_that_destroys_data_is_a_last_resort_with_its_condition_and_a_warning()
 }
 
 #[test]
+fn advice_does_not_claim_that_its_list_of_causes_is_complete() {
+    for problem in all() {
+        assert!(!problem.advice.starts_with("Either"), "{}", problem.name);
+    }
+}
+
+#[test]
 fn a_conclusion_or_a_line_that_can_be_normal_has_no_last_resort() {
     for problem in all().filter(|problem| problem.last_resort.is_some()) {
         assert!(problem.anchor.is_empty() && !problem.advice.contains("is normal"), "{}", problem.name);
@@ -244,6 +251,8 @@ fn a_crash_is_named_by_the_first_function_that_does_not_only_report_it() {
         assert_eq!(first_meaning(trace).1, "a program stopped with an internal error");
     }
     assert!(first_meaning(&[trace[0], "main.run()", trace[3]]).1.ends_with("in main.run"));
+    let of_request = first_meaning(&["http: panic serving 192.0.2.1:4711: nil pointer dereference", "main.run()"]);
+    assert_eq!(of_request.1, "the handler of a request crashes, in main.run");
 }
 
 #[test]

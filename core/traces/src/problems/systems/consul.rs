@@ -38,6 +38,13 @@ const CAUSES: &[Problem] = &[
         ..OUTSIDE
     },
     Problem {
+        name: "data-among-settings",
+        means: "Consul reads a file of its own data as settings",
+        advice: "Probably data_dir is also its directory of settings. Move the settings to a directory of their own.",
+        phrases: "invalid config key last_seen_unix",
+        ..OUTSIDE
+    },
+    Problem {
         name: "entry-not-decoded",
         means: "a server stops at an entry that it cannot decode",
         advice: "After an upgrade, this is probably a bug: two versions encode the request differently. Keep the \
@@ -122,7 +129,7 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "shared-node-id",
         means: "two names of agents have the same node id",
-        advice: "Either the file node-id was copied with an image, or ids come from a shared host (set \
+        advice: "Usually the file node-id was copied with an image, or ids come from a shared host (set \
             disable_host_node_id, the default since Consul 0.8.5), or an agent was renamed and kept its data. Give \
             each copy its own id, or let the old name leave.",
         anchor: "node-id-conflicts",
@@ -143,9 +150,9 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "voter-with-new-id",
         means: "a server has the address of a voter with another id, and cannot replace it",
-        advice: "Either both advertise the same address, such as a cluster_addr with 127.0.0.1 or a load balancer, or \
-            this server has lost its node id or its data, or the Raft protocol changed to 3. Give each server its own \
-            address and its old id. With one or two voters, the leader cannot spare the old entry.",
+        advice: "Usually both advertise the same address, such as a cluster_addr with 127.0.0.1 or a load balancer, \
+            or this server has lost its node id or its data, or the Raft protocol changed to 3. Give each server its \
+            own address and its old id. With one or two voters, the leader cannot spare the old entry.",
         phrases: "would require removal of too many servers|duplicate address*need at least one voter",
         ..TROUBLE
     },
@@ -329,8 +336,8 @@ const SYMPTOMS: &[Problem] = &[
     Problem {
         name: "replication-token",
         means: "the primary datacenter or region does not accept the token for replication",
-        advice: "The token is missing, unknown there, or has too few rights. Set acl.tokens.replication in Consul, or \
-            a management token as replication_token in Nomad, on all servers.",
+        advice: "Usually the token is missing, unknown there, or has too few rights. Set acl.tokens.replication in \
+            Consul, or a management token as replication_token in Nomad, on all servers.",
         phrases: "failed to retrieve remote*acl not found|failed to retrieve remote*permission denied|\
             from authoritative region*permission denied|from authoritative region*acl token not found|\
             deletenamespaces failed*default namespace can not",

@@ -187,7 +187,7 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "indexes-contradict",
         means: "the log of etcd or its Raft library does not fit what was committed or applied",
-        advice: "Either a bug has applied a snapshot and entries in the wrong order, or the members have different \
+        advice: "Usually a bug has applied a snapshot and entries in the wrong order, or the members have different \
             histories after a restore or a reset of only some of them. Keep all files, and upgrade. In your own \
             program, check how it stores each Ready.",
         phrases: "conflict with committed entry [|is out of range [prevapplied|is out of range [committed|\
@@ -280,9 +280,9 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "discovery-url",
         means: "the discovery URL of etcd does not lead to a valid token",
-        advice: "The token is mistyped, has expired or was created without a size, or a proxy or another service \
-            answers there. Open the URL with curl. Give all members a new token, or list them in --initial-cluster \
-            instead.",
+        advice: "Usually the token is mistyped, has expired or was created without a size, or a proxy or another \
+            service answers there. Open the URL with curl. Give all members a new token, or list them in \
+            --initial-cluster instead.",
         phrases: "discovery: size key|discovery: token not found|discovery: bad discovery endpoint|\
             discovery: invalid url",
         ..OUTSIDE

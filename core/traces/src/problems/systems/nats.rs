@@ -92,8 +92,8 @@ const CAUSES: &[Problem] = &[
     Problem {
         name: "streaming-cluster-id",
         means: "the store of NATS Streaming has another cluster id than its settings",
-        advice: "The id was changed, or two clusters share a directory or database. Use the recovered id of the line, \
-            or give this server a store of its own.",
+        advice: "Usually the id was changed, or two clusters share a directory or database. Use the recovered id of \
+            the line, or give this server a store of its own.",
         phrases: "does not match recovered value of",
         ..OUTSIDE
     },
@@ -323,8 +323,8 @@ const SYMPTOMS: &[Problem] = &[
     Problem {
         name: "unknown-field",
         means: "a request to JetStream has a field that this server does not know",
-        advice: "A client sends a wrong field, or a client or another server is newer. NATS 2.11 only warns, and 2.12 \
-            rejects the request. Use matching versions, or set strict: false in the block jetstream.",
+        advice: "Usually a client sends a wrong field, or a client or another server is newer. NATS 2.11 only warns, \
+            and 2.12 rejects the request. Use matching versions, or set strict: false in the block jetstream.",
         phrases: "invalid jetstream request*unknown field",
         minor_if: BACKGROUND,
         ..OUTSIDE

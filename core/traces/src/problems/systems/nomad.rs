@@ -226,8 +226,8 @@ const SYMPTOMS: &[Problem] = &[
     Problem {
         name: "client-silent",
         means: "the leader of Nomad misses the heartbeats of a client",
-        advice: "That client is down, overloaded or cut off from port 4647. If many expire at once, the leader or its \
-            network was probably too slow: look at its load, or raise heartbeat_grace.",
+        advice: "Usually that client is down, overloaded or cut off from port 4647. If many expire at once, the \
+            leader or its network was probably too slow: look at its load, or raise heartbeat_grace.",
         phrases: "node ttl expired|node '*' ttl expired",
         minor_if: BACKGROUND,
         ..TROUBLE

@@ -293,8 +293,8 @@ const SYMPTOMS: &[Problem] = &[
     Problem {
         name: "keyring-timeout",
         means: "Vault does not write its keyring in time",
-        advice: "Its storage is slow or far away. Some versions allow only one second for this write, also during the \
-            initialisation, which is a bug: upgrade.",
+        advice: "Usually its storage is slow or far away. Some versions allow only one second for this write, also \
+            during the initialisation, which is a bug: upgrade.",
         phrases: "failed to persist keyring*deadline exceeded",
         ..TROUBLE
     },
