@@ -108,6 +108,11 @@ fn place(report: &Report, line: u64) -> String {
     format!("{}:{line}", report.files.get(file).map_or("", String::as_str))
 }
 
+/// Returns the number of a line in JSON: that in the only file, or that in the merged log of several.
+fn json_line(report: &Report, line: u64) -> u64 {
+    if report.files.len() > 1 { line } else { report.place(line).1 }
+}
+
 /// Prints the problem of a failed test, a line for each finding, a summary and the notes.
 fn print(report: &Report, is_calm: bool, out: &mut impl Write) -> io::Result<()> {
     if let Some(Failure { line, text, raft }) = &report.failure {
@@ -120,7 +125,7 @@ fn print(report: &Report, is_calm: bool, out: &mut impl Write) -> io::Result<()>
         let Finding { line, earlier, rule, text, certainty, .. } = finding;
         let maybe = if certainty.is_violation() { "" } else { "unclear: " };
         let earlier = earlier.map(|line| match report.files.len() {
-            1 => format!(" (see line {line})"),
+            1 => format!(" (see line {})", report.place(line).1),
             _ => format!(" (see {})", place(report, line)),
         });
         let (place, earlier) = (place(report, *line), earlier.unwrap_or_default());
@@ -235,8 +240,8 @@ fn count(number: u64, what: &str) -> String {
 fn to_json(report: &Report, sightings: &[Sighting]) -> Value {
     let finding = |finding: &Finding| {
         json!({
-            "line": finding.line,
-            "earlier": finding.earlier,
+            "line": json_line(report, finding.line),
+            "earlier": finding.earlier.map(|line| json_line(report, line)),
             "rule": finding.rule.name(),
             "section": finding.rule.section(),
             "text": finding.text,

@@ -29,7 +29,8 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         }
         return false;
     }
-    if let Some((id, address)) = peer(line) {
+    // An id must not connect two addresses, because another server can have had one of them.
+    if let Some((id, address)) = peer(line).filter(|(id, _)| reader.names.known(id).is_none()) {
         reader.names.join(address, id);
     }
     let term = || term_after(line, "term=").or_else(|| term_after(line, "in term "));

@@ -52,6 +52,7 @@ mod signals;
 mod text;
 mod tidy;
 mod time_stamps;
+mod line_times;
 mod timers;
 mod write;
 
@@ -461,7 +462,7 @@ pub(crate) struct LogReader {
     /// The files with their clocks.
     sources: Vec<LogFile>,
     clocks: Vec<Clock>,
-    /// For several files, the file and line for each line of the merged log.
+    /// For several servers, the file and line for each line of the merged log.
     places: Vec<(usize, u64)>,
     /// True if a line looks like a log line of a real server, and the lines about problems of such a server.
     is_server: bool,
@@ -510,6 +511,12 @@ pub(crate) struct LogWriter {
     prefix: Option<String>,
     /// The name that the program gives itself.
     name: Option<String>,
+    /// The time of its last fact, if it has one.
+    now: Option<Moment>,
+    /// True if it has named its timers before its first fact.
+    has_timers: bool,
+    /// The Raft groups of NATS that it has led since its start, each with its name there.
+    led: BTreeSet<(u32, String)>,
 }
 
 /// A file of a log.
@@ -530,6 +537,10 @@ struct LogFile {
     is_understood: bool,
     /// The number of time stamps on the first line, and on all others with facts.
     stamps: [u64; 2],
+    /// True if it has the logs of several servers one after another.
+    has_parts: bool,
+    /// The times that facts got because their own time stamps go back, each with the first such line.
+    setbacks: BTreeMap<Moment, u64>,
     /// True if the last line has no end.
     is_open: bool,
 }
@@ -552,7 +563,7 @@ impl LogReader {
         let key = (source, prefix.clone().unwrap_or_default());
         self.origin = *self.by_prefix.entry(key).or_insert(next);
         if self.origin == next {
-            self.origins.push(LogWriter { source, prefix, name: None });
+            self.origins.push(LogWriter { source, prefix, ..LogWriter::default() });
         }
     }
 
@@ -582,30 +593,6 @@ impl LogReader {
             self.signals.last().is_some_and(|last| last.line == self.number && last.problem.sign == Sign::Stops);
         self.has_undated_stop = stops && self.stamped.or(time_stamps::stamp(line)).is_none();
         Ok(())
-    }
-
-    /// Adds the time stamp of a line to its facts.
-    fn stamp(&mut self, line: &str, facts: usize, signals: usize) {
-        let file = self.sources.len().saturating_sub(1);
-        let Some(source) = self.sources.get_mut(file) else { return };
-        source.is_understood |= self.facts.len() > facts;
-        source.is_open = !line.ends_with(['\n', '\r']);
-        let is_first = self.number == source.before + 1;
-        if let Some((at, exact)) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.stamped) {
-            // The lines of a file are in order, even if its clock was set back.
-            let at = at.after(source.now);
-            source.now = source.now.max(at);
-            source.slack = (at.0 + exact - 1 - source.now.0).max(0);
-            // etcd 3.4 writes whole seconds in the lines of Raft, and microseconds in the others.
-            if self.facts.len() > facts {
-                source.exact = source.exact.max(exact);
-            }
-            source.stamps[usize::from(!is_first)] += 1;
-        }
-        self.facts[facts..]
-            .iter_mut()
-            .for_each(|fact| (fact.at, fact.slack, fact.source) = (source.now, source.slack, file));
-        self.signals[signals..].iter_mut().for_each(|signal| (signal.at, signal.slack) = (source.now, source.slack));
     }
 
     /// Returns an error with the number of the line in its file.
@@ -641,29 +628,6 @@ impl LogReader {
                     self.names.rename(&id, name);
                 }
             }
-        }
-    }
-
-    /// Merges the lines of several files in the order of their time stamps and messages.
-    fn merge(&mut self) {
-        let exact: Vec<i64> = self.sources.iter().map(|source| source.exact).collect();
-        self.clocks = clocks::compare(&self.facts, &exact);
-        let clocks = &self.clocks;
-        let correct = |at: &mut Moment, source: usize| {
-            if *at != Moment::default() {
-                at.0 += clocks[source].correction;
-            }
-        };
-        self.facts.iter_mut().for_each(|fact| correct(&mut fact.at, fact.source));
-        self.signals.iter_mut().for_each(|signal| correct(&mut signal.at, signal.source));
-        self.facts.sort_by_key(|fact| fact.at);
-        let signals = self.signals.iter_mut().map(|signal| (signal.source, &mut signal.line));
-        for (source, line) in self.facts.iter_mut().map(|fact| (fact.source, &mut fact.line)).chain(signals) {
-            let place = (source, *line - self.sources[source].before);
-            if self.places.last() != Some(&place) {
-                self.places.push(place);
-            }
-            *line = self.places.len() as u64;
         }
     }
 
@@ -921,7 +885,7 @@ impl LogReader {
             self.sightings = sightings::all(self);
         }
         self.names.keep(&servers);
-        if self.sources.len() > 1 {
+        if self.sources.len() > 1 || self.sources.iter().any(|source| source.has_parts) {
             self.merge();
         }
         self.signals.sort_by_key(|signal| signal.at);

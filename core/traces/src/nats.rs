@@ -1,12 +1,12 @@
 //! The log of a NATS server. With debug output it contains each Raft group: `RAFT [S1Nunr6R - _meta_] Switching to
 //! leader`. Otherwise it names only the leader of the metadata group, without a term.
 
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 
 use raft_core::Term;
 
 use super::tidy::term_after;
-use super::{Basis, Event, LogReader};
+use super::{Basis, Event, LogReader, LogWriter};
 
 /// The group for metadata.
 const META: &str = "_meta_";
@@ -32,13 +32,16 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // A server logs its name when it starts.
     if let Some((_, rest)) = line.split_once("[INF]   ") {
         if let Some(name) = rest.strip_prefix("Name:") {
-            return starts(name.trim(), reader);
-        }
-        if let Some(id) = rest.strip_prefix("Node:") {
+            starts(name.trim(), reader);
+        } else if let Some(id) = rest.strip_prefix("Node:") {
             let home = reader.home().unwrap_or(id.trim()).to_string();
             reader.names.join(&home, id.trim());
         }
         return false;
+    }
+    // A second process that fails to start logs its name, too, but not this.
+    if line.ends_with("[INF] Server is ready") {
+        return restarts(reader);
     }
     let Some((_, message)) = line.split_once("JetStream cluster ") else { return false };
     if let Some(leader) = message.strip_prefix("new metadata leader: ") {
@@ -52,18 +55,36 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     };
     reader.set_program(META);
     let home = reader.home().map(ToString::to_string);
-    home.is_some_and(|home| reader.tell_early(&home, event))
+    home.is_some_and(|home| tell_own(&home, event, reader))
 }
 
-/// Reads the name of a server that starts. Returns true if it is known to have run before.
-fn starts(name: &str, reader: &mut LogReader) -> bool {
-    let has_run = reader.origins.get(reader.origin).is_some_and(|writer| writer.name.as_deref() == Some(name));
-    reader.set_home(name);
-    if !has_run || !reader.groups.contains_key(META) {
-        return false;
+/// Reads the name of a server that starts. Another name without a prefix begins the log of another server.
+fn starts(name: &str, reader: &mut LogReader) {
+    let other = reader.origins.get(reader.origin).filter(|_| reader.prefix().is_none() && reader.home() != Some(name));
+    if let Some(source) = other.filter(|writer| writer.now.is_some()).map(|writer| writer.source) {
+        reader.origin = reader.origins.len();
+        reader.origins.push(LogWriter { source, ..LogWriter::default() });
+        reader.by_prefix.insert((source, String::new()), reader.origin);
     }
-    reader.set_program(META);
-    reader.tell_early(name, Event::Restart)
+    reader.set_home(name);
+}
+
+/// Records a restart in each group that the writer has led. Returns true if there is one.
+fn restarts(reader: &mut LogReader) -> bool {
+    let led = reader.origins.get_mut(reader.origin).map(|writer| core::mem::take(&mut writer.led)).unwrap_or_default();
+    for (group, name) in &led {
+        reader.group = *group;
+        reader.tell_early(name, Event::Restart);
+    }
+    !led.is_empty()
+}
+
+/// Records an event of the writer.
+fn tell_own(name: &str, event: Event, reader: &mut LogReader) -> bool {
+    if let (Event::Leads(_), Some(writer)) = (&event, reader.origins.get_mut(reader.origin)) {
+        writer.led.insert((reader.group, name.into()));
+    }
+    reader.tell_early(name, event)
 }
 
 fn of_raft(id: &str, message: &str, reader: &mut LogReader) -> bool {
@@ -73,7 +94,7 @@ fn of_raft(id: &str, message: &str, reader: &mut LogReader) -> bool {
         "Switching to follower" => reader.tell_early(id, Event::Follows),
         "Switching to leader" => {
             let term = reader.candidacy_term(id);
-            reader.tell_early(id, Event::Leads(term))
+            tell_own(id, Event::Leads(term), reader)
         }
         _ if message.starts_with("Sending out voteRequest") => {
             let (Some(term), Some(own)) = (number("{term:"), reader.server(id)) else { return false };

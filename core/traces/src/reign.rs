@@ -143,14 +143,19 @@ impl<'a> Reign<'a> {
     fn late_step_down(&self, least: i64) -> Option<Odd> {
         let next = self.next.filter(|next| next.server != self.start.server && next.at != Moment::default())?;
         let own = self.step_down(next.at.0 + LONGEST_HANG).filter(|own| !is_stop(own))?;
+        let knows_leader = |fact: &Fact| fact.origin == own.origin && matches!(fact.event, Event::Leads(_));
+        if self.until(own.at.0).any(|fact| (next.line..own.line).contains(&fact.line) && knows_leader(fact)) {
+            return None;
+        }
         let delay = own.at.0 - next.at.0 - next.slack - self.clock_error(own.source, next.source);
         // A clock that is ahead looks the same.
         let has_limits =
             |fact: &Fact| self.reader.clocks.get(fact.source).is_some_and(|clock| clock.uncertainty.is_some());
-        let agree = [own, next].into_iter().all(has_limits) || self.sees_start(own) && self.sees_start(next);
+        let agree = own.source != next.source && has_limits(own) && has_limits(next)
+            || own.origin != next.origin && self.sees_start(own) && self.sees_start(next);
         let misses_it = |signal: &Signal| signal.origin != own.origin && self.is_about_its_host(signal);
         let is_missed = |sign: Sign| self.signs(sign, next.at.0, own.at.0).any(misses_it);
-        let is_certain = own.source != next.source && agree || is_missed(Sign::Silent) || is_missed(Sign::Unreachable);
+        let is_certain = agree || is_missed(Sign::Silent) || is_missed(Sign::Unreachable);
         let meaning = text!("it steps down long after its successor has won, so it probably hung or was cut off");
         (delay >= least && is_certain).then_some(Odd { at: own.at, line: own.line, meaning })
     }
@@ -171,7 +176,8 @@ impl<'a> Reign<'a> {
 
     /// Returns the time at which the leader was lost at the latest, and what is known about the time until the next one.
     fn outage(&self, since: &Since, reason: Reason, next: &Fact) -> (Moment, Gap) {
-        if since.at == Moment::default() || !self.sees_election(next) {
+        let is_moved = self.reader.is_setback(since.source, since.at) || self.reader.is_setback(next.source, next.at);
+        if since.at == Moment::default() || is_moved || !self.sees_election(next) {
             return (since.at, Gap::Unknown);
         }
         let (seen, slack) = (next.at.0 - since.at.0, since.slack + self.clock_error(since.source, next.source));
@@ -186,14 +192,15 @@ impl<'a> Reign<'a> {
     }
 
     /// Returns the least time for which the voters of the next leader have missed this one. `None` if one of them may
-    /// have voted sooner: in a transfer, after a restart, or because it is this leader.
+    /// have voted sooner: in a transfer, after a restart, with other timers, or because it is this leader.
     fn wait_of_voters(&self, reason: Reason, next: &Fact) -> Option<i64> {
         let wait = self.reader.timers.least_wait().filter(|wait| next.at.0 - wait > self.latest_start())?;
         let near = between(self.facts, |fact| fact.at, next.at.0 - wait - SECOND, next.at.0 + SECOND);
         let votes = || near.iter().filter(|fact| fact.event == Event::Vote(next.term(), next.server));
         let has_waited = |vote: &Fact| {
             let mut own = near.iter().filter(|fact| fact.server == vote.server && fact.basis.is_in_order()).peekable();
-            vote.server != self.start.server && own.peek().is_some() && !own.any(is_stop)
+            let has_timers = own.peek().is_some_and(|fact| self.reader.origins[fact.origin].has_timers);
+            vote.server != self.start.server && has_timers && !own.any(is_stop)
         };
         let is_planned = matches!(reason, Reason::Transfer | Reason::Shutdown);
         let is_shown = next.basis.is_in_order() && votes().any(|vote| vote.server != next.server);

@@ -63,8 +63,8 @@ pub struct Report {
 }
 
 impl Report {
-    /// Returns the file of a line, from 0, and the number of the line in that file. Several files are merged by time,
-    /// and findings have lines of the merged log.
+    /// Returns the file of a line, from 0, and the number of the line in that file. The logs of several servers are
+    /// merged by time, and findings have lines of the merged log.
     pub fn place(&self, line: u64) -> (usize, u64) {
         let place = line.checked_sub(1).and_then(|line| self.places.get(usize::try_from(line).ok()?));
         place.copied().unwrap_or((0, line))
@@ -212,8 +212,8 @@ impl LogCheck {
             places: reader.places,
         };
         let mut replay = self.done_replay.or(self.replay).unwrap_or_default();
-        // The lines of several files have other numbers after they are merged.
-        if report.files.len() < 2 {
+        // The lines of several servers have other numbers after they are merged.
+        if report.places.is_empty() {
             replay.journal = reader.journal;
         }
         replay.names = reader.names;
@@ -244,6 +244,13 @@ fn notes(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
         notes.push(text!(
             "Several tests run at once from line {line} on. Run them one by one to get a certain result.",
             line = reader.shown(line)
+        ));
+    }
+    if let Some(line) = reader.sources.iter().find_map(|source| source.setbacks.values().min()) {
+        notes.push(text!(
+            "The time goes back on line {line}, so later times and reasons can be wrong. If the log of another server \
+             begins there, give it a file of its own.",
+            line = reader.shown(*line)
         ));
     }
     if reader.crowded {

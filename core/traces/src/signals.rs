@@ -58,8 +58,11 @@ const DURATIONS: [&str; 6] =
 /// Records a line about a problem, or about the settings of a real server.
 pub(crate) fn read(text: &str, reader: &mut LogReader) {
     reader.is_server |= SERVERS.iter().any(|sign| text.contains(sign));
-    if reader.is_server {
-        reader.timers.read(text);
+    if reader.is_server
+        && reader.timers.read(text)
+        && let Some(writer) = reader.origins.get_mut(reader.origin)
+    {
+        writer.has_timers |= writer.now.is_none();
     }
     let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
     let writer = reader.origins.get(origin).and_then(|program| program.prefix.as_deref());

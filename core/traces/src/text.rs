@@ -37,7 +37,7 @@ pub(crate) fn may_tell(line: &str) -> bool {
             b'e' => &["elect"],
             b'c' => &["candid", "crash"],
             b'f' => &["follow"],
-            b's' => &["step", "suffrage"],
+            b's' => &["step", "suffrage", "server is ready"],
             b'r' => &["restart"],
             b'n' => &["newraft", "name:", "node:"],
             b'h' => &["higher term"],

@@ -15,11 +15,13 @@ pub(crate) struct LoggedTimers {
 }
 
 impl LoggedTimers {
-    /// Reads a line.
-    pub(crate) fn read(&mut self, line: &str) {
+    /// Reads a line. Returns true if it names an election timeout.
+    pub(crate) fn read(&mut self, line: &str) -> bool {
         let timer = |labels: &[&str]| micros_after(line, labels).filter(|time| (1..=LONGEST).contains(time));
-        self.election = timer(&["\"election-timeout\":\"", ": election = "]).into_iter().chain(self.election).min();
+        let election = timer(&["\"election-timeout\":\"", ": election = "]);
+        self.election = election.into_iter().chain(self.election).min();
         self.heartbeat = timer(&["\"heartbeat-interval\":\"", ": heartbeat = "]).max(self.heartbeat);
+        election.is_some()
     }
 
     /// Returns the election timeout, or the usual one.

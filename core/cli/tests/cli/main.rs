@@ -693,3 +693,14 @@ fn trace_finds_what_is_wrong_at_its_line() {
     }
     assert!(raftlab(&["trace", "-", "--format", "x"], "").err.contains("dslogs"));
 }
+
+#[test]
+fn a_finding_in_the_logs_of_several_pods_has_the_lines_of_their_file() {
+    let log = "starting\n\
+               [pod/db-0/etcd] 2026-03-02 10:00:09.000 I | raft: 8e1a1a1a1a became leader at term 2\n\
+               [pod/db-1/etcd] 2026-03-02 10:00:01.000 I | raft: 9f2b2b2b2b became leader at term 2\n";
+    let printed = raftlab(&["trace", "-"], log).out;
+    assert!(printed.contains("-:2: election-safety") && printed.contains("(see line 3)"), "{printed}");
+    let json = raftlab(&["trace", "--json", "-"], log).out.replace(' ', "");
+    assert!(json.contains("\"line\":2") && json.contains("\"earlier\":3"), "{json}");
+}

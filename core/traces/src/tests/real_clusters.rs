@@ -28,7 +28,7 @@ fn hashicorp(server: u8, lines: &str) -> String {
     lines.split(';').filter(|line| !line.trim().is_empty()).map(line).collect()
 }
 
-/// Returns such a log of NATS. `leads`, `follows a`, `none` and `starts a` stand for the lines of these events.
+/// Returns such a log of NATS. `leads`, `follows a`, `none`, `starts a` and `ready` stand for their lines.
 fn nats(lines: &str) -> String {
     let line = |line: &str| {
         let (second, message) = line.trim().split_once(' ').expect("a time and a message");
@@ -36,6 +36,7 @@ fn nats(lines: &str) -> String {
             ("leads", _) => "Self is new JetStream cluster metadata leader".into(),
             ("follows", leader) => format!("JetStream cluster new metadata leader: {leader}/c"),
             ("none", _) => "JetStream cluster no metadata leader".into(),
+            ("ready", _) => "Server is ready".into(),
             ("starts", name) => format!("  Name:     {name}"),
             _ => message.into(),
         };
@@ -339,10 +340,10 @@ fn the_timers_of_etcd_limit_the_time_without_a_leader_if_each_voter_had_to_wait(
     let gap = |timers: &str, voter: &str, of_third: &str| {
         let first = etcd(&format!("{timers}; 01.000 a1 became leader at term 2"));
         let second = etcd(&format!(
-            "30.000 b2 became candidate at term 3; 30.009 b2 received MsgVoteResp from {voter} at term 3; \
+            "{timers}; 30.000 b2 became candidate at term 3; 30.009 b2 received MsgVoteResp from {voter} at term 3; \
              30.010 b2 became leader at term 3"
         ));
-        let third = etcd(&format!("00.500 ready; {of_third}"));
+        let third = etcd(&format!("{timers}; 00.500 ready; {of_third}"));
         ending(&merged(&[("a.log", &first), ("b.log", &second), ("c.log", &third)])).1
     };
     assert_eq!(gap(usual, "c3", votes), "at least 800ms");
@@ -350,6 +351,7 @@ fn the_timers_of_etcd_limit_the_time_without_a_leader_if_each_voter_had_to_wait(
     assert_eq!(gap(&format!("{usual}; 00.100 embed: election = 5000ms"), "c3", votes), "at least 800ms");
     for (timers, voter, of_third) in [
         ("", "c3", votes),
+        ("", "c3", &format!("{votes}; 40.000 embed: heartbeat = 250ms; 40.000 embed: election = 5000ms")),
         (usual, "a1", "30.005 a1 became follower at term 3"),
         (usual, "c3", ""),
         (usual, "c3", &format!("{restarts}; {votes}")),
@@ -364,10 +366,14 @@ fn a_leader_of_nats_that_hangs_or_restarts_has_this_reason() {
         ("11 leads; 28 none", "11 follows a; 20 leads", Reason::Unreachable, "an unknown time"),
         // The first clock is 8 seconds ahead.
         ("11 leads; 28 none", "03 follows a; 20 leads", Reason::Unknown, "an unknown time"),
-        ("10 starts a; 11 leads; 15 starts a", "11 follows a; 20 leads", Reason::Stopped, "at least 5s"),
-        ("10 starts a; 11 leads; 15 starts a; 20 leads", "11 follows a", Reason::Stopped, "at least 5s"),
+        ("10 starts a; 11 leads; 15 starts a; 15 ready", "11 follows a; 20 leads", Reason::Stopped, "at least 5s"),
+        ("10 starts a; 11 leads; 15 starts a; 15 ready; 20 leads", "11 follows a", Reason::Stopped, "at least 5s"),
+        // A second process fails to start.
+        ("10 starts a; 11 leads; 15 starts a", "11 follows a; 20 leads", Reason::Unknown, "an unknown time"),
+        // The last line is about its successor.
+        ("11 leads; 20 follows b; 28 none", "11 follows a; 20 leads", Reason::Unknown, "an unknown time"),
         // The log of a further server follows in the same file.
-        ("10 starts a; 11 leads; 15 starts c", "11 follows a; 20 leads", Reason::Unknown, "an unknown time"),
+        ("10 starts a; 11 leads; 15 starts c; 15 ready", "11 follows a; 20 leads", Reason::Unknown, "an unknown time"),
     ] {
         let report = merged(&[("a.log", &nats(first)), ("b.log", &nats(second))]);
         assert_eq!(ending(&report), (reason, gap.into()), "{first} | {second}");
@@ -376,7 +382,7 @@ fn a_leader_of_nats_that_hangs_or_restarts_has_this_reason() {
 
 #[test]
 fn the_last_leadership_ends_with_the_stop_and_not_with_the_next_start() {
-    let report = merged(&[("a.log", &nats("01 starts a; 02 leads; 05 Initiating Shutdown...; 50 starts a"))]);
+    let report = merged(&[("a.log", &nats("01 starts a; 02 leads; 05 Initiating Shutdown...; 50 starts a; 50 ready"))]);
     let lost = report.leadership[0].leaders[0].lost.map(|(at, _)| at.to_string());
     assert_eq!(lost.as_deref(), Some("2026-03-02 10:00:05.000"));
 }
@@ -397,4 +403,34 @@ fn a_line_that_shows_a_problem_in_two_ways_counts_once() {
     assert!(reading.go_on(u64::MAX).is_err(), "the line has no event");
     let first = &reading.sightings()[0];
     assert_eq!((first.problem.name, first.count), ("permissions", 1));
+}
+
+#[test]
+fn logs_that_follow_one_another_in_one_file_have_the_leaders_of_separate_files() {
+    let leaders = |report: Report| -> Vec<_> {
+        report.leadership[0].leaders.iter().map(|reign| (reign.from, reign.lost, report.ending(reign))).collect()
+    };
+    let pod = |name: &str, log: &str| log.lines().map(|line| format!("[pod/{name}/db] {line}\n")).collect::<String>();
+    let of_nats = [
+        nats("10 starts a; 11 leads; 15 starts a; 15 ready; 21 follows b"),
+        nats("10 starts b; 12 follows a; 20 leads"),
+    ];
+    let of_etcd = [
+        etcd(
+            "01.000 a1 became leader at term 2; 35.000 etcdserver: restarting member a1 in cluster c7c7 at commit index 9",
+        ),
+        etcd(
+            "28.500 lost the TCP streaming connection with peer a1; 30.000 b2 became candidate at term 3; 30.010 b2 became leader at term 3",
+        ),
+    ];
+    let apart = |[a, b]: &[String; 2]| leaders(merged(&[("a.log", a), ("b.log", b)]));
+    for logs in [&of_nats, &of_etcd] {
+        assert_eq!(leaders(merged(&[("all.log", &(pod("a", &logs[0]) + &pod("b", &logs[1])))])), apart(logs));
+    }
+    assert_eq!(leaders(merged(&[("all.log", &of_nats.concat())])), apart(&of_nats));
+
+    // Without a name, a clock that was set back looks the same.
+    let report = merged(&[("all.log", &of_etcd.concat())]);
+    assert_eq!(ending(&report).1, "an unknown time");
+    assert!(report.notes[0].starts_with("The time goes back on line 4"), "{:?}", report.notes);
 }
