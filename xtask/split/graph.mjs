@@ -4,9 +4,6 @@ import { binaryen, open } from "./binaryen.mjs";
 import { scan } from "./instructions.mjs";
 import { bare, functions, importedFunctions, linked } from "./module.mjs";
 
-/** The value that means "no `char`". The code uses it often, and never as an address. */
-const NO_CHAR = 0x11_0000;
-
 /**
  * `bytes` is the module with names, and `raw` the same as the linker wrote it, with relocations. Returns:
  * - `functions`, by their number: `{ name, size, calls, things, places }`;
@@ -23,14 +20,14 @@ export function graphOf(bytes, raw) {
     // Also what no relocation speaks of any more, as constants were folded; the end of a thing is its own only where no
     // other begins.
     // No code points into the middle of a scenario.
-    const near = address === NO_CHAR ? [] : around(address).filter(({ from, isScenario }) => !isScenario || address === from);
+    const near = around(address).filter(({ from, isScenario }) => !isScenario || address === from);
     const inside = near.filter(({ to }) => address < to);
     return [...(named.get(address) ?? []), ...(inside.length > 0 ? inside : near)];
   };
   const all = functions(bytes).map(({ name, size, body }) => {
     const { calls, numbers, wide } = scan(body);
     for (const number of wide) {
-      // A time such as 1.2 s, in microseconds, lies in the middle of some unrelated text.
+      // A time such as 2.5 s, in microseconds, lies in the middle of some unrelated text.
       if (number < 1n << 32n && number % 100_000n === 0n && !named.has(Number(number))) continue;
       numbers.add(Number(number & 0xffffffffn)).add(Number(number >> 32n));
     }

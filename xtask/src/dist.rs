@@ -12,7 +12,7 @@ use crate::{files, licences, node, one_file, tools, translations};
 pub const PROFILE: &str = "wasm-release";
 
 /// The compiler flags of the released module.
-const FLAGS: [&str; 4] = [
+const FLAGS: [&str; 5] = [
     // These flags replace those of `.cargo/config.toml`, which has the reason for this one.
     "--cfg=erase_components",
     // A function with one caller stays a function, so that the module can be split into the parts that readers load.
@@ -22,6 +22,8 @@ const FLAGS: [&str; 4] = [
     "-Clink-arg=--emit-relocs",
     // The split takes each number that can be a pointer to a function for one. Few other numbers are this large.
     "-Clink-arg=--table-base=17000",
+    // The same holds for addresses. The limits and masks of `char` end near 2 MiB, so the data begins above them.
+    "-Clink-arg=--global-base=2162688",
 ];
 
 /// Builds the page, splits its module, and adds the pages of the scenarios and of the docs, the list of files for use
