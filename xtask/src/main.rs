@@ -49,6 +49,7 @@ mod parts;
 mod prebuilt;
 mod run;
 mod serve;
+mod styles;
 mod system;
 mod test;
 mod tools;

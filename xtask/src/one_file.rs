@@ -5,7 +5,7 @@ use std::path::Path;
 
 use crate::parts::{self, Build};
 use crate::run::{Outcome, beside, cargo, root, run};
-use crate::{bindgen, files};
+use crate::{bindgen, files, styles};
 
 /// The name of the file in a release.
 pub const NAME: &str = "raft-playground.html";
@@ -22,6 +22,7 @@ pub fn with_cargo_alone(file: &Path) -> Outcome {
     let page = Build::Installed.folder().join("page");
     files::remove(&page)?;
     files::copy(&root().join("www"), &page)?;
+    styles::write(&page)?;
     files::copy(&root().join("docs/model.md"), &page.join("model.md"))?;
     let module = Build::Installed.folder().join("playground.wasm");
     beside(

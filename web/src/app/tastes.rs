@@ -82,7 +82,7 @@ pub fn LanguageNotice() -> impl IntoView {
     }
 }
 
-/// The colour themes and sizes; `boot.js` and `later.css` use the same names.
+/// The colour themes and sizes; `boot.js` and `styles/tokens.css` use the same names.
 const THEMES: [(&str, &str); 4] = [
     (SYSTEM, "same as the system"),
     ("light", "light"),

@@ -195,7 +195,7 @@ impl Figure {
     }
 }
 
-/// The width from which the logs are beside the ring. `later.css` has the same value.
+/// The width from which the logs are beside the ring. `styles/embed.css` has the same value.
 const WIDE: i32 = 700;
 
 fn bits(asked: Option<String>, default: &str, names: &[(&str, u8)]) -> u8 {

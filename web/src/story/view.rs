@@ -136,7 +136,7 @@ fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     });
 }
 
-/// The width of the window from which the story stands beside the picture, as in `later.css`.
+/// The width of the window from which the story stands beside the picture, as in `styles/sandbox.css`.
 const BESIDE_PICTURE: f64 = 900.0;
 
 /// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
