@@ -1,15 +1,15 @@
-//! `cargo xtask format`: formats the Rust code, and the views in it, which rustfmt leaves alone.
+//! `cargo xtask format`: formats the Rust code, the views in it, which rustfmt leaves alone, and the scripts.
 
 use crate::run::{Outcome, cargo, run};
-use crate::{tools, workspaces};
+use crate::{scripts, tools, workspaces};
 
 /// Formats all code.
 pub fn write() -> Outcome {
     // rustfmt moves a view as a whole, and its new place can change its line breaks.
-    format(&[]).and_then(|()| format(&[]))
+    format(&[]).and_then(|()| format(&[])).and(scripts::format())
 }
 
-/// Fails if any code is not formatted.
+/// Fails if any Rust code is not formatted.
 pub fn check() -> Outcome {
     format(&["--check"]).map_err(|why| format!("{why}\n`cargo xtask format` formats the code"))
 }

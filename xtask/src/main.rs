@@ -48,6 +48,7 @@ mod packages;
 mod parts;
 mod prebuilt;
 mod run;
+mod scripts;
 mod serve;
 mod styles;
 mod system;
@@ -92,7 +93,7 @@ enum Task {
         #[arg(value_name = "PART", value_parser = test::names(), hide_default_value = true)]
         parts: Vec<String>,
     },
-    /// Format the code, with its views
+    /// Format the Rust code with its views, and JavaScript and CSS
     Format,
     /// Run the browser tests of one feature on the page that `serve` builds
     #[command(arg_required_else_help = true)]
