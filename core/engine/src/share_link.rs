@@ -13,6 +13,8 @@
 #[doc(hidden)]
 pub mod exam;
 mod in_text;
+#[doc(hidden)]
+pub mod route;
 mod short;
 #[cfg(test)]
 mod tests;
@@ -164,7 +166,8 @@ impl LinkError {
             }
             LinkError::View { name, found } => {
                 let part = Text::verbatim(format!("{name}={found}"));
-                let example = VIEW_PARTS.iter().find(|(known, _)| known == name).map_or("", |(_, example)| example);
+                let mut parts = VIEW_PARTS.iter().chain(&route::PARTS);
+                let example = parts.find(|(known, _)| known == name).map_or("", |(_, example)| example);
                 let example = Text::verbatim(format!("{name}={example}"));
                 text!("the link has an invalid part \"{part}\": write for example \"{example}\"", part, example)
             }
@@ -437,8 +440,7 @@ fn demo(rest: &str) -> Result<Link, LinkError> {
 /// Returns the main part and the view of a form without white space and punctuation. Ignores parts that this version
 /// does not know.
 fn plain_parts(rest: &str) -> Result<(String, View), LinkError> {
-    let rest = mended(rest);
-    let rest = if rest.contains('%') { mended(&percent_decode(&rest).unwrap_or(rest)) } else { rest };
+    let rest = cleaned(rest);
     let mut parts = rest.split('&');
     let main = parts.next().unwrap_or_default().to_string();
     let mut view = View::default();
@@ -456,6 +458,12 @@ fn plain_parts(rest: &str) -> Result<(String, View), LinkError> {
         view.set(name, value)?;
     }
     Ok((main, view))
+}
+
+/// Returns the parts of a link without percent-encoding, and without what tools have added.
+fn cleaned(parts: &str) -> String {
+    let parts = mended(parts);
+    if parts.contains('%') { mended(&percent_decode(&parts).unwrap_or(parts)) } else { parts }
 }
 
 /// Removes the characters that chat and mail tools add to a link: white space, line breaks with quotation marks,

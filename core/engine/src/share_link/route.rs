@@ -1,0 +1,325 @@
+//! Every form of the page's URLs, as one value that is parsed and printed here and nowhere else.
+//!
+//! A route is only syntax. It holds names, texts and moves without looking them up, so parsing one needs no code of the
+//! course, the game or the exams.
+
+#[cfg(test)]
+mod tests;
+
+use alloc::boxed::Box;
+use alloc::string::{String, ToString};
+use alloc::sync::Arc;
+use core::fmt;
+
+use raft_sim_scenario::{Scenario, characters};
+
+use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
+use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View};
+
+/// The content of a URL of the page. It prints as the fragment, with its `#`.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Route {
+    /// The run, lesson or level.
+    pub place: Place,
+    /// The moment of a run, and the other released options: `&at=1.2s`.
+    pub view: View,
+    /// The stop of a lesson, from 1: `&stop=3`. The lesson checks it, because its error names the number of stops.
+    pub stop: Option<String>,
+    /// The moves in a level: `&moves=t1s12`.
+    pub moves: Option<String>,
+    /// The layout around a run: `&in=exercise`. A share link leaves it to the page.
+    pub frame: Option<Frame>,
+    /// The scenario of the library from which a changed run began: `&of=majority`.
+    pub library_scenario: Option<String>,
+    /// The name of the answer beside the run: `&answer=NAME`.
+    pub answer: Option<String>,
+    /// The rule that the user has typed in "Write Raft", also an unfinished one: `&rule=HEX`.
+    pub typed_rule: Option<String>,
+    /// True if the user's program ran on the servers: `&program=missing`. No URL contains a program.
+    pub needs_program: bool,
+    /// The place that the user left to experiment: `&back=lesson:copies~stop:3`. It has no way back of its own.
+    pub back: Option<Box<Route>>,
+    /// The dialog in front of the place: `&dialog=teach`, or only `#teach` in front of [`Place::Start`].
+    pub overlay: Option<Overlay>,
+}
+
+/// The main part of a route.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub enum Place {
+    /// No fragment: the home page, or free play for a user who prefers all tools.
+    #[default]
+    Start,
+    /// `#home`: the home page.
+    Home,
+    /// `#tools`: free play with all tools.
+    FreePlay,
+    /// `#s2.…`: a scenario. One that is too long for this form prints as its [`Place::Text`].
+    Scenario(Arc<Scenario>),
+    /// `#s1.…` or `#text=…`: the unchecked text of a scenario, a lesson or a level.
+    Text(String),
+    /// `#demo=NAME`: a scenario of the library.
+    Demo(String),
+    /// `#src=URL`: a file. Its URL can have any parameters, so only a [`View`] can follow.
+    Src(String),
+    /// `#lesson=NAME`: a lesson of the course, by its name or an earlier number.
+    Lesson(String),
+    /// `#level=NAME`: a level of the game, by its name or number.
+    Level(String),
+    /// `#large=ID`: a text that is too large for a URL, and stays in its tab.
+    Large(String),
+    /// `#recording=ID`: a run from the user's log file, which never enters a URL.
+    Recording(String),
+}
+
+/// The layout around a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Frame {
+    /// The home page.
+    Home,
+    /// All tools.
+    Tools,
+    /// The task of an exercise.
+    Exercise,
+    /// The answer to a question.
+    Answer,
+}
+
+/// A dialog that is a place of its own. One with a text holds its whole fragment, and the route has no other part.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Overlay {
+    /// The courses and the scenarios.
+    Library,
+    /// The map of the game.
+    Map,
+    /// The problems of real clusters.
+    Problems,
+    /// The tasks of an instructor.
+    Teach,
+    /// The check of server logs, without the logs.
+    ServerLogs,
+    /// The grading of homework, without the class list.
+    Grade,
+    /// The grading of an exam, without the class list.
+    GradeExam,
+    /// `#solved=…`: the map with a player's solutions.
+    Solved(String),
+    /// `#exam=…`: an exam with its key.
+    Exam(String),
+    /// `#sheet=…`: the questions of a student.
+    Sheet(String),
+    /// `#logs=…`: "Could these logs exist?".
+    PossibleLogs(String),
+}
+
+const FRAMES: &[(&str, Frame)] =
+    &[("home", Frame::Home), ("tools", Frame::Tools), ("exercise", Frame::Exercise), ("answer", Frame::Answer)];
+
+const OVERLAYS: &[(&str, Overlay)] = &[
+    ("library", Overlay::Library),
+    ("play", Overlay::Map),
+    ("problems", Overlay::Problems),
+    ("teach", Overlay::Teach),
+    ("server-logs", Overlay::ServerLogs),
+    ("grade", Overlay::Grade),
+    ("grade-exam", Overlay::GradeExam),
+];
+
+/// The parts that follow a [`View`], in their order, each with an example.
+pub(super) const PARTS: [(&str, &str); 9] = [
+    ("stop", "3"),
+    ("moves", "t1s12"),
+    ("in", "tools"),
+    ("of", "majority"),
+    ("answer", "about"),
+    ("rule", "74727565"),
+    ("program", "missing"),
+    ("back", "lesson:copies~stop:3"),
+    ("dialog", "teach"),
+];
+
+impl From<Place> for Route {
+    fn from(place: Place) -> Route {
+        Route { place, ..Route::default() }
+    }
+}
+
+impl From<Overlay> for Route {
+    fn from(overlay: Overlay) -> Route {
+        Route { overlay: Some(overlay), ..Route::default() }
+    }
+}
+
+impl Route {
+    /// Reads a URL or its fragment, also after a chat or mail tool has changed it.
+    pub fn parse(url: &str) -> Result<Route, LinkError> {
+        let fragment = super::fragment_of(url.trim_matches(super::is_blank));
+        // Without a `#`, "play" is a word and not a link.
+        let has_mark = url.contains('#') || url.contains("%23");
+        let read = |fragment: &str| match super::form_of(fragment) {
+            Ok(_) if url.len() > MAX_LINK => Err(LinkError::TooLong),
+            Ok((form, rest)) => Route::of_run(form, rest),
+            Err(LinkError::Empty) => Ok(Route::default()),
+            Err(error) => has_mark.then(|| Route::of_page(fragment)).flatten().unwrap_or(Err(error)),
+        };
+        match read(fragment) {
+            // A tool may have encoded the whole fragment again.
+            Err(error @ LinkError::Unknown(_)) => super::percent_decode(fragment).map_or(Err(error), |it| read(&it)),
+            result => result,
+        }
+    }
+
+    /// Returns true if a text is meant as a link to some place, even a damaged one.
+    pub fn is_link(text: &str) -> bool {
+        match Route::parse(text) {
+            Ok(route) => route != Route::default(),
+            Err(LinkError::Unknown(_)) => false,
+            // "demo" and "s3.raft" only begin like links.
+            Err(_) => text.contains('#') || text.contains("%23") || super::form_of(text).is_ok(),
+        }
+    }
+
+    /// Reads one of the forms of a share link.
+    fn of_run(form: LinkForm, rest: &str) -> Result<Route, LinkError> {
+        let of_link = |link: super::Link| match link.source {
+            Source::Scenario(scenario, _) => (Place::Scenario(Arc::new(*scenario)), link.view),
+            Source::Demo(name) => (Place::Demo(name), link.view),
+            Source::Src(url) => (Place::Src(url), link.view),
+        };
+        let ((place, view), parts) = match form {
+            LinkForm::Short => (of_link(super::packed(rest, super::short::unpack)?), rest),
+            LinkForm::Demo => (of_link(super::demo(rest)?), rest),
+            LinkForm::Src => (of_link(super::src(rest)?), ""),
+            LinkForm::Deflated => {
+                let (payload, view) = super::plain_parts(rest)?;
+                ((Place::Text(super::inflate(&payload)?), view), rest)
+            }
+            LinkForm::Text => {
+                let (written, parts) = rest.split_at(end_of_text(rest));
+                let (text, view) = super::written(written)?;
+                ((Place::Text(text), view), parts)
+            }
+        };
+        Route { place, view, ..Route::default() }.with_parts(parts)
+    }
+
+    /// Reads the other forms. Returns `None` for an unknown one.
+    fn of_page(fragment: &str) -> Option<Result<Route, LinkError>> {
+        let whole = ["#", fragment].concat();
+        let (head, rest) = fragment.split_at(word(fragment).len());
+        let Some(value) = rest.strip_prefix('=') else {
+            if !rest.starts_with('&') && rest.contains(|c: char| c.is_ascii_alphanumeric()) {
+                return None;
+            }
+            return Some(match head {
+                "home" => Route::with_view(Place::Home, rest),
+                "tools" => Route::with_view(Place::FreePlay, rest),
+                _ => Ok(named(OVERLAYS, head)?.into()),
+            });
+        };
+        let name = word(value).to_string();
+        let parts = value.split(char::is_whitespace).next().unwrap_or_default();
+        Some(match &whole[..head.len() + 2] {
+            "#lesson=" => Route::from(Place::Lesson(name)).with_parts(parts),
+            "#level=" => Route::from(Place::Level(name)).with_parts(parts),
+            "#large=" => Route::with_view(Place::Large(name), parts),
+            "#recording=" => Route::with_view(Place::Recording(name), parts),
+            SOLVED_LINK => Ok(Overlay::Solved(whole).into()),
+            EXAM_LINK => Ok(Overlay::Exam(whole).into()),
+            SHEET_LINK => Ok(Overlay::Sheet(whole).into()),
+            "#logs=" => Ok(Overlay::PossibleLogs(whole).into()),
+            _ => return None,
+        })
+    }
+
+    fn with_view(place: Place, parts: &str) -> Result<Route, LinkError> {
+        Route { place, view: super::plain_parts(parts)?.1, ..Route::default() }.with_parts(parts)
+    }
+
+    /// Reads the parts after the first `&`. Ignores unknown names, which can belong to a later version.
+    fn with_parts(mut self, parts: &str) -> Result<Route, LinkError> {
+        for part in super::cleaned(parts).split('&').skip(1) {
+            let part = part.strip_prefix("amp;").unwrap_or(part);
+            let (name, value) = part.split_once('=').unwrap_or((part, ""));
+            let invalid = || LinkError::View { name: name.into(), found: characters::shown(value) };
+            match name {
+                "stop" => self.stop = Some(word(value).into()),
+                "moves" => self.moves = Some(word(value).into()),
+                "in" => self.frame = Some(named(FRAMES, value).ok_or_else(invalid)?),
+                "of" => self.library_scenario = Some(value.into()),
+                "answer" => self.answer = Some(value.into()),
+                "rule" => self.typed_rule = Some(from_hex(value).map_err(|_| invalid())?),
+                "program" => self.needs_program = true,
+                // Each level of nesting would unpack another scenario.
+                "back" if value.contains(['%', '=']) || value.contains("back:") => return Err(invalid()),
+                "back" => {
+                    let fragment = ["#", value].concat().replace(':', "=").replace('~', "&");
+                    self.back = Some(Box::new(Route::parse(&fragment).map_err(|_| invalid())?));
+                }
+                "dialog" => self.overlay = Some(named(OVERLAYS, value).ok_or_else(invalid)?),
+                _ => {}
+            }
+        }
+        Ok(self)
+    }
+}
+
+impl fmt::Display for Route {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        use Overlay::{Exam, PossibleLogs, Sheet, Solved};
+        if let Some(Solved(fragment) | Exam(fragment) | Sheet(fragment) | PossibleLogs(fragment)) = &self.overlay {
+            return f.write_str(fragment);
+        }
+        let overlay = name_in(OVERLAYS, self.overlay.as_ref());
+        match &self.place {
+            Place::Start => return overlay.map_or(Ok(()), |name| write!(f, "#{name}")),
+            Place::Src(url) => return write!(f, "#src={}{}", super::percent_encode(url), self.view),
+            Place::Home => f.write_str("#home"),
+            Place::FreePlay => f.write_str("#tools"),
+            Place::Scenario(scenario) => f.write_str(&super::encode(scenario, &View::default())),
+            Place::Text(text) => f.write_str(&super::deflated(text)),
+            Place::Demo(name) => write!(f, "#demo={name}"),
+            Place::Lesson(name) => write!(f, "#lesson={name}"),
+            Place::Level(name) => write!(f, "#level={name}"),
+            Place::Large(id) => write!(f, "#large={id}"),
+            Place::Recording(id) => write!(f, "#recording={id}"),
+        }?;
+        self.view.fmt(f)?;
+        let rule = self.typed_rule.as_deref().map(to_hex);
+        // Released readers decode `%26` before they split a link, and would take the inner moment for the outer one.
+        let back = self.back.as_ref().map(|back| back.to_string().replace('#', "").replace('=', ":").replace('&', "~"));
+        let values = [
+            self.stop.as_deref(),
+            self.moves.as_deref(),
+            name_in(FRAMES, self.frame.as_ref()),
+            self.library_scenario.as_deref(),
+            self.answer.as_deref(),
+            rule.as_deref(),
+            self.needs_program.then_some("missing"),
+            back.as_deref(),
+            overlay,
+        ];
+        PARTS.iter().zip(values).try_for_each(|((name, _), value)| value.map_or(Ok(()), |it| write!(f, "&{name}={it}")))
+    }
+}
+
+fn named<T: Clone>(table: &[(&str, T)], name: &str) -> Option<T> {
+    table.iter().find(|(known, _)| *known == name).map(|(_, value)| value.clone())
+}
+
+fn name_in<T: PartialEq>(table: &[(&'static str, T)], value: Option<&T>) -> Option<&'static str> {
+    table.iter().find(|(_, known)| Some(known) == value).map(|(name, _)| *name)
+}
+
+/// Returns the word at the start of a text.
+fn word(text: &str) -> &str {
+    &text[..text.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(text.len())]
+}
+
+/// Returns the length of `text=` with its view. The text can contain `&`, so the other parts are found from the end.
+fn end_of_text(mut rest: &str) -> usize {
+    let is_part = |(name, value): (&str, &str)| PARTS.iter().any(|(known, _)| *known == name) && word(value) == value;
+    while let Some((before, _)) = rest.rsplit_once('&').filter(|(_, part)| part.split_once('=').is_some_and(is_part)) {
+        rest = before;
+    }
+    rest.len()
+}
