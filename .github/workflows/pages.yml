@@ -1,18 +1,29 @@
 # Publishes the branch main on GitHub Pages. Switch it on once: Settings › Pages › Source: GitHub Actions.
+# ci.yml calls this workflow after the tests.
 name: pages
-on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+on: workflow_call
 permissions:
   contents: read
   pages: write
   id-token: write
-concurrency:
-  group: pages
-  cancel-in-progress: false
 jobs:
+  # A fork that has not enabled Pages skips the next job, and stays green.
+  settings:
+    runs-on: ubuntu-24.04
+    outputs:
+      source: ${{ steps.read.outputs.source }}
+    steps:
+      - id: read
+        run: |
+          has_pages=$(gh api "repos/$GITHUB_REPOSITORY" --jq .has_pages)
+          if [ "$has_pages" = true ]; then
+            gh api "repos/$GITHUB_REPOSITORY/pages" --jq '"source=" + .build_type' >> "$GITHUB_OUTPUT"
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
   publish:
+    needs: settings
+    if: needs.settings.outputs.source == 'workflow'
     runs-on: ubuntu-24.04
     environment:
       name: github-pages

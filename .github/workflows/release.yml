@@ -1,9 +1,7 @@
 # Publishes a version on GitHub when it is tagged: `git tag v0.2.0`. It has `raftlab` for Linux, macOS and Windows with
-# the page inside, the page as one file, the npm package, and checksums.
+# the page inside, the page as one file, the npm package, and checksums. ci.yml calls this workflow after the tests.
 name: release
-on:
-  push:
-    tags: ["v*"]
+on: workflow_call
 permissions:
   contents: read
 env:
