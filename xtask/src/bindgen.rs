@@ -28,11 +28,16 @@ pub fn provide() -> Outcome<PathBuf> {
     if let Some(found) = find(PROGRAM).into_iter().chain([cached.clone()]).find(is_right) {
         return Ok(found);
     }
-    if !prebuilt::wasm_bindgen(VERSION).is_some_and(|address| prebuilt::download(&address, PROGRAM, VERSION, &folder)) {
+    if !prebuilt::wasm_bindgen(VERSION).is_some_and(|archive| archive.install(PROGRAM, VERSION, &folder)) {
         // Trunk takes any file with this name, so the file gets its name when it is whole.
         let partial = cached.with_extension("partial");
         files::copy(&compile()?, &partial)?;
         fs::rename(&partial, &cached).map_err(files::at(&cached))?;
+        println!(
+            "Put a reduced {PROGRAM} {VERSION} into trunk's cache, which your other projects share. \
+             It has only the options that trunk passes.\nTo remove it, delete the folder {}",
+            folder.display()
+        );
     }
     Ok(cached)
 }

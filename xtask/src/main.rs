@@ -1,5 +1,5 @@
 //! `cargo xtask`: builds, tests and measures the project. A task installs the tools that it needs: a new machine
-//! needs only `rustup`, and Node.js for the browser tests and the release.
+//! needs only `rustup`, and Node.js and Chromium for the browser tests and the release.
 //!
 //! `trunk serve` runs `cargo page-parts` before each build (`parts.rs`). It compiles the page and the workers with one
 //! command, so that they share all crates, and bundles the editor, whose packages `web/program/package.json` lists.

@@ -149,25 +149,20 @@ fn chromium() -> Outcome<PathBuf> {
     if find(SHELL).is_none() && is_root_with_apt() && is_debian() {
         _ = apt_install(&[SHELL, "fonts-dejavu-core"]);
     }
-    if let Some(found) = installed_chromium() {
-        return Ok(found);
-    }
-    let with_libraries = is_root_with_apt().then_some("--with-deps");
-    let playwright = "node_modules/playwright-core/cli.js";
-    run(program("node")
-        .current_dir(e2e())
-        .args([playwright, "install", "--no-shell", "chromium"])
-        .args(with_libraries))
-    .map_err(|error| {
-        format!("{error}\nthe browser tests need Chromium or Google Chrome: install it, or set CHROMIUM to its path")
-    })?;
-    installed_chromium().ok_or_else(|| "playwright installed Chromium, but it does not run on this machine".into())
+    // Playwright can download a Chromium, but verifies no checksum. So that choice is left to the user.
+    installed_chromium().ok_or_else(|| {
+        "Chromium or Google Chrome is missing: install it, or set CHROMIUM to its path\n\
+         `node tests/e2e/node_modules/playwright-core/cli.js install --no-shell chromium` downloads one, \
+         without verifying a checksum"
+            .into()
+    })
 }
 
 fn installed_chromium() -> Option<PathBuf> {
     let applications = [
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
     ];
     let elsewhere = applications.map(PathBuf::from).into_iter().chain(playwrights_chromium());
     CHROMIUM.into_iter().find_map(find).or_else(|| elsewhere.into_iter().find(|path| path.is_file()))

@@ -79,7 +79,9 @@ pub fn beside<A: Send, B>(
 
 /// The path of a program on the search path.
 pub fn find(program: &str) -> Option<PathBuf> {
-    let file = format!("{program}{}", env::consts::EXE_SUFFIX);
+    // On Windows, npm is `npm.cmd`.
+    let suffix = if program.contains('.') { "" } else { env::consts::EXE_SUFFIX };
+    let file = format!("{program}{suffix}");
     env::split_paths(&env::var_os("PATH")?).map(|dir| dir.join(&file)).find(|path| path.is_file())
 }
 

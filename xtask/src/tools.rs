@@ -1,7 +1,7 @@
 //! The tools that build and test the project, with their versions.
 //!
 //! A tool on the search path is used if it has the right version. Otherwise a prebuilt one goes into `target/tools`: from
-//! conda-forge with micromamba, or from its makers. Where neither can be had, cargo builds the tool in minutes. It
+//! conda-forge with micromamba, or from its makers. Without a verified download, cargo builds the tool in minutes. It
 //! installs a missing tool into its own folder, and a tool of another version stays as it is.
 
 use std::env;
@@ -9,6 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::prebuilt::Archive;
 use crate::run::{Outcome, cargo, cargo_home, command, find, output_of, run, target_dir, with_path};
 use crate::{node, prebuilt};
 
@@ -22,8 +23,8 @@ struct Tool {
     options: &'static [&'static str],
     /// True if conda-forge has a build of it.
     on_conda: bool,
-    /// The address of its makers' build for this machine, by version.
-    archive: fn(&str) -> Option<String>,
+    /// Its makers' build for this machine, by version.
+    archive: fn(&str) -> Option<Archive>,
 }
 
 /// Builds, watches and serves the page. 0.22 needs a newer compiler.
@@ -160,7 +161,7 @@ fn provide(tool: &Tool) -> Outcome<Option<PathBuf>> {
         return Ok(Some(bin));
     }
     let installed = find(tool.program).map(|path| version_of(tool, &path));
-    let from_makers = |address: String| prebuilt::download(&address, tool.program, tool.version, &bin);
+    let from_makers = |archive: Archive| archive.install(tool.program, tool.version, &bin);
     let is_fetched = || from_conda(tool, &folder) || (tool.archive)(tool.version).is_some_and(from_makers);
     if installed.as_ref().is_none_or(|found| found.as_deref() != right) && is_fetched() {
         return Ok(Some(bin));
