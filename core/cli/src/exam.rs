@@ -13,8 +13,10 @@ use raft_sim_classroom::possible_logs::exam::{
 use serde_json::{Value, json};
 
 use crate::convert::base;
+use crate::logs::read_table;
 use crate::outcome::Outcome;
 use crate::output::{Output, note};
+use crate::source::sole_file;
 
 /// Write exam questions with a key
 #[derive(Args)]
@@ -33,7 +35,7 @@ pub struct Exam {
     #[arg(long, value_name = "N", default_value_t = 30, value_parser = value_parser!(u32).range(0..=i64::from(MOST_QUESTIONS)))]
     questions: u32,
     /// Add a question about your own logs, such as "winner=a: 1 1 2; b: 1 1; c: 1". KIND is possible, winner or safe,
-    /// and LOGS is a table as for `raftlab logs`, or its link
+    /// and LOGS is a table as for `raftlab logs`, its file or its link
     #[arg(long, value_name = "KIND=LOGS")]
     own: Vec<String>,
     /// Set the seed; everyone who knows it can get the key
@@ -130,10 +132,20 @@ impl Exam {
         let mut exam = exam.map_err(|error| format!("--questions: {error}"))?;
         exam.count = *questions;
         for text in own {
-            exam.own.push(OwnQuestion::read(text).map_err(|error| format!("--own {text:?}: {error}"))?);
+            exam.own.push(own_question(text).map_err(|error| format!("--own {text:?}: {error}"))?);
         }
         Ok(exam)
     }
+}
+
+/// Reads the value of `--own`, whose logs can be in a file.
+fn own_question(text: &str) -> Result<OwnQuestion, String> {
+    if let Some((kind, logs)) = text.split_once('=')
+        && let Some(file) = sole_file(&[logs.to_owned()])?
+    {
+        return OwnQuestion::read(&format!("{kind}={}", read_table(file)?));
+    }
+    OwnQuestion::read(text)
 }
 
 fn question_text(number: usize, question: &SheetQuestion) -> String {

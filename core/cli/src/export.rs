@@ -1,8 +1,7 @@
 //! `raftlab export`: a part of a run in the formats of other tools.
 
-use std::fs;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -19,6 +18,7 @@ use crate::check::MOST_EVENTS;
 use crate::convert::{base, known_address};
 use crate::input::Input;
 use crate::outcome::Outcome;
+use crate::output::files::write_pictures;
 use crate::output::{Output, note, note_late_start};
 use crate::page::read_page;
 use crate::slides;
@@ -186,17 +186,16 @@ impl Export {
     }
 
     /// Writes slides to the folder of `--out`, and their headings and notes to standard output.
-    fn write_slides(&self, out: &Output) -> Outcome {
-        let folder = out.path().ok_or("--as slides writes files: add --out <FOLDER>")?;
+    fn write_slides(&self, out: &mut Output) -> Outcome {
+        let folder = out.take_folder().ok_or("--as slides writes files: add --out <FOLDER>")?;
         let deck = slides::deck(&self.input, self.to, &base(self.url.clone())?)?;
-        let text = slides::write(&deck, folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        Output::new(None).write_all(text.as_bytes())?;
+        out.write_all(slides::write(&deck, &folder)?.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }
 
     /// Writes the pictures of a film to the folder of `--out`, and their number to standard output.
-    fn write_frames(&self, scenario: Arc<Scenario>, to: Option<Time>, out: &Output) -> Outcome {
-        let folder = out.path().ok_or("--as frames writes files: add --out <FOLDER>")?;
+    fn write_frames(&self, scenario: Arc<Scenario>, to: Option<Time>, out: &mut Output) -> Outcome {
+        let folder = out.take_folder().ok_or("--as frames writes files: add --out <FOLDER>")?;
         let to = to.map_or_else(|| self.excerpt(scenario.clone(), None).map(|excerpt| excerpt.to), Ok)?;
         let whole = to.since(self.from).0.saturating_mul(self.slower()) / FRAME.0 + 1;
         if whole > MOST_FRAMES {
@@ -206,27 +205,10 @@ impl Export {
             ));
         }
         let link = self.link(&scenario)?;
-        let reel = Reel::new(scenario, self.from, to, self.slower(), MOST_EVENTS);
-        let text = frames(reel, &link, folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        Output::new(None).write_all(text.as_bytes())?;
+        let mut reel = Reel::new(scenario, self.from, to, self.slower(), MOST_EVENTS);
+        let frame = |number| Some(export::linked(&reel.next_frame()?, &format!("{link}&at={}", reel.moment(number))));
+        let count = write_pictures(&folder, 0, (0..).map_while(frame))?;
+        writeln!(out, "{count} pictures, each to be shown for {} ms", FRAME.0 / 1_000)?;
         Ok(ExitCode::SUCCESS)
     }
-}
-
-/// Writes each picture of a film to a file. Returns a sentence with the number of pictures.
-fn frames(mut reel: Reel, link: &str, folder: &Path) -> std::io::Result<String> {
-    fs::create_dir_all(folder)?;
-    let mut count = 0;
-    while let Some(picture) = reel.next_frame() {
-        let picture = export::linked(&picture, &format!("{link}&at={}", reel.moment(count)));
-        fs::write(folder.join(format!("{count:03}.svg")), picture)?;
-        count += 1;
-    }
-    // A longer film in the same folder would go on after this one.
-    for old in (count..MOST_FRAMES).map(|n| folder.join(format!("{n:03}.svg"))) {
-        if fs::read_to_string(&old).is_ok_and(|text| text.starts_with("<svg ") && text.contains(": the cluster at ")) {
-            fs::remove_file(old)?;
-        }
-    }
-    Ok(format!("{count} pictures, each to be shown for {} ms\n", FRAME.0 / 1_000))
 }

@@ -13,12 +13,13 @@ use crate::convert::{LOCAL, base};
 use crate::log_file::read_log;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
+use crate::source::sole_file;
 
 /// Find the answer to a question, and the scenarios that show it
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Find {
-    /// A question, a name of the paper, a symptom or lines of a log, or - for standard input
+    /// A question, a name of the paper, a symptom or lines of a log; or one log file, or - for standard input
     #[arg(required = true, value_name = "WORDS")]
     words: Vec<String>,
     /// Print at most this many results
@@ -47,7 +48,7 @@ impl Find {
     /// Prints the results that fit, the best first.
     pub fn run(self, out: &mut Output) -> Outcome {
         let library = Library::new();
-        let question = if self.words == ["-"] { read_log("-")? } else { self.words.join(" ") };
+        let question = sole_file(&self.words)?.map_or_else(|| Ok(self.words.join(" ")), read_log)?;
         let hits: Vec<Hit<'_>> = library.search(&question).into_iter().take(self.limit as usize).collect();
         let address = self.url.map(base).transpose()?;
         if hits.is_empty() {

@@ -3,7 +3,6 @@
 mod archive;
 mod files;
 mod homework;
-mod workbook;
 
 use std::collections::BTreeMap;
 use std::io::Write;

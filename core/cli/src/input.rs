@@ -1,7 +1,5 @@
 //! Scenarios from files, links and standard input. No input is trusted.
 
-use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 
 use clap::{Args, ValueHint};
@@ -15,10 +13,10 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, Parsed, Scenario, parse};
-use raft_sim_traces::decode::decode;
 
 use crate::check::MOST_EVENTS;
 use crate::output::note;
+use crate::source::{read_bytes, read_text};
 
 /// The scenario that a command reads.
 #[derive(Args)]
@@ -89,13 +87,12 @@ pub fn load(file: &str) -> Result<Loaded, String> {
     }
     if Path::new(file).extension().is_some_and(|ending| ["svg", "png"].iter().any(|it| ending.eq_ignore_ascii_case(it)))
     {
-        let picture = read_bytes(file, MOST_PICTURE_BYTES).map_err(|error| format!("{file}: {error}"))?;
+        let picture = read_bytes(file, MOST_PICTURE_BYTES)?;
         let missing =
             || format!("{file}: the picture contains no link: only a picture that the playground has saved does");
         return load_link(&link_in(&picture).ok_or_else(missing)?);
     }
-    let bytes = read_bytes(file, 2 * MAX_BYTES).map_err(|error| format!("{file}: {error}{}", shipped(file)))?;
-    let (text, _) = decode(&bytes);
+    let text = read_text(file, 2 * MAX_BYTES).map_err(|error| error + &shipped(file))?;
     if let Some(link) = share_link::only_link(&text) {
         return load_link(&link);
     }
@@ -121,7 +118,7 @@ pub fn load(file: &str) -> Result<Loaded, String> {
 /// it never is.
 pub fn text_if(file: &str, is_of_kind: fn(&str) -> bool) -> Option<String> {
     let text = match Path::new(file).is_file() {
-        true => decode(&read_bytes(file, 2 * MAX_BYTES).ok()?).0.into_owned(),
+        true => read_text(file, 2 * MAX_BYTES).ok()?,
         false => share_link::text_of(file)?,
     };
     is_of_kind(&text).then_some(text)
@@ -169,25 +166,4 @@ fn load_link(text: &str) -> Result<Loaded, String> {
 
 fn changed(scenario: Scenario, view: &View) -> Result<Parsed, scenario::ParseError> {
     parse(&scenario::format(&view.apply(scenario)?))
-}
-
-/// Reads a text that may contain a scenario and more.
-pub fn read_text(file: &str) -> Result<String, String> {
-    let bytes = read_bytes(file, 4 * MAX_BYTES).map_err(|error| format!("{file}: {error}"))?;
-    Ok(decode(&bytes).0.into_owned())
-}
-
-/// Reads a file, or standard input for `-`, up to a limit: a pipe may have no end.
-pub fn read_bytes(file: &str, most: usize) -> Result<Vec<u8>, String> {
-    let source: Box<dyn Read> = if file == "-" {
-        Box::new(std::io::stdin())
-    } else {
-        Box::new(File::open(file).map_err(|error| error.to_string())?)
-    };
-    let mut bytes = Vec::new();
-    source.take(most as u64 + 1).read_to_end(&mut bytes).map_err(|error| error.to_string())?;
-    if bytes.len() > most {
-        return Err(format!("longer than {} KiB, the most that is read", most / 1024));
-    }
-    Ok(bytes)
 }

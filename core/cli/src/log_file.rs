@@ -1,18 +1,35 @@
 //! The text of a log, as servers and their operators save it.
 
 use std::io::Read;
+use std::path::Path;
 
 use flate2::read::MultiGzDecoder;
 use raft_sim_traces::MOST_BYTES;
 use raft_sim_traces::decode::decode;
 
-use crate::input::read_bytes;
 use crate::output::note;
+use crate::source::{empty_error, read_maybe_empty};
 
 /// Reads a file, or standard input for `-`.
 pub fn read_log(file: &str) -> Result<String, String> {
+    Ok(read_logs(&[file.to_owned()])?.remove(0).1)
+}
+
+/// Reads logs, each with its name. Some may be empty, as after a rotation, but not all.
+pub fn read_logs(files: &[String]) -> Result<Vec<(String, String)>, String> {
+    let logs = files.iter().map(|file| Ok((file.clone(), text_of(file)?))).collect::<Result<Vec<_>, String>>()?;
+    let empty: Vec<String> =
+        logs.iter().filter(|(_, text)| text.trim().is_empty()).map(|(file, _)| empty_error(file)).collect();
+    if empty.len() == logs.len() {
+        return Err(empty.join("\n"));
+    }
+    empty.iter().for_each(|error| note(format!("{error} and is skipped")));
+    Ok(logs)
+}
+
+fn text_of(file: &str) -> Result<String, String> {
     // In UTF-16 a log has twice as many bytes.
-    let bytes = read_bytes(file, 2 * MOST_BYTES).map_err(|error| format!("{file}: {error}"))?;
+    let bytes = read_maybe_empty(Path::new(file), 2 * MOST_BYTES).map_err(|error| format!("{file}: {error}"))?;
     let bytes = unpacked(file, bytes)?;
     Ok(decode(&bytes).0.into_owned())
 }

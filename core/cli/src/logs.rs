@@ -4,23 +4,27 @@ use std::io::Write;
 
 use clap::Args;
 use raft_core::{ServerId, Term};
+use raft_sim_classroom::class_list::is_workbook;
 use raft_sim_classroom::possible_logs::{
     Candidate, Committed, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, PastedQuestion, ServerLog,
 };
 use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario::characters::shown;
-use raft_sim_scenario::parse;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MAX_BYTES, parse};
+use raft_sim_traces::decode::decode;
 use serde_json::{Value, json};
 
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
+use crate::source::{read_bytes, sole_file};
+use crate::workbook;
 
 /// Say whether some logs can exist, who can win, and which entries can be lost
 #[derive(Args)]
 #[command(after_help = FORMS)]
 pub struct Logs {
-    /// The log of each server: the terms of its entries. One argument can be a whole table
+    /// The log of each server: the terms of its entries. One argument can be a whole table, its file, or - for standard input
     #[arg(required = true, value_name = "LOG")]
     logs: Vec<String>,
     /// Let each new leader append an empty entry (§8)
@@ -51,8 +55,7 @@ Forms of a log:
 impl Logs {
     /// Prints the answer. Exit code 1 means that no run has these logs.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let texts: Vec<&str> = self.logs.iter().map(String::as_str).collect();
-        let question = PastedQuestion::read(&texts).map_err(|error| error.to_string())?;
+        let question = read_question(&self.logs)?;
         if let Some(warning) = question.warning() {
             note(question.unread.iter().fold(warning.to_string(), |all, line| format!("{all}\n  {}", shown(line))));
         }
@@ -79,6 +82,35 @@ impl Logs {
         }
         Ok(verdict(answer.is_ok()))
     }
+}
+
+fn read_question(arguments: &[String]) -> Result<PastedQuestion, String> {
+    if let Some(file) = sole_file(arguments)? {
+        return PastedQuestion::read(&[&read_table(file)?]).map_err(|error| format!("{file}: {error}"));
+    }
+    let texts: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    let question = PastedQuestion::read(&texts).map_err(|error| error.to_string())?;
+    match arguments {
+        // A mistyped file name would be a cluster of one server with an empty log.
+        [word] if *word == question.table.name(ServerId(1)) => {
+            Err(format!("{word}: no such file; for a server with an empty log, write \"{word}: none\""))
+        }
+        _ => Ok(question),
+    }
+}
+
+/// Reads the text of a table from a file, or from the first filled sheet of a workbook.
+pub fn read_table(file: &str) -> Result<String, String> {
+    let bytes = read_bytes(file, 4 * MAX_BYTES)?;
+    if !is_workbook(&bytes) {
+        return Ok(decode(&bytes).0.into_owned());
+    }
+    let mut sheets = workbook::read(file, &bytes).map_err(|what| format!("{file} is {what}"))?.into_iter();
+    let (_, rows) = sheets.next().ok_or_else(|| format!("{file}: the workbook is empty"))?;
+    sheets.for_each(|(name, _)| note(format!("{file}: the sheet \"{name}\" is skipped: only the first one is read")));
+    let line =
+        |row: &Vec<String>| row.iter().map(|cell| cell.replace(['\t', '\r', '\n'], " ") + "\t").collect::<String>();
+    Ok(rows.iter().map(|row| line(row) + "\n").collect())
 }
 
 /// Prints the logs as they were read, in a form that the command reads, too.

@@ -27,15 +27,18 @@ mod rule;
 mod run;
 mod setup;
 mod slides;
+mod source;
 mod suite;
 mod trace;
 mod why;
+mod workbook;
 
 use std::io::{Write, stderr};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{ArgAction, CommandFactory, Parser, Subcommand, ValueHint};
+use raft_sim_scenario::characters::without_escape_codes;
 
 use output::Output;
 
@@ -115,14 +118,15 @@ fn main() -> ExitCode {
         Some(Command::Test(test)) => test.run(out),
         Some(Command::Play(play)) => play.run(out),
         Some(Command::New(new)) => new.run(out),
-        Some(Command::Format(format)) => format.run(out),
+        Some(Command::Format(format)) => format.run(out.in_place()),
         Some(Command::Link(link)) => link.run(out),
         Some(Command::Text(text)) => text.run(out),
         Some(Command::Completions(completions)) => completions.run(Arguments::command(), out),
         Some(Command::Man(man)) => man.run(Arguments::command(), out),
     };
+    let outcome = outcome.and_then(|code| Ok(out.finish().map(|()| code)?));
     outcome.unwrap_or_else(|error| {
-        let _ = writeln!(stderr(), "{error}");
+        let _ = writeln!(stderr(), "{}", without_escape_codes(&error.to_string()));
         ExitCode::from(2)
     })
 }

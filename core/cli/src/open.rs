@@ -3,13 +3,13 @@
 use clap::{Args, ValueHint};
 use raft_sim_engine::share_link::encode;
 use raft_sim_traces as foreign_traces;
-use raft_sim_traces::decode::decode;
 use serde_json::json;
 
-use crate::input::{load, read_bytes};
+use crate::input::load;
 use crate::outcome::Outcome;
 use crate::output::Output;
 use crate::page::{PageOptions, Request, file_name, with_element};
+use crate::source::read_text;
 
 /// Drops a file on the page. The attribute `data-dropped` of its element has the name and the text of the file.
 const DROP: &str = include_str!("open/drop.js");
@@ -53,8 +53,7 @@ fn is_recording(file: &str) -> bool {
 
 /// Returns an element that drops a recording on the page, as a user does with a file.
 fn drop_element(file: &str) -> Result<String, String> {
-    let bytes = read_bytes(file, foreign_traces::MOST_BYTES).map_err(|error| format!("{file}: {error}"))?;
-    let text = decode(&bytes).0;
+    let text = read_text(file, foreign_traces::MOST_BYTES)?;
     foreign_traces::check(&text, None).map_err(|error| match error.line {
         0 => format!("{file}: {error}"),
         _ => format!("{file}:{error}"),

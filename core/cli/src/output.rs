@@ -1,30 +1,75 @@
 //! The output of a command: standard output, or the file of `--out`.
 
+mod content_kind;
+pub mod files;
+
 use std::fmt::Display;
 use std::fs::File;
 use std::io;
-use std::io::{Write, stderr, stdout};
+use std::io::{Read, Seek, Write, stderr, stdout};
 use std::path::{Path, PathBuf};
 
 use raft_core::Time;
+use raft_sim_scenario::characters::without_escape_codes;
 
-/// The output of a command.
+use content_kind::{ContentKind, FOLDER};
+use files::{StagedFile, folder_of, in_file, is_stream, refuse_input};
+
+/// The output of a command. The file of `--out` changes only in [`Output::finish`].
 pub struct Output {
     path: Option<PathBuf>,
-    /// The file, once something is written: a command can read the file that it replaces.
+    /// The output so far. Unless the path is a stream, this file has no name, so Ctrl+C leaves nothing behind.
     file: Option<File>,
+    may_replace_input: bool,
     is_closed: bool,
 }
 
 impl Output {
-    /// Writes to a file, or else to standard output.
+    /// Writes to a file, or to standard output for `-` and `None`.
     pub fn new(path: Option<PathBuf>) -> Output {
-        Output { path, file: None, is_closed: false }
+        let path = path.filter(|path| path != Path::new("-"));
+        Output { path, file: None, may_replace_input: false, is_closed: false }
     }
 
-    /// The path of `--out`.
-    pub fn path(&self) -> Option<&Path> {
-        self.path.as_deref()
+    /// Allows the output to replace an input.
+    pub fn in_place(&mut self) -> &mut Output {
+        self.may_replace_input = true;
+        self
+    }
+
+    /// Takes the path of `--out` as a folder for pictures. Text then goes to standard output.
+    pub fn take_folder(&mut self) -> Option<PathBuf> {
+        self.path.take().inspect(|folder| FOLDER.check_extension(folder))
+    }
+
+    /// Replaces the file of `--out` with the output. Later text goes to standard output.
+    pub fn finish(&mut self) -> io::Result<()> {
+        let Some(path) = self.path.take().filter(|path| !is_stream(path)) else { return Ok(()) };
+        let mut file = self.file.take().map_or_else(|| self.open(&path), Ok)?;
+        // A command can read more inputs after its first output.
+        self.check(&path)?;
+        let mut start = Vec::new();
+        file.rewind()?;
+        (&file).take(64).read_to_end(&mut start)?;
+        StagedFile::new(&path, start.chain(file))?.commit()?;
+        if !start.is_empty() {
+            ContentKind::of(&start).check_extension(&path);
+        }
+        Ok(())
+    }
+
+    fn check(&self, path: &Path) -> io::Result<()> {
+        if self.may_replace_input { Ok(()) } else { refuse_input(path) }
+    }
+
+    fn open(&self, path: &Path) -> io::Result<File> {
+        self.check(path)?;
+        let file = match folder_of(path) {
+            _ if is_stream(path) => File::create(path),
+            folder if folder.is_dir() => tempfile::tempfile_in(folder),
+            folder => Err(io::Error::other(format!("the folder {} does not exist", folder.display()))),
+        };
+        file.map_err(in_file(path))
     }
 
     /// Returns true if the reader of a pipe has stopped, as in `raftlab run FILE | head`. A command then needs no more output,
@@ -43,11 +88,10 @@ impl Output {
                 result => result,
             };
         };
-        let explain = |error: io::Error| io::Error::new(error.kind(), format!("{}: {error}", path.display()));
         if self.file.is_none() {
-            self.file = Some(File::create(path).map_err(explain)?);
+            self.file = Some(self.open(path)?);
         }
-        act(self.file.as_mut().expect("it was created")).map_err(explain)
+        act(self.file.as_mut().expect("it was created")).map_err(in_file(path))
     }
 }
 
@@ -63,7 +107,7 @@ impl Write for Output {
 
 /// Prints a line beside the output. `eprintln!` would panic if nobody reads it.
 pub fn note(text: impl Display) {
-    let _ = writeln!(stderr(), "raftlab: {text}");
+    let _ = writeln!(stderr(), "raftlab: {}", without_escape_codes(&text.to_string()));
 }
 
 /// Says why the output is empty, if it starts after the end of the run.

@@ -6,13 +6,14 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::thread;
 use std::time::Duration;
-use std::{fs, thread};
 
 use clap::{Args, ValueHint};
 
 use crate::outcome::Outcome;
 use crate::output::{Output, note};
+use crate::source::read_bytes;
 
 /// The page as one file. It is empty if `build.rs` got no page.
 const PAGE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/page.html"));
@@ -22,6 +23,9 @@ const MOST_HEAD: u64 = 16_384;
 
 /// The longest body of a request.
 const MOST_BODY: u64 = 1 << 20;
+
+/// The limit for the file of `--page`, with room for a debug build.
+const MAX_PAGE_BYTES: usize = 1 << 30;
 
 /// The time in which a browser sends its request.
 const PATIENCE: Duration = Duration::from_secs(10);
@@ -77,6 +81,7 @@ impl PageOptions {
         let address = format!("http://{host}/{link}");
         writeln!(out, "{address}")?;
         out.flush()?;
+        out.finish()?;
         if !self.no_browser && open::that_detached(&address).is_err() {
             note("no browser was found: open the address above");
         }
@@ -95,7 +100,7 @@ impl PageOptions {
 /// Reads the page from the file of `--page`, or else from this program.
 pub fn read_page(file: Option<&Path>) -> Result<Vec<u8>, String> {
     match file {
-        Some(path) => fs::read(path).map_err(|error| format!("--page {}: {error}", path.display())),
+        Some(path) => read_bytes(&path.to_string_lossy(), MAX_PAGE_BYTES).map_err(|error| format!("--page {error}")),
         None if PAGE.is_empty() => Err(missing::message()),
         None => Ok(PAGE.to_vec()),
     }

@@ -15,6 +15,7 @@ use crate::explore::Explore;
 use crate::input::load;
 use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
+use crate::source::is_file;
 
 /// Compare a rule of Raft with the paper's, and show a run in which it fails
 #[derive(Args)]
@@ -89,7 +90,8 @@ fn read(text: &str) -> Result<Vec<EditedRule>, String> {
     let (name, rest) = line.split_at(end);
     // The name of a file can contain a colon, too.
     let is_known = || Row::find(&name.replace('_', "-").to_lowercase()).is_some();
-    if rest.trim_start().starts_with('=') || rest.trim_start().starts_with(':') && is_known() {
+    let is_rule = rest.trim_start().starts_with('=') || rest.trim_start().starts_with(':') && is_known();
+    if is_rule && !is_file(text) {
         return EditedRule::parse(line).map(|rule| vec![rule]).map_err(|error| error.to_string());
     }
     let rules = load(text)?.parsed.scenario.rules;

@@ -1,6 +1,5 @@
 //! `raftlab export --as slides`: a run or a lesson as numbered pictures.
 
-use std::fs;
 use std::io;
 use std::path::Path;
 use std::sync::Arc;
@@ -9,9 +8,9 @@ use raft_core::Time;
 use raft_sim_classroom::lesson::{LessonScript, is_lesson};
 use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
 use raft_sim_engine::share_link::{View, encode};
-use raft_sim_explain::export::link_in;
 
 use crate::input::{Input, text_if};
+use crate::output::files::{picture_name, write_pictures};
 use crate::output::note;
 
 /// Returns the slides of a scenario or a lesson. Their links start with an address, and a run lasts at least until a time.
@@ -40,16 +39,11 @@ pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, S
 
 /// Writes `001.svg`, `002.svg` and so on into a folder. Returns each file's name with its heading and its notes.
 pub fn write(deck: &Deck, folder: &Path) -> io::Result<String> {
-    fs::create_dir_all(folder)?;
-    let (name, mut list) = (|number: usize| format!("{number:03}.svg"), String::new());
+    write_pictures(folder, 1, deck.slides().iter().map(|slide| slide.svg()))?;
+    let mut list = String::new();
     for (slide, number) in deck.slides().iter().zip(1..) {
-        fs::write(folder.join(name(number)), slide.svg())?;
-        list += &format!("{}  {}\n", name(number), slide.heading());
+        list += &format!("{}  {}\n", picture_name(number), slide.heading());
         slide.notes().iter().for_each(|note| list += &format!("         {note}\n"));
     }
-    // The slides of a longer run in the same folder would follow these.
-    let is_ours = |path: &std::path::PathBuf| fs::read(path).is_ok_and(|picture| link_in(&picture).is_some());
-    let later = (deck.slides().len() + 1..).map(|number| folder.join(name(number)));
-    later.take_while(is_ours).try_for_each(fs::remove_file)?;
     Ok(list)
 }

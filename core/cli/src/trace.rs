@@ -13,7 +13,7 @@ use raft_sim_traces::{
 };
 use serde_json::{Value, json};
 
-use crate::log_file::read_log;
+use crate::log_file::read_logs;
 use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
 
@@ -50,11 +50,7 @@ fn formats() -> impl TypedValueParser<Value = Format> {
 impl Trace {
     /// Checks the log and prints a line for each violation.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let mut texts = Vec::new();
-        for file in &self.files {
-            texts.push((file.clone(), read_log(file)?));
-        }
-        let (report, sightings) = check(texts, self.format);
+        let (report, sightings) = check(read_logs(&self.files)?, self.format);
         if report.is_err() && !self.json && !self.scenario {
             print_sightings(&sightings, &self.files, out)?;
         }

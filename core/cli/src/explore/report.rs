@@ -2,11 +2,12 @@
 
 use std::io::Write;
 
+use raft_sim_scenario::MAX_BYTES;
 use serde::{Deserialize, Serialize};
 
-use crate::input::read_text;
 use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
+use crate::source::read_text;
 
 /// The result of a search.
 #[derive(Serialize, Deserialize)]
@@ -118,7 +119,7 @@ fn tenths(millis: u64) -> String {
 /// Merges the results of several machines.
 pub fn merge(files: &[String]) -> Result<Report, String> {
     let read = |file: &String| {
-        serde_json::from_str(&read_text(file)?)
+        serde_json::from_str(&read_text(file, 4 * MAX_BYTES)?)
             .map_err(|error| format!("{file}: not a result of `raftlab explore --json`: {error}"))
     };
     let reports = files.iter().map(read).collect::<Result<Vec<Report>, String>>()?;

@@ -7,7 +7,8 @@ use std::path::Path;
 
 use zip::ZipArchive;
 
-use crate::input::read_bytes;
+use crate::output::note;
+use crate::source::read_maybe_empty;
 
 /// The most bytes of a file, and of all files in a ZIP file.
 pub const MOST_BYTES: usize = 32 * 1024 * 1024;
@@ -22,9 +23,14 @@ pub struct File {
     pub bytes: Result<Vec<u8>, String>,
 }
 
-/// Returns true for the files of an operating system.
-fn is_hidden(name: &str) -> bool {
-    name.starts_with('.') || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
+/// Returns true for a hidden file or folder, and prints its path unless an operating system has made it.
+fn skips(name: &str, path: &str) -> bool {
+    let is_of_system = name.starts_with("._") || [".DS_Store", "__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name);
+    let is_hidden = name.starts_with('.');
+    if is_hidden && !is_of_system {
+        note(format!("{path} is skipped: it is hidden"));
+    }
+    is_hidden || is_of_system
 }
 
 /// Reads the files in a folder, in the order of their names.
@@ -34,7 +40,7 @@ pub fn folder(folder: &Path) -> io::Result<Vec<File>> {
     let mut all = Vec::new();
     for entry in entries {
         let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
-        if is_hidden(&name) {
+        if skips(&name, &path.to_string_lossy()) {
             continue;
         }
         if path.is_dir() {
@@ -43,7 +49,7 @@ pub fn folder(folder: &Path) -> io::Result<Vec<File>> {
             );
             continue;
         }
-        let bytes = read_bytes(&path.to_string_lossy(), MOST_BYTES);
+        let bytes = read_maybe_empty(&path, MOST_BYTES).map_err(|error| error.to_string());
         all.push(File { path: name, bytes });
     }
     Ok(all)
@@ -66,7 +72,7 @@ fn files(name: &str, archive: &mut ZipArchive<Cursor<&[u8]>>) -> Result<Vec<File
     for n in 0..archive.len() {
         let mut file = archive.by_index(n).map_err(|error| error.to_string())?;
         let path = file.name().map_err(|error| error.to_string())?.replace('\\', "/");
-        if file.is_dir() || path.split('/').any(is_hidden) {
+        if file.is_dir() || path.split('/').any(|part| skips(part, &format!("{name}: {path}"))) {
             continue;
         }
         let mut bytes = Vec::new();

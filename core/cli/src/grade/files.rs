@@ -15,15 +15,16 @@ use raft_sim_engine::share_link::all_links;
 use raft_sim_traces::decode;
 
 use super::archive::{self, File, MOST_BYTES};
-use super::workbook;
-use crate::input::{is_link, read_bytes};
+use crate::input::is_link;
 use crate::output::note;
+use crate::source::{STDIN, empty_error, is_blank, read_maybe_empty};
+use crate::workbook;
 
 /// A submission with the account of its student: an address or a number, or nothing.
 type Handed = (String, Submission);
 
 /// The beginnings of files that contain no text, and what they are.
-const OTHERS: [(&[u8], &str); 8] = [
+const OTHERS: [(&[u8], &str); 7] = [
     (b"%PDF", "a PDF document"),
     (b"\x89PNG", "a picture"),
     (b"\xFF\xD8\xFF", "a picture"),
@@ -31,7 +32,6 @@ const OTHERS: [(&[u8], &str); 8] = [
     (b"\x1F\x8B", "a packed file: unpack it first"),
     (b"7z\xBC\xAF", "a packed file: unpack it first"),
     (b"Rar!", "a packed file: unpack it first"),
-    (b"PK\x03\x04", "a document of an office program: save it as text"),
 ];
 
 /// Collects the submissions, one for each student. A path that does not exist is an error, and nothing is judged.
@@ -47,7 +47,11 @@ pub fn submissions(arguments: &[String], encoding: Option<&'static Encoding>) ->
             let files = archive::folder(path).map_err(|error| format!("{argument}: {error}"))?;
             all.extend(of_files(&files, encoding));
         } else if argument == "-" || path.exists() {
-            let bytes = read_bytes(argument, MOST_BYTES).map_err(|error| format!("{argument}: {error}"))?;
+            let bytes = read_maybe_empty(path, MOST_BYTES).map_err(|error| format!("{argument}: {error}"))?;
+            // One student's empty file does not stop the others.
+            if is_blank(&bytes) && (arguments.len() == 1 || argument == STDIN) {
+                return Err(empty_error(argument));
+            }
             if let Some(files) = archive::unpacked(argument, &bytes) {
                 let files = files.map_err(|error| format!("{argument}: {error}"))?;
                 all.extend(of_files(&files, encoding));
@@ -59,6 +63,9 @@ pub fn submissions(arguments: &[String], encoding: Option<&'static Encoding>) ->
                 Err(why) if arguments.len() == 1 => return Err(format!("{argument} is {why}")),
                 Err(why) => vec![(String::new(), of_unread(&file, &why))],
             };
+            if found.is_empty() && arguments.len() > 1 {
+                note(format!("{argument} is skipped: it has no students and no solutions"));
+            }
             if let [(_, Submission { name, file: of_one, .. })] = &mut *found
                 && name.is_empty()
             {
@@ -117,14 +124,7 @@ fn of_file(file: &File, groups: &BTreeSet<String>, encoding: Option<&'static Enc
 fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result<(Vec<Handed>, bool), String> {
     let plain = |list: Vec<Submission>| list.into_iter().map(|one| (String::new(), one)).collect::<Vec<_>>();
     if is_workbook(bytes) {
-        let sheets = workbook::read(file, bytes).map_err(|_| match workbook::has_password(bytes) {
-            true => "a document with a password: save it without one".to_owned(),
-            false => OTHERS[7].1.to_owned(),
-        })?;
-        return Ok((
-            sheets.into_iter().flat_map(|(name, rows)| plain(list(&name, ClassList::of_rows(rows)))).collect(),
-            false,
-        ));
+        return Ok((plain(of_workbook(file, bytes)?), false));
     }
     if let Some((_, kind)) = OTHERS.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err((*kind).to_owned());
@@ -151,6 +151,18 @@ fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result
         }
     }
     Ok((plain(list(file, ClassList::of_file(file, &text))), false))
+}
+
+/// Reads the sheets with solutions, or all sheets if none has one.
+fn of_workbook(file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
+    let sheets = workbook::read(file, bytes)?.into_iter().map(|(name, rows)| (name, ClassList::of_rows(rows)));
+    let (mut used, mut skipped): (Vec<_>, Vec<_>) =
+        sheets.partition(|(_, sheet)| sheet.submissions.iter().any(|one| !one.solutions.is_empty()));
+    if used.is_empty() {
+        used.append(&mut skipped);
+    }
+    skipped.iter().for_each(|(name, _)| note(format!("{file}: the sheet \"{name}\" is skipped: it has no solutions")));
+    Ok(used.into_iter().flat_map(|(name, sheet)| list(&name, sheet)).collect())
 }
 
 fn list(file: &str, list: ClassList) -> Vec<Submission> {

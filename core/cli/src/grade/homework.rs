@@ -7,6 +7,7 @@ use raft_sim_classroom::class_list::Homework;
 use raft_sim_classroom::level::{Level, is_level};
 
 use crate::input::text_if;
+use crate::output::note;
 
 /// Returns the levels that an argument names; `None` if it names none, and so is an exercise.
 pub fn read(argument: &str) -> Result<Option<Homework>, String> {
@@ -22,7 +23,12 @@ pub fn read(argument: &str) -> Result<Option<Homework>, String> {
     }
     let mut homework = Homework::default();
     for file in files {
-        let Some(text) = text_if(&file, is_level) else { continue };
+        let Some(text) = text_if(&file, is_level) else {
+            if path.is_dir() {
+                note(format!("{file} is skipped: it has no line \"level NAME\""));
+            }
+            continue;
+        };
         let level = Level::read(&text).map_err(|mistake| format!("{file}:{mistake}"))?;
         if homework.levels().iter().any(|(_, other)| other.name() == level.name()) {
             return Err(format!("{file}: another file has the line \"level {}\": choose another name", level.name()));

@@ -43,6 +43,7 @@ use crate::arguments::{count, seeds, threads};
 use crate::input::load;
 use crate::lab::LabParts;
 use crate::outcome::{Outcome, verdict};
+use crate::output::files::{refuse_foreign, write_file};
 use crate::output::{Output, note};
 use process::Pool;
 pub use program::Program;
@@ -120,7 +121,9 @@ impl TestSuite {
             None => self.suite(out)?,
         };
         if let Some(file) = &self.junit {
-            fs::write(file, report.junit()).map_err(|error| format!("{}: {error}", file.display()))?;
+            let mut junit = Output::new(Some(file.clone()));
+            junit.write_all(report.junit().as_bytes())?;
+            junit.finish()?;
         }
         if self.json {
             writeln!(out, "{}", serde_json::to_string(&report)?)?;
@@ -332,12 +335,20 @@ impl TestSuite {
     fn save(&self, name: &str, scenario: &str, recording: &str) -> Option<(String, String)> {
         let words: Vec<&str> =
             name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
-        let write = |ending: &str, text: &str| {
-            let path = self.failures.join(format!("{}.{ending}", words.join("-")));
-            let written = fs::create_dir_all(&self.failures).and_then(|()| fs::write(&path, text));
-            written.map(|()| path.display().to_string()).map_err(|error| format!("{}: {error}", path.display()))
+        let paths = ["raft", "jsonl"].map(|extension| self.failures.join(words.join("-")).with_extension(extension));
+        let [scenario_file, recording_file] = &paths;
+        // A scenario does not show who wrote it, but the recording beside it does.
+        let are_ours = fs::read_to_string(recording_file).is_ok_and(|old| old.contains(r#""event":"problem""#));
+        let write = || {
+            paths.iter().try_for_each(|path| refuse_foreign(path, are_ours))?;
+            fs::create_dir_all(&self.failures)?;
+            write_file(recording_file, recording)?;
+            write_file(scenario_file, scenario)
         };
-        write("raft", scenario).and_then(|file| Ok((file, write("jsonl", recording)?))).map_err(note).ok()
+        write()
+            .map_err(|error| note(format!("the failure is not saved in {}: {error}", self.failures.display())))
+            .ok()?;
+        Some((scenario_file.display().to_string(), recording_file.display().to_string()))
     }
 }
 

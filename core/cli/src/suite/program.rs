@@ -12,6 +12,7 @@ use raft_sim_suite::run::{Director, play_on};
 use super::process::{self, Cluster, Limits, Pool};
 use crate::arguments::{count, duration};
 use crate::lab::{Lab, stacks};
+use crate::source::{extension, protect};
 
 /// A program with the limits of its processes.
 #[derive(Args)]
@@ -42,6 +43,11 @@ impl Program {
     /// Builds a lab from its files as they are now. Any other program is built by its author.
     pub fn build(&mut self) -> Result<(), String> {
         self.lab = self.lab_folder.as_deref().map(Lab::build).transpose()?;
+        let lab_files = self.lab.iter().flat_map(|lab| &lab.folders).flat_map(std::fs::read_dir).flatten().flatten();
+        let sources = lab_files.map(|entry| entry.path()).filter(|path| extension(path) == "go");
+        for path in sources.chain(self.command.iter().map(PathBuf::from)).filter(|path| path.is_file()) {
+            protect(&path);
+        }
         Ok(())
     }
 

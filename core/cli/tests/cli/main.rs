@@ -4,6 +4,7 @@
 mod classes;
 mod command_lines;
 mod exams;
+mod input_and_output;
 mod json;
 mod kv_store;
 #[cfg(unix)]

@@ -3,25 +3,33 @@
 use std::io::{Cursor, Read, Write};
 
 use calamine::{Ods, OdsError, Range, Reader, SheetVisible, Sheets, Xls, XlsError, Xlsx, XlsxError};
-use raft_sim_classroom::class_list::ClassList;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
 
-use super::archive::MOST_BYTES;
 use crate::output::note;
+
+/// The limit for the unpacked content of an OpenDocument file.
+const MAX_XML_BYTES: u64 = 128 * 1024 * 1024;
 
 type Rows = Vec<Vec<String>>;
 
 /// Returns true if a workbook opens only with a password.
-pub fn has_password(bytes: &[u8]) -> bool {
+fn has_password(bytes: &[u8]) -> bool {
     let file = || Cursor::new(bytes);
     matches!(Xlsx::new(file()), Err(XlsxError::Password))
         || matches!(Xls::new(file()), Err(XlsError::Password))
         || matches!(Ods::new(file()), Err(OdsError::Password))
 }
 
-/// Returns the rows of each visible sheet with solutions. If no sheet has one, returns the rows of all visible sheets.
-pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::Error> {
+/// Returns the name and the rows of each visible sheet with content. The error says what the file is instead.
+pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, &'static str> {
+    sheets(file, bytes).map_err(|_| match has_password(bytes) {
+        true => "a document with a password: save it without one",
+        false => "a document of an office program: save it as text",
+    })
+}
+
+fn sheets(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::Error> {
     let with_addresses = open_document(bytes);
     let bytes = with_addresses.as_deref().unwrap_or(bytes);
     let mut book = calamine::open_workbook_auto_from_rs(Cursor::new(bytes))?;
@@ -48,14 +56,7 @@ pub fn read(file: &str, bytes: &[u8]) -> Result<Vec<(String, Rows)>, calamine::E
         }
         sheets.push((name, rows));
     }
-    let has_solutions = |rows: &Rows| {
-        ClassList::of_rows(rows.clone()).submissions.iter().any(|submission| !submission.solutions.is_empty())
-    };
-    let solved: Vec<bool> = sheets.iter().map(|(_, rows)| has_solutions(rows)).collect();
-    if solved.contains(&true) {
-        let mut solved = solved.into_iter();
-        sheets.retain(|_| solved.next() == Some(true));
-    }
+    sheets.retain(|(_, rows)| !rows.is_empty());
     Ok(sheets)
 }
 
@@ -100,7 +101,7 @@ fn open_document(bytes: &[u8]) -> Option<Vec<u8>> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).ok()?;
     archive.index_for_name("mimetype")?;
     let mut content = String::new();
-    archive.by_name(CONTENT).ok()?.take(4 * MOST_BYTES as u64).read_to_string(&mut content).ok()?;
+    archive.by_name(CONTENT).ok()?.take(MAX_XML_BYTES).read_to_string(&mut content).ok()?;
     let mut out = ZipWriter::new(Cursor::new(Vec::new()));
     let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
     for n in 0..archive.len() {

@@ -1,0 +1,114 @@
+//! Files and standard input, as every command reads them. Each error starts with the name of its file.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::{self, ErrorKind, Read};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
+
+use raft_sim_traces::decode::decode;
+use same_file::Handle;
+
+use crate::output::note;
+
+/// The name of standard input on a command line.
+pub const STDIN: &str = "-";
+
+/// The extensions that make a word the name of a file, even if the file is missing.
+const FILE_EXTENSIONS: [&str; 11] = ["log", "txt", "gz", "json", "jsonl", "csv", "tsv", "md", "xlsx", "xls", "ods"];
+
+/// The inputs of this process. Reading adds to them, so no command can forget to protect one from its output.
+static INPUTS: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+
+/// Reads a text in any encoding that [`decode`] recognises. Empty input is an error.
+pub fn read_text(file: &str, max_bytes: usize) -> Result<String, String> {
+    Ok(decode(&read_bytes(file, max_bytes)?).0.into_owned())
+}
+
+/// Reads a file, or standard input for `-`. Empty input is an error.
+pub fn read_bytes(file: &str, max_bytes: usize) -> Result<Vec<u8>, String> {
+    let bytes = read_maybe_empty(Path::new(file), max_bytes).map_err(|error| format!("{file}: {error}"))?;
+    if is_blank(&bytes) { Err(empty_error(file)) } else { Ok(bytes) }
+}
+
+/// Reads one of several inputs, of which some may be empty. The limit is needed because a pipe may have no end.
+pub fn read_maybe_empty(path: &Path, max_bytes: usize) -> io::Result<Vec<u8>> {
+    let is_first_read = protect(path);
+    let source: Box<dyn Read> = match path == Path::new(STDIN) {
+        true if is_first_read => Box::new(io::stdin()),
+        true => return Err(io::Error::other("standard input can be read only once: use a file for the other input")),
+        false if path.is_dir() => return Err(io::Error::other("this is a folder: name a file inside it")),
+        false => Box::new(File::open(path).map_err(|error| match error.kind() {
+            ErrorKind::NotFound => io::Error::other("no such file"),
+            _ => error,
+        })?),
+    };
+    let mut bytes = Vec::new();
+    source.take(max_bytes as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > max_bytes {
+        return Err(io::Error::other(format!("longer than {} KiB, the most that is read", max_bytes / 1024)));
+    }
+    Ok(bytes)
+}
+
+/// Returns true if the bytes contain at most white space and a byte-order mark.
+pub fn is_blank(bytes: &[u8]) -> bool {
+    // The first test spares nearly every input the decoding.
+    !bytes.iter().any(u8::is_ascii_graphic) && decode(bytes).0.trim().is_empty()
+}
+
+/// Returns the error for an input without content.
+pub fn empty_error(file: &str) -> String {
+    format!("{file}: {} is empty", if file == STDIN { "standard input" } else { "the file" })
+}
+
+/// Returns true for an existing file, or a pipe such as that of `<(command)`.
+pub fn is_file(argument: &str) -> bool {
+    Path::new(argument).metadata().is_ok_and(|metadata| !metadata.is_dir())
+}
+
+/// Returns the file to read in place of arguments that are usually text. Only a sole argument can name one.
+pub fn sole_file(arguments: &[String]) -> Result<Option<&str>, String> {
+    match arguments {
+        [argument] if argument == STDIN => Ok(Some(argument)),
+        [argument] if argument.trim().is_empty() => Err("the argument is empty".into()),
+        [argument] if is_file(argument) => {
+            note(format!("reading the file {argument}"));
+            Ok(Some(argument))
+        }
+        [argument] if looks_like_file(argument) => Err(format!("{argument}: no such file")),
+        _ => {
+            let all_are_files = arguments.iter().all(|argument| is_file(argument));
+            for file in arguments.iter().filter(|word| is_file(word) && (all_are_files || looks_like_file(word))) {
+                note(format!("the file {file} is not read: only a sole argument can be a file"));
+            }
+            Ok(None)
+        }
+    }
+}
+
+fn looks_like_file(argument: &str) -> bool {
+    // A rotated log has a number after its extension.
+    let name = argument.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.');
+    !name.contains(char::is_whitespace) && FILE_EXTENSIONS.contains(&&*extension(Path::new(name)))
+}
+
+/// Returns the extension of a path in lower case; empty if it has none.
+pub fn extension(path: &Path) -> String {
+    path.extension().unwrap_or_default().to_string_lossy().to_lowercase()
+}
+
+/// Marks a file as an input, which no output may replace. Returns false if it was marked already.
+pub fn protect(path: &Path) -> bool {
+    INPUTS.lock().unwrap_or_else(PoisonError::into_inner).insert(path.to_owned())
+}
+
+/// Returns true if a file is an input, even under another name or as redirected standard input.
+pub fn is_input(path: &Path) -> bool {
+    // Opening a named pipe would block.
+    let open = |path: &Path| path.is_file().then(|| Handle::from_path(path).ok()).flatten();
+    let Some(file) = open(path) else { return false };
+    let inputs = INPUTS.lock().unwrap_or_else(PoisonError::into_inner);
+    let handle = |input: &PathBuf| if input == Path::new(STDIN) { Handle::stdin().ok() } else { open(input) };
+    inputs.iter().filter_map(handle).any(|input| input == file)
+}
