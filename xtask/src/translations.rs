@@ -13,7 +13,7 @@ use crate::run::{Outcome, root};
 const TABLES: &str = "www/lang";
 
 /// The folders with texts of the page, and the script that shows its first card.
-const SOURCES: [&str; 16] = [
+const SOURCES: [&str; 17] = [
     "web/src",
     "core/scenario/src",
     "core/engine/src",
@@ -22,6 +22,7 @@ const SOURCES: [&str; 16] = [
     "core/explore/src",
     "core/suite/src",
     "core/traces/src",
+    "core/traces/problems",
     "core/classroom/src",
     "core/library/src",
     "core/library/scenarios",
@@ -41,7 +42,7 @@ const SENTENCES: [(&str, &str); 4] = [
 ];
 
 /// The code before a text of the page.
-const BEFORE: [&str; 25] = [
+const BEFORE: [&str; 24] = [
     "text!(",
     " t(",
     "{t(",
@@ -56,7 +57,6 @@ const BEFORE: [&str; 25] = [
     "gauge(report,",
     "title:",
     "means:",
-    "advice:",
     "does:",
     "rule:",
     "instead:",
@@ -141,6 +141,10 @@ fn texts(name: &str, source: &str) -> BTreeSet<String> {
     let sentences = SENTENCES.iter().any(|(folder, file)| name.contains(folder) && name.contains(file));
     let is_text = |before: &str, text: &str| match name.rsplit('.').next() {
         Some("rs") => BEFORE.iter().any(|code| before.ends_with(code)) || sentences && text.contains(' '),
+        Some("toml") => {
+            let field = before.lines().rev().find_map(|line| line.split_once(" =").filter(|_| !line.starts_with(' ')));
+            field.is_some_and(|(key, _)| ["means", "advice"].contains(&key))
+        }
         // A question and its answers.
         ending => {
             ending == Some("raft") && before.lines().last().is_none_or(|line| statement(line, STATEMENTS[0]).is_none())

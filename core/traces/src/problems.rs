@@ -11,21 +11,6 @@
 //! The order of the table gives way to the order of the lines: a problem that has ended, only follows another one, or
 //! concerns no server of the cluster comes last.
 
-mod harmless;
-mod systems;
-mod machine;
-mod data;
-mod security;
-mod settings;
-mod member_lists;
-mod members;
-mod load;
-mod majorities;
-mod network;
-mod joins;
-mod effects;
-mod routine;
-
 mod clues;
 mod evidence;
 mod phrases;
@@ -38,21 +23,10 @@ use raft_sim_scenario::text::Text;
 pub(crate) use evidence::LogEvidence;
 pub use phrases::{LogDiagnosis, Phrases};
 
-/// The general causes.
-static CAUSES: [&[Problem]; 10] = [
-    machine::ROWS,
-    data::ROWS,
-    security::ROWS,
-    settings::ROWS,
-    member_lists::ROWS,
-    members::ROWS,
-    load::ROWS,
-    majorities::ROWS,
-    network::ROWS,
-    joins::ROWS,
-];
+// `build.rs` writes `PROBLEMS` and `CLUES` from the TOML files.
+include!(concat!(env!("OUT_DIR"), "/problems.rs"));
 
-const TROUBLE: Problem = Problem {
+const DEFAULTS: Problem = Problem {
     name: "",
     means: "",
     answer: None,
@@ -66,9 +40,6 @@ const TROUBLE: Problem = Problem {
     context: &[],
     minor_if: &[],
 };
-const OUTSIDE: Problem = Problem { kind: Kind::Outside, ..TROUBLE };
-const ROUTINE: Problem = Problem { kind: Kind::Routine, ..TROUBLE };
-const HARMLESS: Problem = Problem { kind: Kind::Harmless, ..TROUBLE };
 
 /// A known problem.
 #[derive(PartialEq, Eq, Debug)]
@@ -188,17 +159,12 @@ pub(crate) enum Sign {
 
 /// Returns all known problems, those that explain most first.
 pub fn all() -> impl Iterator<Item = &'static Problem> {
-    (harmless::ROWS.iter())
-        .chain(systems::ALL.iter().flat_map(|system| system.causes))
-        .chain(CAUSES.iter().copied().flatten())
-        .chain(systems::ALL.iter().flat_map(|system| system.symptoms))
-        .chain(effects::ROWS)
-        .chain(routine::ROWS)
+    PROBLEMS.iter()
 }
 
 /// Returns all problems, and then all clues.
 fn all_with_clues() -> impl Iterator<Item = &'static Problem> {
-    all().chain(clues::ROWS).chain(systems::ALL.iter().flat_map(|system| system.clues))
+    all().chain(CLUES)
 }
 
 impl Problem {

@@ -113,7 +113,7 @@ fn advice_that_destroys_data_is_a_last_resort_with_its_condition_and_a_warning()
     for (last_resort, warning) in
         [(LastResort::Replace, "deletes its data."), (LastResort::Recover, "lose committed writes.")]
     {
-        let advice = Problem { advice: "Look.", last_resort: Some(last_resort), ..TROUBLE }.advice();
+        let advice = Problem { advice: "Look.", last_resort: Some(last_resort), ..DEFAULTS }.advice();
         assert!(advice.starts_with("Look. Only if") && advice.ends_with(warning), "{advice}");
     }
 }
@@ -135,13 +135,13 @@ fn a_conclusion_or_a_line_that_can_be_normal_has_no_last_resort() {
 /// Returns the logs of the text files, each with the name of its first problem.
 fn combinations() -> impl Iterator<Item = (&'static str, &'static str)> {
     let files = [
-        include_str!("combinations.txt"),
-        include_str!("systems/etcd.txt"),
-        include_str!("systems/k3s.txt"),
-        include_str!("systems/consul.txt"),
-        include_str!("systems/nomad.txt"),
-        include_str!("systems/vault.txt"),
-        include_str!("systems/nats.txt"),
+        include_str!("../../problems/examples/general.txt"),
+        include_str!("../../problems/examples/etcd.txt"),
+        include_str!("../../problems/examples/k3s.txt"),
+        include_str!("../../problems/examples/consul.txt"),
+        include_str!("../../problems/examples/nomad.txt"),
+        include_str!("../../problems/examples/vault.txt"),
+        include_str!("../../problems/examples/nats.txt"),
     ];
     files
         .into_iter()
