@@ -2,11 +2,19 @@
 //! [Leader]"`, and in older versions `Node at 10.0.1.2:8300 [Leader] entering Leader state`. As JSON, the lines do not
 //! contain the server.
 
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 
 use super::tidy::term_after;
 use super::{Event, LogReader};
+
+/// The state of the reader for hashicorp/raft.
+#[derive(Default)]
+pub(crate) struct HashicorpState {
+    /// The addresses of each program with hashicorp/raft, by its writer and its Raft group.
+    addresses: BTreeMap<(usize, u32), OwnAddress>,
+}
 
 /// The address that a server gives itself.
 #[derive(Default)]
@@ -25,7 +33,8 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     if let Some((_, configuration)) = line.split_once("[{Suffrage:") {
         name_servers(configuration, reader);
         if line.contains("nitial configuration") {
-            reader.addresses.entry((reader.origin, reader.group)).or_default().stored_members = configuration.into();
+            reader.hashicorp.addresses.entry((reader.origin, reader.group)).or_default().stored_members =
+                configuration.into();
         }
         return false;
     }
@@ -69,7 +78,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
 /// these members have only its last address.
 fn read_restart(node: &str, reader: &mut LogReader) {
     let now = OwnAddress { last: node.into(), stored_members: String::new() };
-    let before = reader.addresses.insert((reader.origin, reader.group), now).unwrap_or_default();
+    let before = reader.hashicorp.addresses.insert((reader.origin, reader.group), now).unwrap_or_default();
     let is_stored = |address: &str| before.stored_members.contains(&format!("Address:{address}}}"));
     if is_stored(&before.last) && !is_stored(node) {
         reader.names.join(&before.last, node);

@@ -85,20 +85,20 @@ pub(crate) fn read(server: &str, event: &str, value: &Value<'_>, reader: &mut Lo
             let (Some(number), Some(to)) = (number(), text("to")) else { return false };
             let (Some(from), Some(to)) = (reader.server(server), reader.server(&to)) else { return false };
             let kind = shown(&text("type").unwrap_or_default(), 24);
-            let journal = &mut reader.journal;
+            let journal = &mut reader.lines.journal;
             journal.open.insert(number, journal.messages.len());
             let sent = journal.end();
             journal.messages.push(Message { from, to, kind, sent, arrived: None });
         }
         "receive" => {
-            let journal = &mut reader.journal;
+            let journal = &mut reader.lines.journal;
             let Some(place) = number().and_then(|number| journal.open.remove(&number)) else { return false };
             journal.messages[place].arrived = Some(journal.end());
         }
         "problem" => {
             let Some(problem) = text("text") else { return false };
             let raft = shown(&text("raft").unwrap_or_default(), LONGEST);
-            reader.journal.failure = Some(Failure { line: reader.number, text: shown(&problem, LONGEST), raft });
+            reader.lines.journal.failure = Some(Failure { line: reader.number, text: shown(&problem, LONGEST), raft });
         }
         // The inputs and answers of the programs repeat these events.
         event => return OF_RUN.contains(&event),

@@ -138,8 +138,8 @@ impl Leadership {
             homes.entry(fact.server).or_insert(fact.origin);
         }
         // The signals are in the order of their times.
-        let undated = reader.signals.partition_point(|signal| signal.at == Moment::default());
-        let signals = &reader.signals[undated..];
+        let undated = reader.server_log.signals.partition_point(|signal| signal.at == Moment::default());
+        let signals = &reader.server_log.signals[undated..];
         let mut leaders = Vec::new();
         for (place, reign) in begun.iter().enumerate() {
             let next = begun.get(place + 1).copied();

@@ -24,7 +24,7 @@ impl LogReader {
         if let Some((at, exact)) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.stamped) {
             let at = at.after(source.now);
             let own = writer.now.map_or(at, |now| now.max(at));
-            let goes_back = |at: Moment, now: Moment| self.is_server && at.0 + exact + JITTER < now.0;
+            let goes_back = |at: Moment, now: Moment| self.server_log.is_server && at.0 + exact + JITTER < now.0;
             let is_named = writer.prefix.is_some() || writer.name.is_some();
             if is_named && self.run == 0 && goes_back(at, source.now) && !goes_back(at, own) {
                 (source.now, source.has_parts) = (own, true);
@@ -46,7 +46,9 @@ impl LogReader {
         self.facts[facts..]
             .iter_mut()
             .for_each(|fact| (fact.at, fact.slack, fact.source) = (source.now, source.slack, file));
-        self.signals[signals..].iter_mut().for_each(|signal| (signal.at, signal.slack) = (source.now, source.slack));
+        self.server_log.signals[signals..]
+            .iter_mut()
+            .for_each(|signal| (signal.at, signal.slack) = (source.now, source.slack));
     }
 
     /// Returns true if a time of a file may belong to a line whose own time stamp is earlier.
@@ -66,9 +68,9 @@ impl LogReader {
             }
         };
         self.facts.iter_mut().for_each(|fact| correct(&mut fact.at, fact.source));
-        self.signals.iter_mut().for_each(|signal| correct(&mut signal.at, signal.source));
+        self.server_log.signals.iter_mut().for_each(|signal| correct(&mut signal.at, signal.source));
         self.facts.sort_by_key(|fact| fact.at);
-        let signals = self.signals.iter_mut().map(|signal| (signal.source, &mut signal.line));
+        let signals = self.server_log.signals.iter_mut().map(|signal| (signal.source, &mut signal.line));
         for (source, line) in self.facts.iter_mut().map(|fact| (fact.source, &mut fact.line)).chain(signals) {
             let place = (source, *line - self.sources[source].before);
             if self.places.last() != Some(&place) {

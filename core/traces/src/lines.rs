@@ -10,7 +10,15 @@ use raft_core::{Command, Index, Payload, Position, Term};
 use raft_sim_scenario::value::{Value, alike};
 
 use super::tidy::{separator, split_row};
-use super::{Basis, Event, LogReader, TraceError, journal};
+use super::{Basis, Event, Journal, LogReader, TraceError, journal};
+
+/// The state of the reader for JSON lines and tables.
+#[derive(Default)]
+pub(crate) struct LinesState {
+    /// The delimiter and the columns of a table.
+    pub table: Option<(char, Vec<String>)>,
+    pub journal: Journal,
+}
 
 /// Other names of the fields.
 const SERVER: &[&str] = &["server", "node", "serverid", "nodeid", "me"];
@@ -60,7 +68,7 @@ pub(crate) fn read(value: &Value<'_>, reader: &mut LogReader) -> Result<bool, Tr
             .ok_or_else(|| reader.error(format!("the event \"{said}\" has no field \"{}\"", names[0])))
     };
     let is = |names: &[&str]| names.iter().any(|name| alike(&said, name));
-    reader.journal.take_time(reader.number, value);
+    reader.lines.journal.take_time(reader.number, value);
     let event = match () {
         () if is(&["term", "follower", "candidate", "becomefollower", "becomecandidate"]) => {
             Event::Term(Term(wanted(TERM, reader)?))

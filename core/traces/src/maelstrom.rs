@@ -1,12 +1,24 @@
 //! Messages between nodes in the format of Maelstrom: `src`, `dest`, `body`. They come from its journal, Jepsen's log,
 //! or the output of a node. A message proves an event of its sender, such as a vote or its leadership.
 
-use alloc::string::ToString;
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::string::{String, ToString};
 
 use raft_core::Term;
 use raft_sim_scenario::value::{Value, alike};
 
 use super::{Basis, Event, LogReader};
+
+/// The state of the reader for Maelstrom messages.
+#[derive(Default)]
+pub(crate) struct MaelstromState {
+    /// True if the log contains sent messages.
+    has_sent: bool,
+    /// The term of each vote request, by its sender and message id.
+    asked: BTreeMap<(String, u64), Term>,
+    /// The nodes that have started in this run.
+    begun: BTreeSet<String>,
+}
 
 /// Returns true if an object is a message or contains one.
 pub(crate) fn fits(value: &Value<'_>) -> bool {
@@ -23,11 +35,11 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
     let happened = value.field("type").and_then(Value::text);
     let received =
         happened.is_some_and(|kind| kind == "recv") || before.contains(":recv") || before.contains("eceived");
-    if received && reader.has_sent {
+    if received && reader.maelstrom.has_sent {
         // The same message is logged when it is sent and when it arrives.
         return false;
     }
-    reader.has_sent |= !received;
+    reader.maelstrom.has_sent |= !received;
     let kind = body.field("type").and_then(Value::text).unwrap_or_default();
     let is = |names: &[&str]| names.iter().any(|name| alike(&kind, name));
     let number = |names: &[&str]| body.any(names).and_then(Value::count);
@@ -43,7 +55,7 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
     match () {
         () if is(&["requestvote", "voterequest"]) => {
             if let Some(id) = body.field("msg_id").and_then(Value::count) {
-                reader.asked.insert((from.to_string(), id), term);
+                reader.maelstrom.asked.insert((from.to_string(), id), term);
             }
             reader.tell_vote(&from, term, &from, Basis::Implied)
         }
@@ -57,7 +69,8 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
         ]) =>
         {
             // Some servers reply with their previous term. The vote belongs to the term of the request.
-            let asked = number(&["inreplyto"]).and_then(|id| reader.asked.get(&(to.to_string(), id)).copied());
+            let asked =
+                number(&["inreplyto"]).and_then(|id| reader.maelstrom.asked.get(&(to.to_string(), id)).copied());
             let term = asked.unwrap_or(term);
             if yes(&["votegranted", "granted", "vote"]) {
                 reader.tell_vote(&from, term, &to, Basis::Sent)
@@ -74,5 +87,16 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
             reader.tell(&from, Event::Term(term), Basis::Sent)
         }
         () => false,
+    }
+}
+
+impl LogReader {
+    /// Records the start of a node. A second start means another run.
+    fn starts(&mut self, node: &str) -> bool {
+        if !self.maelstrom.begun.insert(node.to_string()) {
+            self.maelstrom.begun = BTreeSet::from([node.to_string()]);
+            self.begin_cluster();
+        }
+        false
     }
 }

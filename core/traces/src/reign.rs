@@ -70,7 +70,7 @@ impl<'a> Reign<'a> {
 
     /// Returns the reason for the end that `seen` shows, and its line. A line that also shows the time changes `since`.
     fn reason(&self, seen: &Fact, since: &mut Since) -> (Reason, Option<Odd>) {
-        let timeout = self.reader.timers.election_timeout();
+        let timeout = self.reader.server_log.timers.election_timeout();
         let (at, now) = (seen.at.0, seen.at.0 + seen.slack + MOMENT);
         let is_own = |signal: &&Signal| self.home == Some(signal.origin);
         let stops = self.signs(Sign::Stops, at - SIGHT, now).rfind(is_own);
@@ -194,7 +194,7 @@ impl<'a> Reign<'a> {
     /// Returns the least time for which the voters of the next leader have missed this one. `None` if one of them may
     /// have voted sooner: in a transfer, after a restart, with other timers, or because it is this leader.
     fn wait_of_voters(&self, reason: Reason, next: &Fact) -> Option<i64> {
-        let wait = self.reader.timers.least_wait().filter(|wait| next.at.0 - wait > self.latest_start())?;
+        let wait = self.reader.server_log.timers.least_wait().filter(|wait| next.at.0 - wait > self.latest_start())?;
         let near = between(self.facts, |fact| fact.at, next.at.0 - wait - SECOND, next.at.0 + SECOND);
         let votes = || near.iter().filter(|fact| fact.event == Event::Vote(next.term(), next.server));
         let has_waited = |vote: &Fact| {

@@ -158,14 +158,14 @@ impl LogCheck {
         let no_group = self.group == 0 && !reader.groups.is_empty();
         let context = LogContext {
             names: &reader.names,
-            parallel: reader.parallel.map(|line| reader.shown(line)),
+            parallel: reader.runner.parallel.map(|line| reader.shown(line)),
             unread: reader.cut.map(|line| (if merged { 0 } else { line }, reader.shown(line))),
             line: &line,
             no_group,
             possible: reader.possible.iter().filter(|(group, _)| *group == self.group).map(|(_, line)| *line).collect(),
             // The lines of several files are in another order.
-            labels: &reader.labels,
-            headings: if merged || reader.is_server { &[] } else { &reader.headings },
+            labels: &reader.text.labels,
+            headings: if merged || reader.server_log.is_server { &[] } else { &reader.runner.headings },
             several: reader.origins.len() > 1,
             are_peers: &|first, second| reader.are_in_one_cluster(self.group, first, second),
         };
@@ -184,7 +184,7 @@ impl LogCheck {
         let events = if interaction { reader.facts.len() as u64 } else { reader.events.values().sum() };
         let format = if interaction { Format::Etcd } else { reader.format().unwrap_or(Format::Lines) };
         // An excerpt can consist of lines of etcd's raft library alone.
-        let is_server = reader.is_server || format == Format::EtcdServer;
+        let is_server = reader.server_log.is_server || format == Format::EtcdServer;
         let prefixes = reader.origins.iter().filter(|program| program.prefix.is_some()).count();
         let shows_leaders = is_server || reader.sources.len() > 1 || prefixes > 1;
         let leaders = if shows_leaders { leadership::all(&reader) } else { Default::default() };
@@ -201,7 +201,7 @@ impl LogCheck {
             findings,
             unclear,
             more: self.more,
-            failure: reader.journal.failure.clone(),
+            failure: reader.lines.journal.failure.clone(),
             notes: notes(&reader, &self.clusters),
             leadership: leaders.groups,
             causes: leaders.causes,
@@ -214,7 +214,7 @@ impl LogCheck {
         let mut replay = self.done_replay.or(self.replay).unwrap_or_default();
         // The lines of several servers have other numbers after they are merged.
         if report.places.is_empty() {
-            replay.journal = reader.journal;
+            replay.journal = reader.lines.journal;
         }
         replay.names = reader.names;
         (report, replay)
@@ -240,7 +240,7 @@ fn notes(reader: &LogReader, clusters: &[u64]) -> Vec<Text> {
     if let Some(line) = reader.cut {
         notes.push(text!("Line {line} is incomplete and was skipped.", line = reader.shown(line)));
     }
-    if let Some(line) = reader.parallel {
+    if let Some(line) = reader.runner.parallel {
         notes.push(text!(
             "Several tests run at once from line {line} on. Run them one by one to get a certain result.",
             line = reader.shown(line)
@@ -315,7 +315,7 @@ fn clocks(reader: &LogReader) -> Vec<Text> {
 
 fn lacking(reader: &LogReader) -> Vec<Text> {
     let mut notes = Vec::new();
-    let (lines, line) = reader.no_term;
+    let (lines, line) = reader.text.no_term;
     if lines > 0 {
         notes.push(text!(
             "Lines with a vote or a leader, but without a term: {lines}. The first one is line {line}. To check these lines, print the term as \"T5\" or \"term 5\".",
@@ -323,7 +323,7 @@ fn lacking(reader: &LogReader) -> Vec<Text> {
             line = reader.shown(line)
         ));
     }
-    let (lines, line) = reader.no_server;
+    let (lines, line) = reader.text.no_server;
     if lines > 0 {
         notes.push(text!(
             "Lines with a vote or a leader, but without the name of the server: {lines}. The first one is line {line}. To check these lines, print the name as \"S1\" or \"node 1\".",
@@ -337,13 +337,13 @@ fn lacking(reader: &LogReader) -> Vec<Text> {
 /// Returns the reason why nothing was checked.
 pub(crate) fn nothing(reader: &LogReader) -> String {
     let reason = "no line says that a server votes, leads or stores an entry in a term";
-    if !reader.sightings.is_empty() {
+    if !reader.server_log.sightings.is_empty() {
         return format!("the log has known problems, but the rules of Raft were not checked: {reason}");
     }
     let mut out = vec![format!("nothing was checked: {reason}")];
     out.extend(lacking(reader).iter().map(Text::to_string));
     out.extend(reader.cut.map(|line| format!("Line {} is incomplete.", reader.shown(line))));
-    if reader.unknown.is_empty() && reader.tests > 0 {
+    if reader.unknown.is_empty() && reader.runner.tests > 0 {
         out.push("The log has only lines of a test runner. Switch on the print-outs of your program.".into());
     }
     if !reader.unknown.is_empty() {

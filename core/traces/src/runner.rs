@@ -1,6 +1,22 @@
 //! The lines of test runners. Each test has its own cluster, whose servers have the same names as the previous ones.
 
+use alloc::string::String;
+use alloc::vec::Vec;
+
 use raft_sim_scenario::value::Value;
+
+/// The state of the reader for the output of test runners.
+#[derive(Default)]
+pub(crate) struct RunnerState {
+    /// The job of a continuous integration.
+    pub job: Option<String>,
+    /// The number of lines of test runners.
+    pub tests: u64,
+    pub test: Option<String>,
+    pub parallel: Option<u64>,
+    /// The lines on which another run can begin.
+    pub headings: Vec<u64>,
+}
 
 /// Returns true if a test begins or ends on this line.
 pub(crate) fn is_border(line: &str) -> bool {

@@ -49,19 +49,22 @@ impl Sighting {
 /// Returns the problems of a log whose files are not merged yet, the one that explains most first.
 pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
     let sighting = |problem: &'static Problem| {
-        let lines = || reader.signals.iter().filter(|signal| signal.problem.name == problem.name);
-        let anchors = reader.evidence.anchors(problem);
+        let lines = || reader.server_log.signals.iter().filter(|signal| signal.problem.name == problem.name);
+        let anchors = reader.server_log.evidence.anchors(problem);
         let is_anchor = |signal: &&Signal| anchors.binary_search(&(signal.source, signal.line)).is_ok();
         let count = anchors.len() + lines().filter(|signal| !is_anchor(signal)).count();
-        let is_over = |signal: &Signal| reader.evidence.has_ended((signal.source, signal.line));
+        let is_over = |signal: &Signal| reader.server_log.evidence.has_ended((signal.source, signal.line));
         let first =
             lines().min_by_key(|signal| (is_over(signal), signal.at)).map(|signal| (signal.source, signal.line));
         let (file, line) = first.or(anchors.first().copied())?;
-        let (has_ended, meaning) =
-            (reader.evidence.has_ended((file, line)), reader.evidence.meaning(problem, (file, line)));
+        let (has_ended, meaning) = (
+            reader.server_log.evidence.has_ended((file, line)),
+            reader.server_log.evidence.meaning(problem, (file, line)),
+        );
         let mut peers: Vec<String> = Vec::new();
-        let telling =
-            lines().filter(|signal| is_over(signal) == has_ended).chain(reader.signals.iter().filter(is_anchor));
+        let telling = lines()
+            .filter(|signal| is_over(signal) == has_ended)
+            .chain(reader.server_log.signals.iter().filter(is_anchor));
         for peer in telling.filter_map(|signal| signal.peer.as_deref()) {
             let name = reader.names.known(peer).map_or(peer, |id| reader.names.name(id));
             if peers.len() < PEERS && peers.iter().all(|other| other != name) {
@@ -72,7 +75,7 @@ pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
         Some(Sighting { problem, count, file, line, peers, has_ended, meaning })
     };
     let mut all: Vec<Sighting> =
-        reader.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();
+        reader.server_log.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();
     all.sort_by_key(|sighting| sighting.has_ended);
     all
 }

@@ -1,12 +1,32 @@
 //! The lines of a log that name a known problem, with their times, peers and durations.
 
+use alloc::collections::BTreeMap;
 use alloc::string::String;
+use alloc::vec::Vec;
 
+use raft_core::Term;
 use raft_sim_scenario::characters::shown;
 
-use super::problems::Problem;
+use super::problems::{LogEvidence, Phrases, Problem};
 use super::time_stamps::Moment;
-use super::{LogReader, peer_names, quantities};
+use super::timers::LoggedTimers;
+use super::{LogReader, Sighting, peer_names, quantities};
+
+/// The state of the reader for the logs of real servers.
+#[derive(Default)]
+pub(crate) struct ServerLogState {
+    /// True if a line looks like a log line of a real server, and the lines about problems of such a server.
+    pub is_server: bool,
+    pub signals: Vec<Signal>,
+    pub phrases: Phrases,
+    pub evidence: LogEvidence,
+    pub sightings: Vec<Sighting>,
+    pub timers: LoggedTimers,
+    /// True if the last line announces a stop without a time stamp, so that it takes that of this line.
+    pub has_undated_stop: bool,
+    /// The term of the last candidacy of each server.
+    pub candidates: BTreeMap<(u32, String), Term>,
+}
 
 /// A line that names a known problem.
 #[derive(Clone, Debug)]
@@ -57,19 +77,19 @@ const DURATIONS: [&str; 6] =
 
 /// Records a line about a problem, or about the settings of a real server.
 pub(crate) fn read(text: &str, reader: &mut LogReader) {
-    reader.is_server |= SERVERS.iter().any(|sign| text.contains(sign));
-    if reader.is_server
-        && reader.timers.read(text)
+    reader.server_log.is_server |= SERVERS.iter().any(|sign| text.contains(sign));
+    if reader.server_log.is_server
+        && reader.server_log.timers.read(text)
         && let Some(writer) = reader.origins.get_mut(reader.origin)
     {
         writer.has_timers |= writer.now.is_none();
     }
     let (line, source, origin) = (reader.number, reader.sources.len().saturating_sub(1), reader.origin);
     let writer = reader.origins.get(origin).and_then(|program| program.prefix.as_deref());
-    if let Some(problem) = reader.evidence.read(&reader.phrases, writer, text, (source, line)) {
+    if let Some(problem) = reader.server_log.evidence.read(&reader.server_log.phrases, writer, text, (source, line)) {
         let (peer, took) = (peer_names::of(text).map(shown), quantities::micros_after(text, &DURATIONS));
         let (at, probe) = (Moment::default(), probe_report(text));
-        reader.signals.push(Signal { line, at, slack: 0, source, origin, problem, peer, took, probe });
+        reader.server_log.signals.push(Signal { line, at, slack: 0, source, origin, problem, peer, took, probe });
     }
 }
 

@@ -1,5 +1,6 @@
 //! Tests with logs of each format, from correct and incorrect programs.
 
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -5,12 +5,23 @@
 //! Rejections, requests, received replies and plans do not count. Such a line can be late, so the order of the lines
 //! proves nothing.
 
+use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Term;
 
 use super::{Basis, Event, LogReader, quantities};
+
+/// The state of the reader for debug output.
+#[derive(Default)]
+pub(crate) struct TextState {
+    /// The number of lines about an event without a server or a term, and the first of them.
+    pub no_server: (u64, u64),
+    pub no_term: (u64, u64),
+    /// The words in brackets before the server, on the lines about a leader.
+    pub labels: BTreeMap<u64, String>,
+}
 
 /// The number of bytes of a line that are read.
 const LONGEST: usize = 4_000;
@@ -53,7 +64,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     let end = (0..=LONGEST.min(line.len())).rev().find(|end| line.is_char_boundary(*end)).unwrap_or(0);
     let mut words = LineWords::of(&line[..end]);
     // Real servers use labels for other servers, too.
-    words.has_names = !reader.is_server;
+    words.has_names = !reader.server_log.is_server;
     if let Some((term, voter, to)) = words.reply() {
         return reader.tell_vote(&voter, Term(term), &to, Basis::Sent);
     }
@@ -61,7 +72,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         return reader.tell(&leader, Event::Leads(Some(Term(term))), Basis::Sent);
     }
     // Lines of a real server have their own reader. Its other lines are about other events.
-    let home = reader.home().filter(|_| !reader.is_server).map(String::from);
+    let home = reader.home().filter(|_| !reader.server_log.is_server).map(String::from);
     let end = words.all.len();
     if let Some((name, _)) = words.starts_anew().then(|| words.subject(end, end, home.as_deref())).flatten() {
         reader.tell(&name, Event::Mentions(Term(0)), Basis::Printed);
@@ -674,5 +685,24 @@ impl<'a> LineWords<'a> {
             }
         }
         None
+    }
+}
+
+impl LogReader {
+    fn lacks(&mut self, what: Lacks) {
+        if self.server_log.is_server {
+            return;
+        }
+        let lines = match what {
+            Lacks::Server => &mut self.text.no_server,
+            Lacks::Term => &mut self.text.no_term,
+        };
+        *lines = (lines.0 + 1, if lines.0 == 0 { self.number } else { lines.1 });
+    }
+
+    /// Returns true if an earlier line contains a fact about a server.
+    fn is_told_of(&mut self, name: &str) -> bool {
+        let server = self.server(name);
+        self.facts.iter().rev().take(1_000).any(|fact| Some(fact.server) == server && fact.term() > Term(0))
     }
 }

@@ -1,0 +1,108 @@
+//! The statements that the readers of all formats make about servers.
+
+use raft_core::{Index, Payload, Position, ServerId, Term};
+
+use super::Moment;
+
+/// An event of a server, according to a line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Event {
+    /// The server is in this term.
+    Term(Term),
+    /// The server voted in a term.
+    Vote(Term, ServerId),
+    /// The server is the leader of a term; `None` means its current term.
+    Leads(Option<Term>),
+    /// The server stored an entry. This removes an entry of another term at the index, and all entries after it. The
+    /// value may be missing.
+    Append(Position, Option<Payload>),
+    /// The entries from this index on were removed.
+    Truncate(Index),
+    /// The server's commit index.
+    Commit(Index),
+    /// The server applied an entry.
+    Apply(Index, Option<Term>),
+    /// A snapshot replaced the log up to this position.
+    Snapshot(Position),
+    /// The server stopped. Its next lines describe the content of its disk.
+    Crash,
+    /// The server restarted. Its next lines describe the content of its disk.
+    Restart,
+    /// From here on the log does not contain every entry.
+    LookAway,
+    /// A line of the server contains this term.
+    Mentions(Term),
+    /// The server asks for votes or pre-votes in a term.
+    Campaigns(Term),
+    /// The server is no longer the leader.
+    Follows,
+    /// The server knows no leader.
+    NoLeader,
+}
+
+/// The reliability of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Basis {
+    /// A change of state, in the order of the changes.
+    Said,
+    /// A line of debug output, which may be late.
+    Printed,
+    /// A change that may not be on disk yet.
+    Early,
+    /// A message to another server, which may be late.
+    Sent,
+    /// A line with a number without a name, which may be the term.
+    Guessed,
+    /// A line of debug output without the name of its server. The prefix or the file has the name.
+    Unnamed,
+    /// A conclusion from the line that is valid if the program follows the paper.
+    Implied,
+}
+
+impl Basis {
+    /// Returns true if lines of this kind are nearly in the order of the events.
+    pub(crate) fn is_in_order(self) -> bool {
+        !matches!(self, Basis::Sent | Basis::Implied)
+    }
+}
+
+/// A statement of a line about a server.
+#[derive(Clone, Debug)]
+pub(crate) struct Fact {
+    pub line: u64,
+    pub server: ServerId,
+    pub event: Event,
+    pub basis: Basis,
+    /// The Raft group, if a process has several.
+    pub group: u32,
+    /// The number of earlier lines that mark the start of another run.
+    pub run: u32,
+    /// The time stamp of the line, if it has one, and its file.
+    pub at: Moment,
+    pub source: usize,
+    /// The true time is up to so many microseconds later, because a time stamp has few digits.
+    pub slack: i64,
+    /// The program that wrote the line: see [`crate::LogReader::origins`].
+    pub origin: usize,
+}
+
+impl Fact {
+    /// Returns the server's term, if the line contains it; otherwise 0.
+    pub(crate) fn term(&self) -> Term {
+        match &self.event {
+            Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) => *term,
+            _ => Term(0),
+        }
+    }
+
+    /// Returns true if the server votes for itself.
+    pub(crate) fn is_own_vote(&self) -> bool {
+        matches!(self.event, Event::Vote(_, to) if to == self.server)
+    }
+
+    /// Returns true if it contains more than the stop or start of a server.
+    pub(crate) fn tells(&self) -> bool {
+        let silent = matches!(self.event, Event::Crash | Event::Restart | Event::LookAway | Event::Mentions(_));
+        !silent && !matches!(self.event, Event::Campaigns(_) | Event::Follows | Event::NoLeader)
+    }
+}
