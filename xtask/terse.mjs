@@ -8,7 +8,10 @@ import { join } from "node:path";
 
 // Packages are those of the browser tests.
 const require = createRequire(new URL("../tests/e2e/package.json", import.meta.url));
-const { minify } = require("terser");
+const { transformSync } = require("esbuild");
+
+/** The oldest browsers of the page, as in `www/boot.js`. */
+const target = ["chrome111", "firefox121", "safari16.2"];
 
 const folder = process.argv[2];
 
@@ -18,14 +21,6 @@ const isOurs = (file) => /\.(js|css)$/.test(file) && !/^program.dist/.test(file)
 for (const name of readdirSync(folder, { recursive: true }).filter(isOurs)) {
   const path = join(folder, name);
   const text = readFileSync(path, "utf8");
-  writeFileSync(path, name.endsWith(".js") ? await script(text) : styles(text));
-}
-
-async function script(text) {
-  const { code } = await minify(text, { module: true, compress: { passes: 2 } });
-  return code;
-}
-
-function styles(text) {
-  return text.replace(/^\s*\/\*[^]*?\*\/\s*$/gm, "").replace(/^\s+/gm, "");
+  const language = name.endsWith(".js") ? { format: "esm" } : { loader: "css" };
+  writeFileSync(path, transformSync(text, { ...language, minify: true, target }).code);
 }

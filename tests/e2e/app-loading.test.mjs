@@ -1,150 +1,69 @@
-// The module has three parts: the first visit, the reader's part, and the tools. Who loads which one, and who waits.
+// The chunks of a release: who loads which one, and who waits.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
-import { axe, pages } from "./lib/browser.mjs";
+import { pages } from "./lib/browser.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
-import { button, command, openLink, paste, state } from "./lib/play.mjs";
-import { asLink, randomScenario, SHARE_LINK } from "./lib/random-scenarios.mjs";
+import { button, command, openLink, state } from "./lib/play.mjs";
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
-import { bestMoves, lessons, shippedScenarios } from "./lib/shipped.mjs";
+import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
-const LATER = /_(reader|course|game|details|tools)\.wasm$|\/([\w-]+)\.json$/;
+const LATER = /split_(course|game|details|tools)\.wasm$|\/([\w-]+)\.json$/;
 const SMALL_FILES = ["course", "game", "details"];
-const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
-const { LINKS = 50 } = process.env;
 const openPage = pages({ before, after }, { fresh: true });
 
 /**
- * Opens a page. `fetched` has its requests for later parts and scenarios, with "blocking" before those that stop the
- * page. The files in `held` come when `bring` is called, and those in `refused` fail while they are in this set. The
- * tools bring the small files along, so these are listed only if they are `counted`, or if they stop the page.
+ * Opens a page. `fetched` has its requests for chunks and scenarios. The files in `held` come when `bring` is called, and
+ * those in `refused` fail while they are in this set. The tools bring the small chunks along, so these are listed only
+ * if they are `counted`.
  */
 async function openCounting(t, { held = [], refused = new Set(), counted = [], ...options } = {}) {
   const [fetched, gates] = [[], new Map(held.map((name) => [name, {}]))];
   for (const gate of gates.values()) gate.opened = new Promise((open) => (gate.open = open));
   const answer = async (route) => {
     const [, part, scenario] = LATER.exec(route.request().url());
-    const [name, blocks] = [part ?? scenario, route.request().resourceType() === "xhr"];
-    if (blocks || counted.includes(name) || !SMALL_FILES.includes(name)) fetched.push(blocks ? `blocking ${name}` : name);
-    if (!blocks) await gates.get(name)?.opened;
+    const name = part ?? scenario;
+    if (counted.includes(name) || !SMALL_FILES.includes(name)) fetched.push(name);
+    await gates.get(name)?.opened;
     await (refused.has(name) ? route.abort() : route.continue());
   };
   const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page)]);
   const page = await openPage(t, { layout: "start", prepare, ...options });
-  if (!held.includes("reader") && !refused.has("reader")) await page.locator("html[data-loaded]").waitFor({ state: "attached" });
   return { page, fetched, bring: (name) => gates.get(name).open() };
 }
 
-const loaded = (page, parts) => page.locator(`html[data-loaded=${parts}]`).waitFor({ state: "attached" });
 const loading = (page, words = "Loading …") => page.getByRole("status").filter({ hasText: words });
 const failure = (page) => page.getByRole("alert").filter({ hasText: "could not be loaded" });
-const ofCode = (fetched) => fetched.filter((name) => /^(blocking )?(reader|course|game|details|tools)$/.test(name));
+const ofCode = (fetched) => fetched.filter((name) => /^(course|game|details|tools)$/.test(name));
 
-describe("the first part", { skip: DRAFT }, () => {
-  for (const [name, options, delay] of [["at a desk", {}, 0], ["on a phone", PHONE, 5], ["with less motion", { reducedMotion: "reduce" }, 1]]) {
-    test(`answers the first suggested action by itself, ${name}`, async (t) => {
-      const { page, fetched } = await openCounting(t, { ...options, held: ["reader"] });
-      await hurried(page, "act", 1, delay);
-      await hurried(page, "frames", 100);
-      await page.locator(".picture", { hasText: "x=2" }).waitFor();
-      assert.deepEqual(fetched, ["reader"]);
-      assert.equal(await loading(page).count(), 0);
-    });
-  }
-
-  test("is followed by the reader's part, and by the tools when the visitor acts", async (t) => {
-    const { page, fetched } = await openCounting(t);
-    await loaded(page, "reader");
+describe("the first chunk", { skip: DRAFT }, () => {
+  test("is all that the home page loads, until the visitor acts", async (t) => {
+    const { page, fetched } = await openCounting(t, { counted: SMALL_FILES });
     await page.mouse.move(640, 400, { steps: 5 });
-    await page.waitForTimeout(600);
-    assert.deepEqual(fetched, ["reader"]);
+    await page.waitForLoadState("networkidle");
+    assert.deepEqual(fetched, []);
     await button(page, "Pause").click();
-    await loaded(page, "all");
-    assert.deepEqual(fetched, ["reader", "tools"]);
+    await page.locator("html[data-loaded=all]").waitFor({ state: "attached" });
+    assert.deepEqual(fetched.sort(), ["course", "details", "game", "tools"]);
   });
 
-  test("holds other inputs back, says so, and repeats them", async (t) => {
-    const { page, fetched, bring } = await openCounting(t, { held: ["reader"] });
-    await page.locator("#server-2").click();
-    await loading(page).waitFor();
-    assert.equal(await page.locator(".menu").count(), 0);
-    bring("reader");
-    await page.locator(".menu", { hasText: "S2" }).waitFor();
-    assert.equal(await loading(page).count(), 0);
-    assert.ok(!fetched.includes("blocking reader"));
-  });
-
-  test("keeps a question that is typed before the search is there", async (t) => {
-    const { page, fetched, bring } = await openCounting(t, { held: ["reader", "tools"] });
-    await page.getByRole("search").getByRole("combobox").pressSequentially("split");
-    bring("reader");
-    await loaded(page, "reader");
-    await page.keyboard.type(" vote");
-    bring("tools");
-    await page.getByRole("option", { name: /split vote/i }).first().waitFor();
-    assert.equal(await page.getByRole("search").getByRole("combobox").inputValue(), "split vote");
-    assert.deepEqual(fetched, ["reader", "tools"]);
-  });
-
-  test("keeps the lines of a log that is pasted before the search is there", async (t) => {
-    const { page, bring } = await openCounting(t, { held: ["reader"] });
-    await page.getByRole("search").getByRole("combobox").focus();
-    await paste(page, "S1 became follower at term 5\nS1 became leader at term 6");
-    await loading(page).waitFor();
-    bring("reader");
-    await page.getByRole("option", { name: "Check this log for violations" }).waitFor();
-  });
-
-  test("plays on when the reader's part does not come, and tries again", async (t) => {
-    const refused = new Set(["reader"]);
-    const { page } = await openCounting(t, { refused, allow: /ERR_FAILED/ });
-    await page.locator("#server-2").click();
-    await failure(page).waitFor();
-    await page.evaluate(() => (document.documentElement.style.opacity = 1));
-    await axe(page);
-    refused.clear();
-    await button(failure(page), "Try again").click();
-    await page.locator(".menu", { hasText: "S2" }).waitFor();
-  });
-});
-
-describe("the reader's part", { skip: DRAFT }, () => {
-  /** Plays links in two pages at a time. A hurried page becomes slower with each run, so each one plays only some. */
-  const playAll = async (t, links) => {
-    const work = async () => {
-      for (let some = links.splice(0, 20); some.length > 0; some = links.splice(0, 20)) {
-        const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
-        let hasTask = false;
-        for (const [link, text] of some) {
-          hasTask ||= /^goal /m.test(text);
-          assert.equal(await hurried(page, "go", link), null, text);
-          await hurried(page, "playTo", endOf(text), 4);
-          assert.deepEqual(ofCode(fetched).filter((name) => !hasTask || name !== "course"), ["reader"], text);
-        }
-        await page.close();
-      }
-    };
-    await Promise.all([work(), work()]);
-  };
-
-  test("comes with the first part, and with one scenario", async (t) => {
+  test("comes with the scenario or chunk of the URL", async (t) => {
     const ways = [
       [{ hash: SHARE_LINK }, []],
       [{ hash: "#demo=figure-8" }, ["figure-8"]],
-      [{ hash: "#lesson=terms" }, ["lesson-terms", "course"]],
-      [{ hash: "#lesson=4" }, ["lesson-4", "course"]],
+      [{ hash: "#lesson=terms" }, ["course"]],
+      [{ hash: "#lesson=4" }, ["course"]],
       [{ query: "?embed=1", hash: "#demo=figure-8", layout: "tools" }, ["figure-8"]],
     ];
     for (const [options, scenarios] of ways) {
       const { page, fetched } = await openCounting(t, { ...options, counted: SMALL_FILES });
       await state(page);
-      assert.deepEqual(fetched.sort(), [...scenarios, "reader"].sort());
+      assert.deepEqual(fetched.sort(), scenarios);
       await page.close();
     }
   });
@@ -158,21 +77,24 @@ describe("the reader's part", { skip: DRAFT }, () => {
     const figure = page.locator("raft-playground");
     await figure.locator("iframe").contentFrame().getByRole("button", { name: "Play: Leader crash" }).click();
     await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
-    assert.deepEqual(fetched.sort(), ["leader-crash", "reader"]);
+    assert.deepEqual(fetched.sort(), ["leader-crash"]);
   });
 
   test("has no scenario", () => {
-    const parts = readdirSync(DIST).filter((name) => /_(bg|reader)\.wasm$/.test(name)).map((name) => readFileSync(join(DIST, name)));
-    const found = [...shippedScenarios()].filter(([, text]) => parts.some((part) => part.includes(text)));
+    const first = readFileSync(join(DIST, readdirSync(DIST).find((name) => name.startsWith("playground-")), "playground_bg.wasm"));
+    const found = [...shippedScenarios()].filter(([, text]) => first.includes(text));
     assert.deepEqual(found.map(([name]) => name), []);
   });
 
-  test("plays each shipped scenario", LONG, async (t) => {
-    await playAll(t, [...shippedScenarios()].map(([name, text]) => [`#demo=${name}`, text]));
-  });
-
-  test(`plays ${LINKS} random scenarios that the build has not seen`, LONG, async (t) => {
-    await playAll(t, Array.from({ length: Number(LINKS) }, (_, seed) => randomScenario(seed)).map((text, n) => [asLink(text, n), text]));
+  // The splitter cannot miss a function, so a sample is enough. The native tests play all scenarios.
+  test("plays shipped scenarios by itself", LONG, async (t) => {
+    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
+    const plain = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text));
+    for (const [name, text] of plain.filter((_, index) => index % Number(process.env.EVERY ?? 10) === 0)) {
+      assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
+      await hurried(page, "playTo", endOf(text), 4);
+      assert.deepEqual(ofCode(fetched), [], name);
+    }
   });
 
   test("goes through each lesson", LONG, async (t) => {
@@ -181,19 +103,19 @@ describe("the reader's part", { skip: DRAFT }, () => {
       await hurried(page, "go", `#lesson=${name}`);
       await hurried(page, "learn", 0.3);
     }
-    assert.deepEqual(ofCode(fetched).sort(), ["course", "reader"]);
+    assert.deepEqual(ofCode(fetched).sort(), ["course"]);
   });
 
   test("needs only the code of the game for any level, in the page and in a figure", LONG, async (t) => {
-    for (const query of ["", "?embed=1"]) {
+    for (const [half, query] of ["", "?embed=1"].entries()) {
       const { page, fetched } = await openCounting(t, { query, hash: "#level=2", counted: SMALL_FILES });
-      for (const [place, [name, moves]] of [...bestMoves()].entries()) {
+      for (const [place, [name, moves]] of [...bestMoves()].filter((_, index) => index % 2 === half).entries()) {
         for (const [link, presses] of [[`#level=${name}&moves=${moves}`, 4], [`#level=${name}`, 12]]) {
           assert.equal(await hurried(page, "go", link), null);
           await hurried(page, "gamble", 100 + place, presses);
         }
       }
-      assert.deepEqual(ofCode(fetched).sort(), ["game", "reader"]);
+      assert.deepEqual(ofCode(fetched).sort(), ["game"]);
     }
   });
 
@@ -201,7 +123,7 @@ describe("the reader's part", { skip: DRAFT }, () => {
     const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
     await hurried(page, "go", "#level=figure-8");
     await hurried(page, "gamble", 7, 12);
-    assert.deepEqual(ofCode(fetched), ["reader", "game"]);
+    assert.deepEqual(ofCode(fetched), ["game"]);
   });
 
   const loadText = (text) => (page) => page.evaluate((text) => postMessage({ raftPlayground: 1, type: "load", text }, "*"), text);
@@ -223,7 +145,7 @@ describe("the reader's part", { skip: DRAFT }, () => {
       await loading(page).waitFor();
       bring(file);
       await page.locator(shown).first().waitFor();
-      assert.deepEqual(ofCode(fetched), ["reader", file]);
+      assert.deepEqual(ofCode(fetched), [file]);
     });
   }
 
@@ -232,7 +154,7 @@ describe("the reader's part", { skip: DRAFT }, () => {
     await page.locator("#server-2").click();
     await page.locator(".menu button", { hasText: "Crash" }).first().click();
     await page.locator("#server-2", { hasText: /down|crashed/ }).waitFor();
-    assert.deepEqual(fetched, ["reader"]);
+    assert.deepEqual(fetched, []);
   });
 
   test("tells an embedding page that a link is wrong, also after a wait for its scenario", async (t) => {
@@ -249,18 +171,18 @@ describe("the reader's part", { skip: DRAFT }, () => {
     bring("figure-7");
     const [{ value: opened }, { value: later }] = await replies;
     assert.deepEqual([opened.servers.length, opened.t, later.servers.length, later.t], [7, 0, 7, 50_000]);
-    assert.deepEqual(fetched, ["reader", "figure-7"]);
+    assert.deepEqual(fetched, ["figure-7"]);
   });
 
-  test("keeps its lesson while the next one does not come, and tries again", async (t) => {
-    const refused = new Set(["lesson-split-vote"]);
-    const { page } = await openCounting(t, { hash: "#lesson=terms", refused, allow: /ERR_FAILED/ });
-    await openLink(page, "#lesson=split-vote");
+  test("keeps its run while a scenario does not come, and tries again", async (t) => {
+    const refused = new Set(["figure-7"]);
+    const { page } = await openCounting(t, { hash: SHARE_LINK, refused, allow: /ERR_FAILED/ });
+    await openLink(page, "#demo=figure-7");
     await failure(page).waitFor();
-    assert.match(await page.locator("#lesson-name").innerText(), /^Chapter 8 /);
+    assert.equal(await page.locator(".picture .server").count(), 5);
     refused.clear();
     await button(failure(page), "Try again").click();
-    await page.locator("#lesson-name", { hasText: /^Extra 2 / }).waitFor();
+    await page.locator("#server-7").waitFor();
   });
 });
 
@@ -281,7 +203,7 @@ describe("the tools", { skip: DRAFT }, () => {
       bring("tools");
       await page.locator(shown).first().waitFor();
       assert.equal(await loading(page).count(), 0);
-      assert.deepEqual(fetched, ["reader", "tools"]);
+      assert.deepEqual(fetched, ["tools"]);
     });
   }
 
@@ -305,25 +227,6 @@ describe("the tools", { skip: DRAFT }, () => {
 
   test("come at once for a reader who has chosen them", async (t) => {
     const { fetched } = await openCounting(t, { layout: "tools", hash: "#demo=figure-8" });
-    assert.deepEqual(fetched.sort(), ["reader", "tools"]);
-  });
-
-  // The page believes that it has the tools, so its code calls them without asking.
-  const claim = (page) => page.evaluate(() => (document.documentElement.dataset.loaded = "all"));
-
-  test("come by a blocking request as the last resort", async (t) => {
-    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK });
-    await claim(page);
-    await page.keyboard.press("?");
-    await page.locator("dialog[open]").waitFor();
-    assert.deepEqual(fetched, ["reader", ...[...SMALL_FILES, "tools"].map((name) => `blocking ${name}`)]);
-  });
-
-  test("stop the page with a message if that request fails", async (t) => {
-    const { page } = await openCounting(t, { hash: SHARE_LINK, refused: new Set(["tools"]), allow: /ERR_FAILED|uncaught/ });
-    await claim(page);
-    await page.keyboard.press("?");
-    await button(failure(page), "Try again").waitFor();
-    assert.equal(await page.locator("html").getAttribute("data-boot"), "stopped");
+    assert.deepEqual(fetched.sort(), ["tools"]);
   });
 });

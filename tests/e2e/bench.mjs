@@ -13,7 +13,7 @@ import { bigTrace, logFile, openTraces, processor } from "./lib/logs.mjs";
 import { weigh, weighed } from "./lib/memory.mjs";
 import { watchPicture } from "./lib/picture.mjs";
 import { command, state, until } from "./lib/play.mjs";
-import { SHARE_LINK } from "./lib/random-scenarios.mjs";
+import { SHARE_LINK } from "./lib/shipped.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
 import { actionTimes, onSlowLine, pictureTime } from "./lib/slow-line.mjs";
 import { frames, percentile, tasks, traced } from "./lib/trace.mjs";
@@ -112,7 +112,7 @@ async function opened({ text, layout = "tools" }, { at, pace = 1, from = server 
   const { page, problems } = await open(browser, from, { hash, layout, prepare: weighed });
   try {
     // A first visit loads more after its picture. Earlier releases have another attribute.
-    await page.locator("html:is([data-loaded], [data-rest])").waitFor({ state: "attached", timeout: 30_000 }).catch(() => {});
+    await page.locator("html[data-boot=ready]").waitFor({ state: "attached", timeout: 30_000 }).catch(() => {});
     await command(page, "pause");
     if (at) await command(page, "seek", { t: at * 1_000_000 });
     if (at) await until(page, "the start", ({ t }) => t === at * 1_000_000, 60_000);
@@ -164,6 +164,8 @@ async function loads() {
     }
     row(name, against ? compared(times, 0.5) : percentile(times[0], 0.5).toFixed(1));
   }
+  const stillTime = await onSlowLine(browser, roots.at(-1), {}, (page) => page.evaluate(() => globalThis.stillTime));
+  row("the still of the home page", (stillTime / 1_000).toFixed(1));
   row("suggested action, pressed as soon as it is due", "at second", "milliseconds until its answer");
   for (const { words, pressed, time } of await onSlowLine(browser, roots.at(-1), {}, actionTimes)) {
     row(words, (pressed / 1_000).toFixed(1), verdict(Math.round(time), 1_000));

@@ -1,8 +1,11 @@
 // Shows that somebody waits for a file of the page, and offers another attempt if the file does not come.
 
-/** Returns the list of waits. `card` and `said` are those of `boot.js`. */
-export function createWaiting({ card, said }) {
-  /** Each is `{ kind, fetch, then, error }`. */
+/** The milliseconds after which a download counts as slow. */
+export const PATIENCE = 8000;
+
+/** Returns the list of waits. `card` and `said` are those of `boot.js`, and `abort` ends the running downloads. */
+export function createWaiting({ card, said }, abort) {
+  /** Each is `{ kind, fetch, then, error, latest }`. */
   const waits = new Set();
   /** Each is `{ kind, then }`, and runs when no wait of its kind is left. */
   let followers = [];
@@ -14,34 +17,35 @@ export function createWaiting({ card, said }) {
 
   async function attempt(wait) {
     wait.error = null;
-    try {
-      await wait.fetch();
-    } catch (error) {
-      wait.error = error;
-      return show();
-    }
+    const latest = (wait.latest = wait.fetch().then(() => null, (error) => error));
+    const error = await latest;
+    if (wait.latest !== latest) return;
+    wait.error = error;
+    if (error) return show();
     waits.delete(wait);
     wait.then?.();
-    ended(wait.kind, true);
+    ended(true);
   }
 
-  function ended(kind, isHere) {
+  function ended(isHere) {
     show();
     const due = followers.filter((follower) => !has(follower.kind));
     followers = followers.filter((follower) => !due.includes(follower));
     for (const { then } of due) then(isHere);
-    listener(isHere || kind !== "reader");
+    listener();
   }
 
   function again() {
-    failed().forEach(attempt);
+    abort();
+    waits.forEach(attempt);
+    shown?.remove();
+    shown = undefined;
     show();
   }
 
   function giveUp() {
-    const given = failed();
-    for (const wait of given) waits.delete(wait);
-    for (const { kind } of given) ended(kind, false);
+    for (const wait of failed()) waits.delete(wait);
+    ended(false);
   }
 
   function show() {
@@ -60,6 +64,8 @@ export function createWaiting({ card, said }) {
     layer.setAttribute("role", "status");
     // Screen readers announce only the changes of a status that is already there.
     setTimeout(() => layer.append(said("Loading …")), 50);
+    const retry = Object.assign(document.createElement("button"), { textContent: said("Try again"), onclick: again });
+    setTimeout(() => layer.append(retry), PATIENCE);
   }
 
   return {
@@ -74,7 +80,7 @@ export function createWaiting({ card, said }) {
     },
     /** Calls `then` when no wait of this kind is left: with false if the reader has given up. */
     after: (kind, then) => (has(kind) ? void followers.push({ kind, then }) : then(true)),
-    /** Sets the function that runs after each wait: with false if the reader has given up on the reader's part. */
+    /** Sets the function that runs after each wait. */
     onChange: (given) => (listener = given),
   };
 }

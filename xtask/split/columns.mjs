@@ -17,6 +17,8 @@ const [FIRST_ADDRESS, LAST_ADDRESS] = [2 ** 20, 2 ** 22];
  * @returns {Uint8Array}
  */
 export function inColumns(module) {
+  // A chunk can have only data.
+  if (!sections(module).some(({ id }) => id === CODE)) return module;
   const file = fileOf(module.length, columnsOf(module));
   if (Buffer.compare(fromColumns(file.buffer), module) !== 0) throw new Error("the columns do not give their module back");
   return file;

@@ -1,60 +1,59 @@
-// The script that wasm-bindgen writes for the module, made smaller and joined with the loader of the parts.
+// Bundles the scripts of wasm-bindgen and wasm_split with the loader. The first two import each other, which neither the
+// one-file page nor the script for hosts without CORS could load.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 
-import { LOADER } from "./split.mjs";
+const { buildSync } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("esbuild");
 
-/** A script that the module calls, in the glue. */
-const SCRIPT = /^( {8})(__wb\w+): function/gm;
+/** @param {string} name */
+const inLoader = (name) => JSON.stringify(fileURLToPath(new URL(`../../www/loader/${name}`, import.meta.url)));
 
-/** Something of the module that the glue asks for. */
-const ASKED = /\bwasm\.(\w+)/g;
-
-const LOADER_FOLDER = new URL("../../www/loader/", import.meta.url);
-
-/** Returns the new `text`, and the new names of the module's `imports` and `exports`. */
-export function glueOf(written) {
-  const scripts = withShortTexts(withoutStreams(written));
-  const [imports, exports] = [shortNames(scripts), askedFor(scripts)];
-  const renamed = scripts
-    .replace(SCRIPT, (_, indent, name) => `${indent}${imports.get(name)}: function`)
-    .replace(ASKED, (_, name) => `wasm.${exports.get(name)}`);
-  return { text: withLoader(renamed), imports, exports };
+/**
+ * Returns the one script for the files in a folder.
+ * @param {string} folder
+ * @returns {string}
+ */
+export function glueOf(folder) {
+  const [bindings, linker] = ["playground.js", "__wasm_split.js"].map((name) => join(folder, name));
+  const short = "$& const short = shortText(getUint8ArrayMemory0(), ptr, len); if (short !== null) return short;";
+  edit(bindings, `import { shortText } from ${inLoader("short-texts.js")};`, /function decodeText\(ptr, len\) \{/, short);
+  // The loader downloads the files, because their code is in columns.
+  const fetches = /fetch\(new URL\("\.\/(.*?)", import\.meta\.url\)\)/g;
+  edit(linker, `import { moduleResponse } from ${inLoader("downloads.js")};`, fetches, 'moduleResponse("$1")');
+  const contents = `
+    import initialise, { link_chunk as link, start_page as mount } from "./playground.js";
+    import { startRelease as start } from ${inLoader("chunks.js")};
+    const files = ${JSON.stringify(filesOfChunks(readFileSync(linker, "utf8")))};
+    export const startRelease = (host) => start(host, { initialise, link, mount, files });`;
+  const options = { stdin: { contents, resolveDir: folder }, bundle: true, minify: true, format: "esm", write: false };
+  return buildSync(options).outputFiles[0].text;
 }
 
-/** The glue without the classes of a library for streams of a server, which nobody here makes anything of. */
-function withoutStreams(text) {
-  const classes = /^export class IntoUnderlying\w+ \{[\s\S]*?^\}\n(?:if \(Symbol\.dispose\) .*\n)?/gm;
-  const ends = /^const IntoUnderlying\w+Finalization = [\s\S]*?;\n/gm;
-  return text.replace(classes, "").replace(ends, "");
+/**
+ * Adds an import to a script, and replaces a pattern in it.
+ * @param {string} path
+ * @param {string} imported
+ * @param {RegExp} pattern
+ * @param {string} to
+ */
+function edit(path, imported, pattern, to) {
+  const text = readFileSync(path, "utf8");
+  if (!text.startsWith(imported)) writeFileSync(path, `${imported}\n${changed(text, pattern, to)}`);
 }
 
-/** The glue, which lets `www/loader/short-texts.js` read a text before it calls the decoder. */
-function withShortTexts(text) {
-  const short = "const short = shortText(getUint8ArrayMemory0(), ptr, len); if (short !== null) return short;";
-  return changed(text, /function decodeText\(ptr, len\) \{/, `$&\n    ${short}`);
-}
-
-/** Short names for the scripts that the module calls: theirs hold a hash, and stand in several files. */
-function shortNames(text) {
-  const names = [...text.matchAll(SCRIPT)].map(([, , name]) => name);
-  if (names.length === 0) throw new Error("what the tools write has changed: the module calls no script");
-  return new Map(names.map((name, n) => [name, `f${n.toString(36)}`]));
-}
-
-/** Short names for what the glue asks of the module; what it does not, is for nobody. */
-function askedFor(text) {
-  const names = new Set([...text.matchAll(ASKED)].map(([, name]) => name));
-  return new Map([...names].map((name, n) => [name, `e${n.toString(36)}`]));
-}
-
-/** The glue with the files of the loader, and with the import that calls it. */
-function withLoader(text) {
-  const load = `${LOADER.module}: { ${LOADER.name}: (number) => joinParts(number, wasm, all) }`;
-  const joined = changed(text, /return (\{\s*__proto__: null,\s*"[^"]+": import0,\s*\});/, `const all = { ...$1, ${load} };\n    return all;`);
-  const files = readdirSync(LOADER_FOLDER).sort().map((name) => readFileSync(new URL(name, LOADER_FOLDER), "utf8"));
-  // In one file, only `boot.js` needs an export.
-  return [joined, ...files.map((file) => file.replace(/^import .*$|^export (?!function loadParts)/gm, ""))].join("\n");
+/**
+ * Returns the files of each chunk: those that it shares with others, and its own.
+ * @param {string} linker the script of wasm_split
+ * @returns {Record<string, string[]>}
+ */
+function filesOfChunks(linker) {
+  const loaders = [...linker.matchAll(/const __wasm_split_load_(\w+) =[^]*?, \[(.*?)\]\)\);/g)];
+  if (loaders.length === 0) throw new Error("what the tools write has changed: wasm_split names no chunk");
+  const files = (name, shared) => [...(shared.match(/chunk_\d+/g) ?? []), `split_${name}`].map((stem) => `${stem}.wasm`);
+  return Object.fromEntries(loaders.map(([, name, shared]) => [name, files(name, shared)]));
 }
 
 /** Replaces a pattern that must be there. */

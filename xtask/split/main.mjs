@@ -1,75 +1,39 @@
-// Splits the module of a built page into parts, so that each reader loads only what they use: the first visit, the
-// reader of a link, a figure or a lesson, the game, and the tools. www/loader/parts.js says when each part is loaded.
-// Usage: node main.mjs FOLDER RAW REPORTS: a built page, its module as the linker wrote it, and a folder for the lists of
-// the functions in each file but the tools, the largest first
+// Adds the chunks of a release to its page, with their script and a file for each scenario of the library.
+// Usage: node main.mjs FOLDER CHUNKS: the page without its code, and the output of `xtask/src/split.rs`
 
 import { createHash } from "node:crypto";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { FIRST, MODULE_FILES, TOOLS } from "../../www/loader/module-files.mjs";
+import { shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
 import { inColumns } from "./columns.mjs";
 import { changed, glueOf } from "./glue.mjs";
-import { graphOf } from "./graph.mjs";
-import { marked } from "./marks.mjs";
-import { bare } from "./module.mjs";
-import { partsOf } from "./reach.mjs";
-import { record } from "./recordings.mjs";
-import { scenarioFiles, writeScenarios } from "./scenarios.mjs";
-import { rewired, split } from "./split.mjs";
 
-/** The endings of the parts' files, and the lists of their functions. */
-const ENDINGS = MODULE_FILES.map(({ name }, part) => `_${part === FIRST ? "bg" : name}.wasm`);
-const REPORTS = MODULE_FILES.slice(0, TOOLS).map(({ name }, part) => `${part === FIRST ? "first-visit" : name}.txt`);
+const [page, chunks] = process.argv.slice(2);
 
-const EMPTY_MODULE = Uint8Array.from([0, 97, 115, 109, 1, 0, 0, 0]);
-
-const [folder, rawPath, reports] = process.argv.slice(2);
-const read = (path) => Uint8Array.from(readFileSync(path));
-
-const stem = readdirSync(folder).find((name) => name.endsWith(ENDINGS[0])).slice(0, -ENDINGS[0].length);
-const glue = glueOf(readFileSync(join(folder, `${stem}.js`), "utf8"));
-const withNames = rewired(read(join(folder, stem + ENDINGS[0])), glue.imports, glue.exports);
-const whole = bare(withNames);
-const scenarios = scenarioFiles();
-
-const graph = graphOf(withNames, read(rawPath));
-const partOf = partsOf(graph, await recorded());
-REPORTS.forEach(report);
-const parts = split(whole, graph, partOf).map(inColumns);
-console.log(`The parts of the module have ${parts.map(({ length }) => length).join(", ")} bytes, and the whole had ${whole.length}.`);
-
-// The names say what is in the files: they may be kept for ever.
-const hash = [...parts, glue.text, ...scenarios.values()].reduce((sum, file) => sum.update(file), createHash("sha256"));
-writePage(folder, stem.replace(/[0-9a-f]+$/, hash.digest("hex").slice(0, 16)), parts);
-
-/** Uses a copy of the page that notes what it runs. Its first part is the whole module, and its loader is the real one. */
-async function recorded() {
-  const copy = mkdtempSync(join(tmpdir(), "recorded-page-"));
-  try {
-    cpSync(folder, copy, { recursive: true });
-    writePage(copy, stem, [marked(whole), ...ENDINGS.slice(1).map(() => EMPTY_MODULE)]);
-    return await record(copy);
-  } finally {
-    rmSync(copy, { recursive: true });
-  }
+const files = new Map([
+  ["playground.js", glueOf(chunks)],
+  ["still.js", `(() => {\n${readFileSync(new URL("../../www/loader/still.js", import.meta.url))}})();`],
+]);
+for (const name of readdirSync(chunks).filter((name) => name.endsWith(".wasm")).sort()) {
+  files.set(name, inColumns(Uint8Array.from(readFileSync(join(chunks, name)))));
+}
+const texts = shippedScenarios();
+for (const [name, text] of texts) {
+  files.set(`scenarios/${name}.json`, JSON.stringify({ [name]: text, [`${name}-fixed`]: texts.get(`${name}-fixed`) }));
 }
 
-/** Replaces the module in a folder by these parts, whose files start with `name`. */
-function writePage(to, name, modules) {
-  for (const ending of [".js", ENDINGS[0]]) rmSync(join(to, stem + ending));
-  writeFileSync(join(to, `${name}.js`), glue.text);
-  modules.forEach((bytes, part) => writeFileSync(join(to, name + ENDINGS[part]), bytes));
-  writeScenarios(join(to, name), scenarios);
-  const index = readFileSync(join(to, "index.html"), "utf8").replaceAll(stem, name);
-  const files = MODULE_FILES.map(({ name }, part) => `data-${name}="$1${ENDINGS[part]}"`);
-  const later = `${files.join(" ")} data-scenarios="$1/"`;
-  writeFileSync(join(to, "index.html"), changed(index, /data-wasm="(.*?)_bg\.wasm"/, later));
-}
+// Chunks of two versions would corrupt each other's memory, so the name of their folder follows from all of them.
+const hash = [...files.values()].reduce((sum, content) => sum.update(content), createHash("sha256"));
+const folder = `./playground-${hash.digest("hex").slice(0, 16)}/`;
+mkdirSync(join(page, folder, "scenarios"), { recursive: true });
+for (const [name, content] of files) writeFileSync(join(page, folder, name), content);
 
-/** Lists the functions of a part, for anyone who wants to make it smaller. */
-function report(file, part) {
-  const rows = graph.functions.filter((_, number) => partOf[number] === part).sort((a, b) => b.size - a.size);
-  writeFileSync(join(reports, file), rows.map(({ name, size }) => `${String(size).padStart(6)}  ${name}\n`).join(""));
-}
+// The counterpart of `pattern_script` and `pattern_preload` in Trunk.toml.
+const [js, wasm] = [`${folder}playground.js`, `${folder}playground_bg.wasm`];
+const tags = `<script type="module" src="./boot.js" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}"></script>
+<script defer src="${folder}still.js"></script>
+<link rel="modulepreload" href="${js}" crossorigin="anonymous">
+<link rel="preload" href="${wasm}" as="fetch" type="application/wasm" crossorigin="anonymous">`;
+const index = join(page, "index.html");
+writeFileSync(index, changed(readFileSync(index, "utf8"), /<\/head>/, `${tags}</head>`));

@@ -6,24 +6,20 @@ use std::{env, fs};
 use crate::parts::{self, Build};
 use crate::run::{Outcome, beside, cargo, cargo_home, command, output_of, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
-use crate::{files, licences, node, one_file, tools, translations};
+use crate::{files, licences, node, one_file, split, tools, translations};
 
 /// The profile of the released module, as in `www/index.html`.
 pub const PROFILE: &str = "wasm-release";
 
 /// The compiler flags of the released module.
-const FLAGS: [&str; 5] = [
+const FLAGS: [&str; 3] = [
     // These flags replace those of `.cargo/config.toml`, which has the reason for this one.
     "--cfg=erase_components",
-    // A function with one caller stays a function, so that the module can be split into the parts that readers load.
+    // A function with one caller stays a function, which compresses better.
     // Small functions are inlined as usual.
     "-Cllvm-args=-inline-instr-cost=400",
-    // The linker keeps the references to data, so that data goes to the code that reads it.
+    // The splitter follows the relocations.
     "-Clink-arg=--emit-relocs",
-    // The split takes each number that can be a pointer to a function for one. Few other numbers are this large.
-    "-Clink-arg=--table-base=17000",
-    // The same holds for addresses. The limits and masks of `char` end near 2 MiB, so the data begins above them.
-    "-Clink-arg=--global-base=2162688",
 ];
 
 /// Builds the page, splits its module, and adds the pages of the scenarios and of the docs, the list of files for use
@@ -34,27 +30,28 @@ pub fn dist() -> Outcome {
         node.args([script, "dist"]);
         Ok::<_, String>(node)
     };
-    // A missing Node.js or Chromium shows before the long build. Also, trunk calls wasm-opt, which is an npm package.
-    let mut split = node("xtask/split/main.mjs")?;
+    // A missing Node.js or Chromium shows before the long build.
+    let mut add_chunks = node("xtask/split/main.mjs")?;
     let mut trunk = tools::trunk()?;
     let folder = root().join("dist");
     files::remove(&folder)?;
     let flags = encoded(&FLAGS.map(str::to_owned).into_iter().chain(path_flags()).collect::<Vec<_>>());
     let mut page = cargo();
     page.args(["build", "--quiet", "--package", "raft-web", "--bin", "playground", "--target", PAGE_TARGET]);
-    page.args(["--profile", PROFILE]).env("CARGO_ENCODED_RUSTFLAGS", &flags);
+    page.args(["--profile", PROFILE, "--features", "split"]).env("CARGO_ENCODED_RUSTFLAGS", &flags);
     // The linker of each module uses one processor, so both modules are built at the same time.
-    let ((), bindgen) = beside(|| run(&mut page), || parts::prepare(Build::Release))?;
-    // The flags of the page would also reach trunk's hook, which compiles xtask. So the hook does nothing here.
-    trunk.env("CARGO_ENCODED_RUSTFLAGS", flags).env("CARGO_ALIAS_PAGE_PARTS", "version");
-    run(trunk.args(["build", "--release", "--dist", "dist"]))?;
+    let ((), bindgen) = beside(|| run(&mut page), || split::splitter().and_then(|_| parts::prepare(Build::Release)))?;
+    // Trunk only copies the assets here, so its hook has nothing to do.
+    trunk.env("CARGO_ALIAS_PAGE_PARTS", "version");
+    run(trunk.args(["build", "--release", "--dist", "dist"]).arg(page_without_code()?))?;
     parts::write_simulator(Build::Release, &bindgen, &folder)?;
     parts::write_editor(&folder)?;
     licences::write_for_page(&folder)?;
     let linked = target_dir().join(PAGE_TARGET).join(PROFILE).join("playground.wasm");
-    run(split.arg(linked).arg(target_dir()))?;
+    run(add_chunks.arg(split::split(&linked, &bindgen)?))?;
     run(&mut node("xtask/terse.mjs")?)?;
     run(&mut node("xtask/packed.mjs")?)?;
+    run(&mut node("xtask/still.mjs")?)?;
     // The cards of chats and oEmbed need the full address of the page.
     run(node("xtask/publish/main.mjs")?.arg(env::var("PLAYGROUND_URL").unwrap_or_default()))?;
     run(&mut node("xtask/offline.mjs")?)?;
@@ -62,6 +59,17 @@ pub fn dist() -> Outcome {
     // The page loads this file only to save a run in it, so the service worker does not keep it.
     one_file::write(&folder, &folder.join(one_file::NAME))?;
     translations::translations(false)
+}
+
+/// Writes a copy of `www/index.html` without its Rust crate, because trunk cannot split a module. Returns its path.
+fn page_without_code() -> Outcome<PathBuf> {
+    let source = root().join("www/index.html");
+    let html = fs::read_to_string(&source).map_err(files::at(&source))?;
+    let lines: Vec<&str> = html.lines().filter(|line| !line.contains(r#"rel="rust""#)).collect();
+    // Trunk reads the paths of the assets relative to this file.
+    let copy = root().join("target/release-page.html");
+    files::write(&copy, lines.join("\n").replace(r#" href=""#, r#" href="../www/"#))?;
+    Ok(copy)
 }
 
 /// Flags in the form of `CARGO_ENCODED_RUSTFLAGS`, in which a path can have a space.

@@ -7,11 +7,9 @@
 //!
 //! `cargo xtask dist` writes the release to the folder `dist`.
 //!
-//! - **Three parts of code:** the first visit, the reader of a link, figure or lesson, and the tools. The command uses
-//!   the page in Chromium as these people do, and records the functions that run. The reader's part also has
-//!   what they can reach (`split/reach.mjs`), and small files for the course, the game and the details. In each file,
-//!   similar functions stand beside each other and their code is in columns, so it compresses better. `www/loader`
-//!   loads the files, and each scenario of the library as its own file.
+//! - **Chunks.** `wasm_split` cuts the course, the game, the details and the tools out of the module (`split.rs`). The
+//!   code of each file is sorted into columns, which compress better. `www/loader` downloads the chunks, and each
+//!   scenario of the library as its own file. A still of the home page, recorded in Chromium, appears meanwhile.
 //! - **One script with all files.** A sandboxed figure has no origin, so it gets modules only from a host with CORS
 //!   headers. On other hosts, `boot.js` starts the page from the script `packed-*.js`, which needs none.
 //! - **Other files:** a page for each scenario and each frequent question, the reference pages, the licences, and a
@@ -50,6 +48,7 @@ mod prebuilt;
 mod run;
 mod scripts;
 mod serve;
+mod split;
 mod styles;
 mod system;
 mod test;

@@ -191,13 +191,17 @@ pub fn conda(package: &str, folder: &Path) -> bool {
 }
 
 fn install(tool: &Tool, root: Option<&Path>) -> Outcome {
-    println!("Installing {} {}: a few minutes, once.", tool.package, tool.version);
+    cargo_install(tool.package, tool.version, tool.options, root)
+}
+
+/// Compiles a program of the crates registry without optimisation, into `root` or the folder of cargo.
+pub fn cargo_install(package: &str, version: &str, options: &[&str], root: Option<&Path>) -> Outcome {
+    println!("Installing {package} {version}: a few minutes, once.");
     let building = target_dir().join("tools").join("build");
     let mut install = cargo();
     install
-        .args(["install", "--locked", tool.package, "--version"])
-        .arg(tool.version)
-        .args(tool.options)
+        .args(["install", "--locked", package, "--version", version])
+        .args(options)
         .envs(QUICK_BUILD)
         // An interrupted installation continues from here.
         .env("CARGO_TARGET_DIR", &building);

@@ -73,7 +73,8 @@ export const measure = (page, smallest) =>
 export function watchPicture() {
   globalThis.firstPicture = new Promise((done) => {
     const look = () => {
-      const [isPlaced, placed] = [document.querySelector(".server")?.getBoundingClientRect().width > 2, performance.now()];
+      if (document.querySelector(".boot-still")) globalThis.stillTime ??= performance.now();
+      const [isPlaced, placed] = [document.querySelector(".all .server")?.getBoundingClientRect().width > 2, performance.now()];
       if (isPlaced) setTimeout(() => done({ placed, drawn: performance.now() }));
       else requestAnimationFrame(look);
     };

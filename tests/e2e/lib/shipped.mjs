@@ -32,8 +32,6 @@ export const BEST_SOLUTIONS = readFileSync(inRoot("tests/levels/best.txt"), "utf
 /** The letters of these moves by the name of their level, in the order of the game. */
 export const bestMoves = () => new Map(Array.from(BEST_SOLUTIONS.matchAll(/([a-z][\w-]*)\.(\w+)\./g), ([, name, moves]) => [name, moves]));
 
-/** The text of each level by its name, in the order of the game. */
-export function levels() {
-  const [, list] = /^levels! \{([^}]+)\}/m.exec(readFileSync(inRoot("core/library/src/levels.rs"), "utf8"));
-  return new Map(Array.from(list.matchAll(/"(.+?)"/g), ([, name]) => [name, readFileSync(inRoot(`core/library/levels/${name}.raft`), "utf8")]));
-}
+/** The scenario `leader-crash`, as *Share* writes it. */
+export const SHARE_LINK =
+  "#s2.pMyombAU0V9iF1YnmZ1Y4wK3HNse-qNedKLfNdgpd_vRjs-2Q8wDV3nV0qrrlqnfs3hQSAwX5h1cd54-pcrD8BwRSU1u4asxNZtfr6Hd8avDDTGW5ZFl0vahqA2eiVhaU79Jw3dVgO5S08ItuVi6UKWxtlJGhbsrnyMGAetOIVGgyOqxNSr4Pi9qZiNJh4sEKWJiiHRlletf7elP_0eGhuY4K_qd4jcTbZJxrkeMfoSEs8pIPsOmsa04tPRgqXsC4x5n2nEqu7aW6oa4DHWxNn1noK1lZBnhiyRuPVKwyxMZkQDaMMobvZVS2u5Y715R7dIYCBBsm1us3jczvvYDV0qwAlAkSvirhf9yTzSZnNIKosr__-DX4lxcA7ygZFfbm9wpVV31g5V_M2x";

@@ -103,8 +103,6 @@ fn setting(page: Page) -> Setting {
     }
 }
 
-// Apart from its caller: the first visit of the page loads no code for programs.
-#[inline(never)]
 fn choose_servers(page: Page) {
     let (scenario, setting) = (page.scenario(), setting(page));
     let seen = own(page).seen.replace(Some((scenario.clone(), setting)));

@@ -6,7 +6,6 @@ use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
 use crate::dom::browser::{self, closest};
 use crate::dom::events;
-use crate::dom::loading;
 use crate::scene::geometry::Point;
 use crate::scene::highlight::{Fact, at};
 use crate::scene::links::{Link, link_at};
@@ -37,7 +36,7 @@ const SIGNS: [&str; 9] = [
 pub fn listen(page: Page, all: &Element) {
     let hear = move |event: Event| {
         // The browser reports at once that a drawing has removed the element with the focus. The model is in use then.
-        if loading::has_reader() && page.try_update(|_| ()).is_some() {
+        if page.try_update(|_| ()).is_some() {
             heard(page, &event);
         }
     };

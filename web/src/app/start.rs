@@ -7,9 +7,7 @@ use leptos::prelude::*;
 use super::stage::PictureArea;
 use super::text as says;
 use crate::dom::flow::When;
-use crate::dom::loading;
 use crate::learn::library::Door;
-use crate::learn::next_step::Deed;
 use crate::learn::next_step_view::{self, DeedButton, HintSentence};
 use crate::learn::{course_view, library_view};
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -43,18 +41,17 @@ fn Purpose() -> impl IntoView {
 #[component]
 fn Demonstration() -> impl IntoView {
     let page = use_page();
-    let (hint, has_reader) = (next_step_view::present(page), loading::reader_arrival());
+    let hint = next_step_view::present(page);
     view! {
         <main class="stage" aria-label=t(says::CLUSTER)>
             <PictureArea />
             <HintSentence hint />
-            // The first part of the code answers these buttons: see `www/loader/held-inputs.js`.
-            <div class="transport" data-early=move || hint.with(|hint| hint.deed == Deed::Write)>
+            <div class="transport">
                 <PlayButton />
                 <DeedButton hint is_main=true />
             </div>
             <div class="time-line">
-                <When holds=move || page.tried.get().any() && has_reader.get()>
+                <When holds=move || page.tried.get().any()>
                     <div>
                         <BackButton />
                         <ScrubBar />

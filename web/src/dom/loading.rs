@@ -1,87 +1,122 @@
-//! Waiting for the parts of a release that load later, without blocking the page.
+//! Code that a release downloads on demand, without blocking the page.
 //!
-//! The build splits the module into three parts: the first visit, the reader of a link, figure or lesson, and the tools.
-//! The code that only some readers need has small files of its own: see [`LateCode`].
-//! Any function can call any other one, but a call into a missing part stops the page until this part is there. So each
-//! way to a tool goes through [`with_tools`] or [`WithCode`]. The loader (`www/loader`) shows the wait and a failure,
-//! and it holds inputs back until the reader's part is there.
+//! `wasm_split` moves a function into a [`Chunk`] if only this chunk's tables lead to it. [`split_points!`] declares such a
+//! table, and [`Lazy`] hands it out once its chunk has arrived, so no code can call a function that is missing. A direct
+//! call is safe too, but it moves the function into the first download, which `tests/e2e/size.mjs` limits.
+//!
+//! The loader in `www/loader` downloads the files, shows the wait, and offers a retry. Other builds are one module and
+//! have all tables from the start.
+
+use std::sync::OnceLock;
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use leptos::wasm_bindgen::closure::Closure;
 
-use super::flow::When;
+use super::flow::Anew;
 use super::{browser, js};
 
-/// The attribute of the element `html` that names the loaded parts.
-const LOADED: &str = "data-loaded";
-
-/// A file with code that loads on demand, as in `www/loader/module-files.mjs`.
+/// A part of the code that loads on demand. `app/chunks.rs` lists the tables of each.
 #[derive(Clone, Copy)]
-pub enum LateCode {
-    /// Lessons, exercises and the course "Write Raft". It also comes with the text of each lesson.
+pub enum Chunk {
+    /// The lessons with their texts, exercises, and the course "Write Raft".
     Course,
-    /// Levels. It also comes with the text of each level.
+    /// The game with its levels.
     Game,
-    /// The panel "Details", and the repairs of a text that the parser refuses.
+    /// The Details panel, and the repairs of a text that the parser refuses.
     Details,
-    /// Everything else. It brings the other files.
+    /// Everything else, with the texts of all scenarios. The other chunks arrive before it.
     Tools,
 }
 
-impl LateCode {
-    fn name(self) -> JsValue {
-        JsValue::from(match self {
-            LateCode::Course => "course",
-            LateCode::Game => "game",
-            LateCode::Details => "details",
-            LateCode::Tools => "tools",
-        })
-    }
-
-    /// Returns true if this code can run without a wait.
-    pub fn is_loaded(self) -> bool {
-        has_tools() || ask("has", &[self.name()]).is_truthy()
-    }
-
-    /// Loads this code, and then calls a function that opens a run. The wait counts as one for a scenario.
-    pub fn load_to_open(self, open: impl FnOnce() + 'static) {
-        ask("codeToOpen", &[self.name(), callback(Box::new(|_| open()))]);
-    }
-
-    fn then(self, run: Box<dyn FnOnce()>) {
-        if self.is_loaded() { run() } else { _ = ask("code", &[self.name(), callback(Box::new(|_| run()))]) }
+impl Chunk {
+    fn name(self) -> &'static str {
+        match self {
+            Chunk::Course => "course",
+            Chunk::Game => "game",
+            Chunk::Details => "details",
+            Chunk::Tools => "tools",
+        }
     }
 }
 
-/// Returns true if the code for links and figures is loaded.
-pub fn has_reader() -> bool {
-    browser::root().has_attribute(LOADED)
+/// Declares a table of functions that belong to a chunk, and the static that gives access to it.
+///
+/// The table's `link` must be called in `app/chunks.rs`, and nowhere else.
+macro_rules! split_points {
+    ($(#[$about:meta])* $vis:vis static $lazy:ident: $table:ident in $chunk:ident {
+        $($name:ident: $signature:ty = $function:expr;)*
+    }) => {
+        $(#[$about])*
+        $vis static $lazy: $crate::dom::loading::Lazy<$table> =
+            $crate::dom::loading::Lazy::new($crate::dom::loading::Chunk::$chunk);
+
+        pub(crate) struct $table {
+            $($vis $name: $signature,)*
+        }
+
+        impl $table {
+            pub(crate) fn link() {
+                static TABLE: $table = $table { $($name: $function,)* };
+                $lazy.provide(&TABLE);
+            }
+        }
+    };
+}
+pub(crate) use split_points;
+
+/// A table of [`split_points!`] whose chunk may not have arrived yet.
+pub struct Lazy<T: 'static> {
+    chunk: Chunk,
+    table: OnceLock<&'static T>,
 }
 
-/// Returns a signal for [`has_reader`], for things that appear when they can, without a visible wait.
-pub fn reader_arrival() -> RwSignal<bool> {
-    let is_here = RwSignal::new(has_reader());
-    ask("afterReader", &[callback(Box::new(move |_| _ = is_here.try_set(true)))]);
-    is_here
-}
+impl<T: Sync> Lazy<T> {
+    pub(crate) const fn new(chunk: Chunk) -> Self {
+        Lazy { chunk, table: OnceLock::new() }
+    }
 
-/// Returns true if all code is loaded, with the texts of all scenarios.
-pub fn has_tools() -> bool {
-    browser::root().get_attribute(LOADED).as_deref() == Some("all")
-}
+    pub(crate) fn provide(&self, table: &'static T) {
+        self.table.get_or_init(|| table);
+    }
 
-/// Calls a function when the tools are loaded: at once if they are, and never if the reader gives up.
-pub fn with_tools(run: impl FnOnce() + 'static) {
-    LateCode::Tools.then(Box::new(run));
-}
+    /// Returns the table if its chunk has arrived, and starts no download.
+    pub fn get(&self) -> Option<&'static T> {
+        self.table.get().copied()
+    }
 
-/// Shows its children when their code is loaded.
-#[component]
-pub fn WithCode(of: LateCode, children: ChildrenFn) -> impl IntoView {
-    let is_here = RwSignal::new(false);
-    of.then(Box::new(move || _ = is_here.try_set(true)));
-    view! { <When holds=move || is_here.get()>{children()}</When> }
+    /// Calls a function with the table: at once if possible, and never if the user gives up on the download.
+    pub fn with(&'static self, run: impl FnOnce(&'static T) + 'static) {
+        match self.get() {
+            Some(table) => run(table),
+            None => self.download("code", Box::new(run)),
+        }
+    }
+
+    /// Calls a function that opens a run, like [`Lazy::with`]. The commands of an embedding page wait for it. Returns the
+    /// result of the function, or true if it runs later.
+    pub fn open(&'static self, open: impl FnOnce(&'static T) -> bool + 'static) -> bool {
+        if let Some(table) = self.get() {
+            return open(table);
+        }
+        self.download("codeToOpen", Box::new(move |table| _ = open(table)));
+        true
+    }
+
+    /// Returns a view that is empty until the chunk has arrived.
+    pub fn view(&'static self, view: impl Fn(&'static T) -> AnyView + 'static) -> AnyView {
+        if let Some(table) = self.get() {
+            return untrack(|| view(table));
+        }
+        let arrived = RwSignal::new(None);
+        self.with(move |table| _ = arrived.try_set(Some(table)));
+        view! { <Anew view=move || arrived.get().map(|table| untrack(|| view(table))) /> }.into_any()
+    }
+
+    fn download(&'static self, method: &str, then: Box<dyn FnOnce(&'static T)>) {
+        let arrived = move |_| then(self.get().expect("app/chunks.rs links each table with its chunk"));
+        ask(method, &[self.chunk.name().into(), callback(Box::new(arrived))]);
+    }
 }
 
 /// Loads a scenario of the library and its fix, and then calls a function, unless the reader gives up.
@@ -96,7 +131,7 @@ pub fn scenario_text(name: &str) -> Option<String> {
 
 /// Calls a function when no scenario is loading any more: with false if the reader has given up.
 pub fn after_scenarios(then: impl FnOnce(bool) + 'static) {
-    if has_tools() { then(true) } else { _ = ask("afterScenarios", &[callback(Box::new(then))]) }
+    if cfg!(feature = "split") { _ = ask("afterScenarios", &[callback(Box::new(then))]) } else { then(true) }
 }
 
 fn ask(method: &str, with: &[JsValue]) -> JsValue {

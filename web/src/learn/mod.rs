@@ -45,3 +45,5 @@ pub mod question_text;
 pub mod own_cluster_text;
 pub mod about_simulation_text;
 pub mod writing_text;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod chunks;

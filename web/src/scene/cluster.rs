@@ -152,8 +152,6 @@ fn client_scene(client: &Client) -> ClientScene {
 }
 
 /// Returns what the mistake of a program violates.
-// Apart from its caller: the first visit of the page loads no code for programs.
-#[inline(never)]
 fn violated_by(problem: &Problem) -> &'static str {
     match problem {
         Problem::Program { .. } | Problem::Storm(_) | Problem::Endless { .. } => "A rule for programs",

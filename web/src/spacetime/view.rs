@@ -19,7 +19,7 @@ use super::zoom::Zoom;
 use super::zoom_view;
 use crate::dom::flow::Anew;
 use crate::dom::resize::watch_box;
-use crate::dom::{browser, loading, scheduler};
+use crate::dom::{browser, scheduler};
 use crate::scene::geometry::{Point, draw, scrub, tenths};
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{Painter, point_in};
@@ -284,10 +284,7 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, aloud: bool
     }
     captions(painter, "st-gap", &all.gaps);
     captions(painter, "st-apart", &all.groups);
-    // This code is loaded with the rest of the page.
-    if loading::has_reader() {
-        mark_events(painter, playback, &frame);
-    }
+    mark_events(painter, playback, &frame);
     captions(painter, "st-asked", &all.asked);
     for (n, (_, y)) in frame.lines.iter().enumerate() {
         painter.write(&format!("st-name-{n}"), "y", tenths(y + 4.0));

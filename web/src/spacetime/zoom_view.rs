@@ -8,7 +8,6 @@ use leptos::web_sys::{Element, Event, PointerEvent, WheelEvent};
 use raft_core::Time;
 
 use super::view::{DiagramState, now_in};
-use crate::dom::loading;
 use crate::scene::geometry::scrub;
 use crate::scene::painter::point_in;
 use crate::state::app_state::Page;
@@ -30,19 +29,13 @@ const STEP: f64 = 60.0;
 /// The minimum length of a drag. Shorter movements are clicks of an unsteady hand.
 const STILL: f64 = 6.0;
 
-/// Handles an event of a pointer or of the wheel, once the whole page is loaded.
-pub fn hear(page: Page, event: &Event) {
-    if loading::has_reader() {
-        heard(page, event);
-    }
-}
-
 /// Returns true if the press that ends with this click was a drag.
 pub fn dragged(page: Page) -> bool {
     page.state::<DiagramGesture>().distance.get() > STILL
 }
 
-fn heard(page: Page, event: &Event) {
+/// Handles an event of a pointer or of the wheel.
+pub fn hear(page: Page, event: &Event) {
     let Some(svg) = event.current_target().and_then(|target| target.dyn_into::<Element>().ok()) else { return };
     if event.type_() == "wheel" {
         return wheel(page, &svg, event.unchecked_ref());

@@ -3,7 +3,7 @@
 macro_rules! lesson_files {
     ($($name:literal)*) => {
         const NAMES: &[&str] = &[$($name),*];
-        // Apart from the names, so that only the tools contain the texts.
+        // Apart from the names, so that only the course chunk contains the texts.
         const TEXTS: &[&str] = &[$(include_str!(concat!("../../../www/course/lessons/", $name, ".raft"))),*];
     };
 }
@@ -19,7 +19,6 @@ pub fn exists(name: &str) -> bool {
 }
 
 /// Returns the text of a file.
-#[inline(never)]
 pub fn text(name: &str) -> Option<&'static str> {
     Some(TEXTS[NAMES.iter().position(|known| *known == name)?])
 }

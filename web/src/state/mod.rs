@@ -27,7 +27,7 @@ pub(crate) mod exam;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod layout;
 #[cfg(target_arch = "wasm32")]
-mod library_texts;
+pub(crate) mod library_texts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod modal;
 #[cfg(target_arch = "wasm32")]

@@ -12,8 +12,8 @@ use super::preview::Preview;
 use super::preview_view::{PreviewCard, Spot};
 use crate::dom::flow::When;
 use crate::dom::resize::watch_size;
+use crate::dom::scheduler;
 use crate::dom::signal::SetIfNew as _;
-use crate::dom::{loading, scheduler};
 use crate::scene::geometry::scrub::{PAD, SLIM, TRACK};
 use crate::scene::geometry::{Point, draw, tenths, whole};
 use crate::scene::painter::{Painter, Place};
@@ -133,11 +133,9 @@ pub fn ScrubBar() -> impl IntoView {
         if dragged.is_some() {
             seek(page, spot.at);
         }
-        // The preview is loaded with the rest of the page. A finger shows it only during a drag.
-        if loading::has_reader() {
-            // While a mouse drags, the page itself shows this moment, and the card would only cover the diagram.
-            previewed.set_if_new((dragged.is_some() == (event.pointer_type() == "touch")).then_some(spot));
-        }
+        // A finger shows the preview only during a drag.
+        // While a mouse drags, the page itself shows this moment, and the card would only cover the diagram.
+        previewed.set_if_new((dragged.is_some() == (event.pointer_type() == "touch")).then_some(spot));
     };
     let drop = move |event: PointerEvent| {
         dragged.set_value(None);

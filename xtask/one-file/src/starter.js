@@ -80,10 +80,7 @@ try {
   globalThis.raftSearchParts = { glue: at("simulator/simulator.js"), module: at("simulator/simulator_bg.wasm") };
   await Promise.all([run(at("film.js")), run(at("search/search.js"))]);
   if (unpacked.has("licences.txt")) document.documentElement.dataset.licences = at("licences.txt");
-  // Only a release has its module in parts.
-  const names = ["reader", "course", "game", "details", "tools"];
-  const parts = unpacked.has("tools.wasm") && Object.fromEntries(names.map((name) => [name, at(`${name}.wasm`)]));
-  await run(at("boot.js"), { js: at("page.js"), wasm: at("page.wasm"), later: at("later.css"), levels: at("levels.css"), ...parts });
+  await run(at("boot.js"), { js: at("page.js"), wasm: at("playground_bg.wasm"), later: at("later.css"), levels: at("levels.css") });
 } catch (error) {
   const text = document.querySelector("[role=status]");
   text.textContent = `The playground did not start: ${error?.message ?? "the browser refuses a part of this file"}`;

@@ -1,0 +1,132 @@
+// Starts a release, and loads its chunks and the scenarios of the library on demand. `xtask/split` bundles this script
+// with those of wasm-bindgen and `wasm_split`. `web/src/dom/loading.rs` is the other side.
+
+import { abortDownloads, download, downloadModule, moduleResponse } from "./downloads.js";
+import { holdCommands } from "./held-commands.js";
+import { createWaiting, PATIENCE } from "./waiting.js";
+
+/**
+ * @typedef {object} Host The functions and facts that `boot.js` provides.
+ * @property {string | undefined} folder the folder of the chunks; the one-file page has none
+ * @property {import("./downloads.js").Load} load
+ * @property {(name?: string) => Promise<void>} dress loads a stylesheet
+ * @property {Promise<unknown>} prepared resolves when the styles and translations are there
+ * @property {(what: string) => string | null} chosen reads a stored preference
+ * @property {() => void} complete reports that all chunks are linked
+ * @property {Function} card
+ * @property {(text: string) => string} said
+ * @property {boolean} embed
+ * @property {boolean} isPacked
+ */
+
+/**
+ * @typedef {object} PageModule
+ * @property {(options: { module_or_path: Promise<Response> }) => Promise<unknown>} initialise
+ * @property {(chunk: string) => Promise<boolean>} link
+ * @property {() => void} mount
+ * @property {Record<string, string[]>} files the files of each chunk; chunks share some
+ */
+
+const FIRST_FILE = "playground_bg.wasm";
+
+/** The elements that open a tool. */
+const TOOL_BUTTONS =
+  ":is(.top, .pops) [aria-haspopup=dialog], [role=search], .tabs > :nth-child(n + 3), .way-on:nth-child(n + 3)";
+
+/** A pointer or the focus that rests on a button for this many milliseconds is not just passing. */
+const REST_TIME = 300;
+
+/**
+ * Loads what the URL needs, and mounts the page.
+ * @param {Host} host
+ * @param {PageModule} page
+ */
+export async function startRelease(host, page) {
+  /** @type {import("./downloads.js").Load} */
+  const load = (file, options) => host.load(`${host.folder ?? ""}${file}`, options);
+  const instantiate = () => page.initialise({ module_or_path: moduleResponse(FIRST_FILE) });
+  const instantiated = downloadModule(load, FIRST_FILE).then(instantiate);
+
+  /** @param {string} name */
+  async function loadChunk(name) {
+    const files = (page.files[name] ?? []).map((file) => downloadModule(load, file));
+    const others = name === "tools" ? Object.keys(page.files).filter((other) => other !== name) : [];
+    await Promise.all([instantiated, ...files, ...others.map(loadChunk), name === "game" && host.dress("levels")]);
+    if (!(await page.link(name))) throw new Error(`the browser refuses the chunk "${name}"`);
+    if (name === "tools") host.complete();
+  }
+
+  /** @type {Map<string, string>} */
+  const scenarioTexts = new Map();
+  /** @param {string} name */
+  async function loadScenario(name) {
+    // A local copy has the scenarios only inside the tools.
+    if (isLocal(host)) return loadChunk("tools");
+    const json = new TextDecoder().decode(await download(load, `scenarios/${name}.json`));
+    for (const entry of Object.entries(JSON.parse(json))) scenarioTexts.set(...entry);
+  }
+
+  // This guess only saves a round trip: the page asks for whatever it still lacks, and reports a failure then.
+  async function preload() {
+    if (isLocal(host) || (!host.embed && host.chosen("layout") === "tools")) return loadChunk("tools");
+    const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
+    if (kind) return kind === "demo" ? loadScenario(name) : loadChunk(kind === "lesson" ? "course" : "game");
+  }
+  const preloaded = preload().catch(() => {});
+  await Promise.all([instantiated, host.prepared]);
+  await Promise.race([preloaded, new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
+
+  const waiting = createWaiting(host, abortDownloads);
+  waiting.onChange(holdCommands(() => waiting.has("scenario")));
+  /** @type {Record<string, (first: string, then: () => void) => unknown>} */
+  const raftLoader = {
+    code: (name, then) => waiting.add("code", () => loadChunk(name), then),
+    codeToOpen: (name, then) => waiting.add("scenario", () => loadChunk(name), then),
+    scenario: (name, then) => waiting.add("scenario", () => loadScenario(name), then),
+    afterScenarios: (then) => waiting.after("scenario", then),
+    text: (name) => scenarioTexts.get(name),
+  };
+  Object.assign(globalThis, { raftLoader });
+  // Whoever needs the tools later gets the message about a failure.
+  if (!host.embed) onIntent(() => loadChunk("tools").catch(() => {}));
+  // The still has the same ids as the page, so it must leave first.
+  dispatchEvent(new Event("raft-mount"));
+  page.mount();
+}
+
+/**
+ * Returns true if all chunks are on this device: in one file, in one script, or with the page's service worker.
+ * @param {Host} host
+ * @returns {boolean}
+ */
+function isLocal({ isPacked, folder }) {
+  if (isPacked || !folder) return true;
+  try {
+    return navigator.serviceWorker?.controller?.scriptURL === new URL("sw.js", document.baseURI).href;
+  } catch {
+    return false; // A sandboxed iframe must not ask for a service worker.
+  }
+}
+
+/**
+ * Calls a function when the user is likely to need the tools soon. They also bring the offline copy.
+ * @param {() => unknown} prefetch
+ */
+function onIntent(prefetch) {
+  const isGuided = () => /^#(lesson|level)=/.test(location.hash);
+  /** @param {Event} event */
+  const rest = ({ target }) => {
+    const button = !isGuided() && target instanceof Element && target.closest(TOOL_BUTTONS);
+    if (button) setTimeout(() => button.matches(":hover, :focus-within") && prefetch(), REST_TIME);
+  };
+  // A visitor who acts on the home page is exploring, unless the action opens a lesson or a level.
+  const act = () => {
+    const savesData = Reflect.get(navigator, "connection")?.saveData;
+    if (location.hash.length <= 1 && !savesData) setTimeout(() => isGuided() || prefetch(), REST_TIME);
+  };
+  const signs = { pointerover: rest, focusin: rest, click: act, keydown: act, appinstalled: prefetch };
+  for (const [type, listener] of Object.entries(signs)) {
+    addEventListener(type, listener, { capture: true, passive: true });
+  }
+  if (matchMedia("(display-mode: standalone)").matches) prefetch();
+}
