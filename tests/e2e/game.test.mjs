@@ -114,7 +114,7 @@ for (const colorScheme of ["light", "dark"]) {
     await win(page, "Correct Raft, after your move 2").waitFor();
     const card = win(page, "Correct Raft, after your move 5");
     await card.getByText(/S2 does not vote for S3.*S3 is a candidate with 1 of 3 votes\. In your game, S3 is a leader\./).waitFor();
-    await card.getByText("In the paper: §5.4.1. Real systems had this bug: jmsadair/raft#53.").waitFor();
+    await card.getByText("In the paper: §5.4.1. Real systems had this bug: akka-raft#30.").waitFor();
     const role = async () => (await state(page)).servers[2].role;
     assert.equal(await role(), "candidate");
     await axe(page);

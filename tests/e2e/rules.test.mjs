@@ -42,7 +42,7 @@ test("rules by topic, all in force, found by words", async (t) => {
   await panel(page).getByText("No rule matches.").waitFor();
   await search(page, "own term copies");
   assert.equal(await rules(page).count(), 1);
-  await panel(page).getByText("Seen in: logcabin#44, canonical/raft#220, async-raft#106").filter({ visible: true }).waitFor();
+  await panel(page).getByText("Seen in: logcabin#44, canonical/raft#220, PySyncObj#169").filter({ visible: true }).waitFor();
   await axe(page);
 });
 

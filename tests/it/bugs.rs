@@ -136,3 +136,12 @@ fn the_table_in_the_docs_is_the_one_in_the_code() {
         assert!(page == right, "docs/bugs.md is behind; UPDATE=1 rewrites its table");
     }
 }
+
+/// The game presents this column as "real systems", so it has only sources that a reader can open.
+#[test]
+fn each_system_that_had_a_bug_is_cited_with_an_issue_or_a_commit() {
+    for source in Bug::all().flat_map(|bug| bug.row().seen.split_terminator(", ")) {
+        let (repository, id) = source.split_once(['#', '@']).expect(source);
+        assert!(!repository.contains(' ') && u64::from_str_radix(id, 16).is_ok(), "{source}");
+    }
+}

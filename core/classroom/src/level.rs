@@ -125,10 +125,8 @@ impl Level {
             }
             (None, None) => return None,
         };
-        // The table of bugs also names the mistakes of beginners.
-        let systems: Vec<&str> = seen.split(", ").filter(|part| !part.contains("first")).collect();
         let sentence = self.broken.as_ref().map_or(sentence, |own| own.to_string().into());
-        Some(BrokenRule { sentence, section, seen: systems.join(", ") })
+        Some(BrokenRule { sentence, section, seen: seen.into() })
     }
 
     /// Returns the client that reads a lost value after a win.

@@ -31,7 +31,7 @@ pub struct Row {
     pub breaks: Option<SafetyProperty>,
     /// The section of the rule.
     pub section: &'static str,
-    /// Software that had this bug.
+    /// The real systems that had this bug, each as `repository#issue` or `repository@commit`; empty if none is known.
     pub seen: &'static str,
     pub change: Change,
 }
@@ -92,7 +92,7 @@ pub const TABLE: &[Row] = &[
         instead: "It votes for every candidate that asks.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.2",
-        seen: "a common first mistake",
+        seen: "",
         change: Change::Rule("may-vote-for = true"),
     },
     Row {
@@ -101,7 +101,7 @@ pub const TABLE: &[Row] = &[
         instead: "It also forgets its vote when it becomes a follower in the same term.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.1, §5.2",
-        seen: "a classic of first implementations",
+        seen: "camunda#5356, redpanda#19",
         change: Change::Rule("forgets-vote = true"),
     },
     Row {
@@ -110,7 +110,7 @@ pub const TABLE: &[Row] = &[
         instead: "It counts the messages with a vote, so a duplicate message counts twice.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.2",
-        seen: "microsoft/coyote-samples#8",
+        seen: "akka-raft#45",
         change: Change::Rule("counts-vote = true"),
     },
     Row {
@@ -119,7 +119,7 @@ pub const TABLE: &[Row] = &[
         instead: "It stores its term and not its vote.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.2, Figure 2",
-        seen: "influxdb/raft, a classic of first implementations",
+        seen: "PySyncObj#84, influxdb@3bbe35f8",
         change: Change::Host(HostMistake::ForgetsVote),
     },
     Row {
@@ -128,7 +128,7 @@ pub const TABLE: &[Row] = &[
         instead: "It stores neither its term nor its vote.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.1, Figure 2",
-        seen: "cockroach#1131, PySyncObj#201",
+        seen: "PySyncObj#201",
         change: Change::Host(HostMistake::ForgetsTerm),
     },
     Row {
@@ -137,7 +137,7 @@ pub const TABLE: &[Row] = &[
         instead: "It sends the vote while the disk write is still running.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "Figure 2",
-        seen: "redisraft",
+        seen: "",
         change: Change::Host(HostMistake::ConfirmsVoteEarly),
     },
     Row {
@@ -146,7 +146,7 @@ pub const TABLE: &[Row] = &[
         instead: "It acknowledges them while the disk write is still running.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3, Figure 2",
-        seen: "NATS 2.12.1 (Jepsen), redisraft",
+        seen: "nats-server#7564, PySyncObj#84",
         change: Change::Host(HostMistake::ConfirmsFollowerEarly),
     },
     Row {
@@ -164,7 +164,7 @@ pub const TABLE: &[Row] = &[
         instead: "It checks only that an entry exists, and not its term.",
         breaks: Some(SafetyProperty::LogMatching),
         section: "§5.3",
-        seen: "openraft#1795, influxdb/raft",
+        seen: "",
         change: Change::Rule("previous-matches = own-term != none"),
     },
     Row {
@@ -173,7 +173,7 @@ pub const TABLE: &[Row] = &[
         instead: "It deletes all its entries after the start of the message.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
-        seen: "hashicorp/raft#113, etcd#1763, openraft#360",
+        seen: "hashicorp/raft#113, openraft@9540c904",
         change: Change::Rule("conflicts = true"),
     },
     Row {
@@ -191,7 +191,7 @@ pub const TABLE: &[Row] = &[
         instead: "It counts the index in a rejection as acknowledged.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
-        seen: "CCF#5927, CCF#2835",
+        seen: "CCF#2835",
         change: Change::Rule("match-after-rejection = previous"),
     },
     Row {
@@ -200,7 +200,7 @@ pub const TABLE: &[Row] = &[
         instead: "It uses what it knew in the earlier term.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3, Figure 2",
-        seen: "akka-raft#58, PySyncObj#167",
+        seen: "",
         change: Change::Rule("match-after-election = match-index"),
     },
     Row {
@@ -209,7 +209,7 @@ pub const TABLE: &[Row] = &[
         instead: "After a restart it has only the entries that it knew to be committed.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "Figure 2",
-        seen: "a fork of RaftScope",
+        seen: "",
         change: Change::Host(HostMistake::LosesUncommitted),
     },
     Row {
@@ -218,7 +218,7 @@ pub const TABLE: &[Row] = &[
         instead: "It votes without comparing the logs.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.1",
-        seen: "jmsadair/raft#53",
+        seen: "akka-raft#30",
         change: Change::Rule("up-to-date = true"),
     },
     Row {
@@ -227,7 +227,7 @@ pub const TABLE: &[Row] = &[
         instead: "A candidate reports the term that it was in before the election, and not the term of its last entry. Some implementations restore this wrong value at a restart.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.1",
-        seen: "influxdb/raft",
+        seen: "influxdb@3bbe35f8",
         change: Change::Rule("candidate-last = last.index@term"),
     },
     Row {
@@ -236,7 +236,7 @@ pub const TABLE: &[Row] = &[
         instead: "The longer log wins, whatever its terms are.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.1",
-        seen: "a classic of first implementations",
+        seen: "",
         change: Change::Rule("up-to-date = candidate.index >= voter.index"),
     },
     Row {
@@ -245,7 +245,7 @@ pub const TABLE: &[Row] = &[
         instead: "It counts the copies of every entry.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.2",
-        seen: "logcabin#44, canonical/raft#220, async-raft#106",
+        seen: "logcabin#44, canonical/raft#220, PySyncObj#169",
         change: Change::Rule("counts-for-commit = true"),
     },
     Row {
@@ -254,7 +254,7 @@ pub const TABLE: &[Row] = &[
         instead: "The cluster switches directly to the new configuration.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§6",
-        seen: "async-raft#62",
+        seen: "",
         change: Change::Rule("needs-joint = false"),
     },
     Row {
@@ -263,7 +263,7 @@ pub const TABLE: &[Row] = &[
         instead: "A majority of the new voters is enough.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§6",
-        seen: "CCF#3837",
+        seen: "",
         change: Change::Rule("joint-majority = new"),
     },
     Row {
@@ -272,7 +272,7 @@ pub const TABLE: &[Row] = &[
         instead: "It changes the configuration at once.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "thesis §4.1",
-        seen: "the dissertation, corrected in 2015",
+        seen: "copycat#23",
         change: Change::Rule("may-change-in-term = true"),
     },
     Row {
@@ -290,7 +290,7 @@ pub const TABLE: &[Row] = &[
         instead: "A candidate uses the latest configuration that it has applied.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "thesis §4.1",
-        seen: "raft-rs#221, etcd#11284",
+        seen: "raft-rs#221, etcd#12134",
         change: Change::Rule("election-config = commit"),
     },
     Row {
@@ -299,7 +299,7 @@ pub const TABLE: &[Row] = &[
         instead: "Each server learns the new members separately, without a log entry.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§6",
-        seen: "MaxAnderson95/raft-visualization",
+        seen: "",
         change: Change::Rule("changes-by-log = false"),
     },
     Row {
@@ -308,7 +308,7 @@ pub const TABLE: &[Row] = &[
         instead: "It installs every snapshot.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§7",
-        seen: "openraft#543, hashicorp/raft#248",
+        seen: "openraft#543",
         change: Change::Rule("installs-snapshot = true"),
     },
     Row {
@@ -317,7 +317,7 @@ pub const TABLE: &[Row] = &[
         instead: "It contains only keys and values.",
         breaks: Some(SafetyProperty::ExactlyOnce),
         section: "§8, thesis §6.3",
-        seen: "atomix#417, ra#145",
+        seen: "",
         change: Change::Host(HostMistake::OmitsSessions),
     },
     Row {
@@ -326,7 +326,7 @@ pub const TABLE: &[Row] = &[
         instead: "It applies the command again.",
         breaks: Some(SafetyProperty::ExactlyOnce),
         section: "§8, thesis §6.3",
-        seen: "sorock#317",
+        seen: "",
         change: Change::Host(HostMistake::AppliesRepeats),
     },
     Row {
@@ -335,7 +335,7 @@ pub const TABLE: &[Row] = &[
         instead: "It answers at once, from the state at the commit index that it had at its election.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "§8, thesis §6.4",
-        seen: "etcd#7331, jmsadair/raft#42",
+        seen: "etcd#7331, consul#2644",
         change: Change::Rule("may-read = true"),
     },
     Row {
@@ -344,7 +344,7 @@ pub const TABLE: &[Row] = &[
         instead: "It answers at once.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "§8, thesis §6.4",
-        seen: "etcd 0.4.1 and Consul (Jepsen, 2014)",
+        seen: "etcd#741, consul#68",
         change: Change::Rule("read-needs-round = false"),
     },
     Row {
@@ -353,7 +353,7 @@ pub const TABLE: &[Row] = &[
         instead: "A confirmed lease lasts as long as the server believes that it is the leader.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "thesis §6.4.1",
-        seen: "sofa-jraft#25",
+        seen: "sofa-jraft#34",
         change: Change::Rule("lease-ends = not confirmed"),
     },
     Row {
@@ -371,7 +371,7 @@ pub const TABLE: &[Row] = &[
         instead: "The reply acknowledges the whole log.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
-        seen: "influxdb/raft",
+        seen: "influxdb@3bbe35f8",
         change: Change::Rule("match-after-heartbeat = last-index"),
     },
     Row {
@@ -380,7 +380,7 @@ pub const TABLE: &[Row] = &[
         instead: "It starts the stream after any index that the follower names.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
-        seen: "influxdb/raft",
+        seen: "",
         change: Change::Rule("stream-begins = own-term != none"),
     },
     Row {
@@ -389,7 +389,7 @@ pub const TABLE: &[Row] = &[
         instead: "It commits everything that the leader has committed.",
         breaks: Some(SafetyProperty::StateMachineSafety),
         section: "§5.3",
-        seen: "etcd#1203, ratis RATIS-1161",
+        seen: "etcd#1203",
         change: Change::Rule("heartbeat-commit = min(leader-commit, last-index)"),
     },
     Row {
@@ -398,7 +398,7 @@ pub const TABLE: &[Row] = &[
         instead: "It waits for an entry of a client.",
         breaks: None,
         section: "§8",
-        seen: "etcd#7331, adjoint-io/raft#54",
+        seen: "redisraft#22, adjoint-io/raft#54",
         change: Change::Host(HostMistake::OmitsNoOp),
     },
     Row {
@@ -407,7 +407,7 @@ pub const TABLE: &[Row] = &[
         instead: "It stays leader, and its clients wait.",
         breaks: None,
         section: "thesis §6.2",
-        seen: "etcd 2, Consul",
+        seen: "etcd-io/raft@65b78dc",
         change: Change::Host(HostMistake::OmitsCheckQuorum),
     },
     Row {
@@ -416,7 +416,7 @@ pub const TABLE: &[Row] = &[
         instead: "It also resets the timer when it rejects a vote request or an old leader.",
         breaks: None,
         section: "§5.2, Figure 2",
-        seen: "a classic of first implementations",
+        seen: "",
         change: Change::Rule("resets-timer = true"),
     },
     Row {
@@ -425,7 +425,7 @@ pub const TABLE: &[Row] = &[
         instead: "It gets no reply.",
         breaks: None,
         section: "§5.1",
-        seen: "etcd#5451, cockroach#131767",
+        seen: "cockroach#131767",
         change: Change::Rule("answers-old-leader = false"),
     },
     Row {
@@ -434,7 +434,7 @@ pub const TABLE: &[Row] = &[
         instead: "It increases its term.",
         breaks: None,
         section: "thesis §9.6",
-        seen: "scoutfs#328",
+        seen: "",
         change: Change::Rule("pre-vote-term = term + 1"),
     },
     Row {
@@ -452,7 +452,7 @@ pub const TABLE: &[Row] = &[
         instead: "Pre-vote requests and their rejections change no term.",
         breaks: None,
         section: "§5.1, thesis §9.6",
-        seen: "etcd#8243, openraft#1796, canonical/raft#279",
+        seen: "openraft#1796, canonical/raft#280",
         change: Change::Rule("adopts-term = message != pre-vote and message != pre-vote-reply"),
     },
     Row {
@@ -470,7 +470,7 @@ pub const TABLE: &[Row] = &[
         instead: "It stays leader.",
         breaks: None,
         section: "§6",
-        seen: "etcd-io/raft#83, redisraft#3",
+        seen: "etcd-io/raft@72d62a1",
         change: Change::Rule("leads-after-removal = true"),
     },
     Row {
@@ -479,7 +479,7 @@ pub const TABLE: &[Row] = &[
         instead: "It votes only if it knows this.",
         breaks: None,
         section: "thesis §4.1",
-        seen: "raft-rs#57, etcd#10998",
+        seen: "raft-rs#58, etcd-io/raft@abb533c",
         change: Change::Rule("answers-vote-request = voter"),
     },
     Row {

@@ -27,7 +27,7 @@ fn a_learner_gets_the_log_and_counts_for_nothing() {
     assert_eq!(bench.role(1), RoleName::Candidate, "its vote does not count");
 }
 
-/// Thesis §4.2.1, and raft-rs#57: a server answers vote requests even if it believes that it is a learner. Its own
+/// Thesis §4.2.1, and raft-rs#58: a server answers vote requests even if it believes that it is a learner. Its own
 /// promotion may not have reached it yet.
 #[test]
 fn a_learner_that_is_asked_votes() {

@@ -165,7 +165,7 @@ fn a_leader_that_is_cut_off_answers_no_read() {
     assert_eq!(bench.seat(1).reads, []);
 }
 
-/// A deposed leader tells all waiting clients and followers, so that they can ask another server (etcd#6275).
+/// A deposed leader tells all waiting clients and followers, so that they can ask another server.
 #[test]
 fn a_leader_that_steps_down_fails_the_reads_that_wait() {
     let mut bench = led(3, |config| config.check_quorum = true);

@@ -119,7 +119,7 @@ fn a_lone_voter_asks_itself() {
     assert_eq!((bench.role(1), bench.term(1)), (RoleName::Leader, 1));
 }
 
-/// etcd#8243, #8501: servers of different terms, of which some stood without asking, still find a leader.
+/// etcd-io/raft@d4471b2: servers of different terms, of which some stood without asking, still find a leader.
 #[test]
 fn servers_of_unequal_terms_find_a_leader() {
     for ahead in 1..4 {

@@ -20,7 +20,7 @@ use crate::state::scenarios;
 use crate::state::side_panel::{Panel, PanelId, from_the_top};
 use crate::state::tasks::Task;
 use crate::text::common;
-use crate::text::language::t;
+use crate::text::language::{t, verbatim};
 
 const ID: PanelId = PanelId("rules");
 
@@ -173,10 +173,10 @@ fn KnownFailure(bug: Bug) -> impl IntoView {
         page.dispatch(Task::OpenText(text.to_owned(), View::default()));
     };
     view! {
-        <small>
+        <small hidden=row.seen.is_empty()>
             <b>{t(words::KNOWN)}</b>
             " "
-            <span>{t(row.seen)}</span>
+            <span>{verbatim(row.seen)}</span>
         </small>
         <small class="why-row">
             <span>{t(words::VIOLATES)} " " {falls}</span>
