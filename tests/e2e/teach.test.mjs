@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { posix } from "node:path";
 import { after, before, test } from "node:test";
 import { crc32 } from "node:zlib";
 
@@ -88,6 +89,21 @@ test("a presentation has editable texts, the answer in the notes, and a link to 
   await page.keyboard.press("Escape");
   await openLink(page, link.replace("&amp;", "&"));
   await page.getByText(QUESTION).first().waitFor();
+});
+
+test("each part that a presentation declares or refers to exists", async (t) => {
+  const page = await teach(t);
+  await chooseSlides(page, FIGURE_8);
+  const { zip } = await saved(page, "Save for PowerPoint");
+  const types = await zip.file("[Content_Types].xml").async("string");
+  const parts = [...types.matchAll(/PartName="([^"]+)"/g)].map(([, part]) => part);
+  assert.ok(parts.includes("/ppt/slideMasters/slideMaster1.xml") && parts.includes("/ppt/slides/slide5.xml"));
+  for (const file of zip.file(/\.rels$/)) {
+    for (const [element, target] of (await file.async("string")).matchAll(/<Relationship [^>]*Target="([^"]+)"[^>]*>/g)) {
+      if (!element.includes('TargetMode="External"')) parts.push(posix.resolve("/", file.name, "../..", target));
+    }
+  }
+  assert.deepEqual(parts.filter((part) => !zip.file(part.slice(1))), []);
 });
 
 test("each numbered picture of a chapter opens its stop when it is dropped on the page", async (t) => {

@@ -14,6 +14,9 @@ import "../../www/film.js";
 /** @typedef {{kind: "pptx" | "zip", title: string, lang: string, slides: Slide[]}} Order */
 /** @typedef {{type: "goes", done: number} | {type: "done", url: string} | {type: "failed", what: string}} News */
 
+const PPTX = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
+const CONTENT_TYPES = "[Content_Types].xml";
+
 const PIXELS_PER_INCH = 96;
 const POINTS_PER_PIXEL = 0.75;
 
@@ -95,8 +98,13 @@ class Presentation {
   }
 
   /** @returns {Promise<Blob>} */
-  done() {
-    return this.#file.write({ outputType: "blob", compression: true });
+  async done() {
+    // PptxGenJS declares a slide master for each slide and writes only one, which PowerPoint can report as damage.
+    // It also ignores its option `compression` here.
+    const zip = await JSZip.loadAsync(await this.#file.write({ outputType: "arraybuffer" }));
+    const declared = await zip.file(CONTENT_TYPES).async("string");
+    zip.file(CONTENT_TYPES, declared.replace(/<Override PartName="\/([^"]+)"[^>]*\/>/g, (element, part) => (zip.file(part) ? element : "")));
+    return zip.generateAsync({ type: "blob", compression: "DEFLATE", mimeType: PPTX });
   }
 }
 

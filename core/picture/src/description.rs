@@ -10,6 +10,10 @@ use raft_sim_scenario::text::Text;
 use crate::moment::{Moment, RaftPart, ServerState};
 use crate::text as drawn;
 
+/// The most entries that a description names for each log. Nobody listens to thousands, and [`listed`] needs memory
+/// that is quadratic in the length of its list.
+const MAX_ENTRIES: usize = 20;
+
 /// Returns a sentence for each server and for each client with a request, with only the parts that the picture shows.
 pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
     let part = |part, words: Text| if moment.parts.has(part) { words } else { Text::default() };
@@ -19,7 +23,11 @@ pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
     };
     let server = |server: &ServerState<'_>| {
         let role = Text::from(drawn::role(server.role, server.condition));
-        let entries = listed(server.log.into_iter().flat_map(|log| log.iter()).map(entry).collect());
+        let log = || server.log.into_iter().flat_map(|log| log.iter());
+        let length = log().count();
+        let omitted = if length > MAX_ENTRIES { length - MAX_ENTRIES / 2 } else { 0 };
+        let earlier = (omitted > 0).then(|| text!("{count} earlier entries", count = omitted));
+        let entries = listed(earlier.into_iter().chain(log().skip(omitted).map(entry)).collect());
         listed(vec![
             server.id.into(),
             if server.condition == Condition::Up { part(RaftPart::Roles, role) } else { role },

@@ -126,3 +126,10 @@ fn only_an_entry_whose_term_still_has_its_leader_needs_copies() {
     let [leads, gone] = deck.slides() else { panic!("two slides") };
     assert!(leads.svg().contains(">needs 2 copies<") && gone.svg().contains(">of an old term<"));
 }
+
+#[test]
+fn a_slide_does_not_grow_with_the_log() {
+    let svg = |seconds: u8| slides(&format!("set load 200/s\nat {seconds}s note The end.\n")).slides()[0].svg();
+    let (short, long) = (svg(1), svg(4));
+    assert!(long.contains("earlier entries") && long.len() < short.len() * 3 / 2, "{} {}", short.len(), long.len());
+}
