@@ -38,7 +38,10 @@ test("an instructor saves the same files as the command line writes, and plays a
   await page.getByText("Questions: “500” is not a whole number from 1 to 100.").waitFor();
   await type(page, "Questions", "8");
   await type(page, "Seed", "7");
+  const limit = page.getByText("cover Figure 8 only at the level").filter({ visible: true });
+  await limit.waitFor();
   await page.getByRole("combobox", { name: "Level" }).selectOption("hard");
+  await limit.waitFor({ state: "hidden" });
   await page.getByText("Give it as homework").click();
   await axe(page);
   for (const [name, option] of [

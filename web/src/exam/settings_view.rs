@@ -38,6 +38,10 @@ pub fn ExamSettings(
         // Edition 1 has no own logs, so the exam with them stays among the stored ones.
         if std::mem::take(&mut exam.own).is_empty() { chosen.choose(exam.fitted()) } else { chosen.open(exam.fitted()) }
     };
+    let lacks_figure_8 = move || {
+        let exam = chosen.get();
+        exam.level != Level::Hard && matches!(exam.kind, QuestionKind::Safe | QuestionKind::Mixed)
+    };
     let own = move |place| view! { <OwnQuestionRow place /> };
     view! {
         <div class="exam-stored">
@@ -77,6 +81,7 @@ pub fn ExamSettings(
                         />
                     </div>
                 </div>
+                <small hidden=move || !lacks_figure_8()>{t(says::LACKS_FIGURE_8)}</small>
                 <Repeat count=move || chosen.get().own.len() children=own />
             </div>
         </div>
