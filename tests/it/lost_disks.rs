@@ -95,3 +95,13 @@ fn no_loss_is_found_where_no_disk_loses_anything() {
         }
     });
 }
+
+#[test]
+fn a_forced_cluster_forgets_the_open_requests_of_the_old_one() {
+    let text = "raft 1\nservers 3\nspares S4 S5\nat 0ms timeout S1\nwhen commit >= 1 on S1 S2 S3 crash S4\nadd S4\n\
+        after 100ms crash S1\ncrash S3\nforce-new-cluster S2\nwhen S2 is leader\nafter 200ms add S5\n\
+        expect S2 config = S2 S5 within 2s\n";
+    let mut timeline = raft_sim::timeline::Timeline::new(parse(text).expect("a scenario").scenario);
+    while !timeline.run().is_over() && timeline.step() {}
+    assert_eq!(timeline.run().failures(), []);
+}

@@ -349,3 +349,21 @@ fn a_leader_that_crashed_and_is_up_again_is_told_that_it_crashed() {
     let reasons = told(&at(text, 1_500), "why is S1 not leader?");
     assert!(!reasons.iter().any(|reason| reason.contains("until it crashed")), "it had stepped down: {reasons:?}");
 }
+
+#[test]
+fn servers_that_leave_or_never_lead_have_their_own_reasons() {
+    let start = "at 0ms timeout S1\nwhen commit >= 1 on all";
+    let leaving = format!("{start} cut S1->S3\nremove S2\nwhen S2 last = 2@1 crash S1\nafter 1s timeout S2");
+    let witnesses = format!("set never-leads on on S2\nset never-leads on on S3\n{start} crash S1");
+    for (steps, question, reason) in [
+        (&leaving, Question::NotLeader(ServerId(2)), "S1 is down."),
+        (&leaving, Question::NoLeader, "S2 is a candidate"),
+        (&witnesses, Question::NoLeader, "S3 starts no election"),
+    ] {
+        let mut timeline = Timeline::new(parse(&format!("raft 1\nservers 3\n{steps}\n")).expect("a scenario").scenario);
+        while !timeline.run().is_over() && timeline.step() {}
+        let answer = Answer::to(question, timeline.run().world(), timeline.records());
+        let said = Text::sentences(answer.reasons.iter().map(|reason| narration::why::fact(&reason.fact).0));
+        assert!(said.contains(reason), "{question}: {said}");
+    }
+}

@@ -40,6 +40,11 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
     Some(match s.kind() {
         // Messages.
         "{message} arrives." => gone()?.lost.is_none() && condition(gone()?.to).is_none_or(|it| it == Condition::Up),
+        "{message} arrives: {server} already has {entries}, and keeps its whole log." => {
+            let [was, is] = m.logs(s.server("server")?)?;
+            let last = *s.entries("entries")?.end();
+            gone()?.lost.is_none() && was.last() == is.last() && was.term(last) == Some(m.carried_at(last)?.term)
+        }
         "{message} is lost." => gone()?.lost == Some(Loss::Chance),
         "{message} is lost: the link is cut." => {
             gone()?.lost == Some(Loss::Cut) || before.network().is_cut(gone()?.from, gone()?.to)

@@ -422,5 +422,8 @@ impl Timeline {
 
 /// Returns true if a record reports only normal operation.
 pub fn is_routine(what: &What) -> bool {
-    matches!(what, What::Heartbeats(_) | What::Arrived(_) | What::Synced(_))
+    match what {
+        What::Arrived(trip) => !trip.gist.is_redundant(),
+        _ => matches!(what, What::Heartbeats(_) | What::Synced(_)),
+    }
 }

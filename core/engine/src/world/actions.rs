@@ -54,7 +54,7 @@ pub enum ActError {
     NotHeld,
     /// The link is from a server to itself.
     SameEnds(ServerId),
-    /// There is no entry on the server's disk.
+    /// The server's disk has no entry outside its snapshot.
     NothingToLose(ServerId),
     /// The server's disk holds no vote.
     NoVote(ServerId),
@@ -109,7 +109,9 @@ impl ActError {
                 server,
                 feature = Text::verbatim(feature.name())
             ),
-            ActError::NothingToLose(server) => text!("{server}'s disk has no entry", server),
+            ActError::NothingToLose(server) => {
+                text!("{server}'s log on disk is empty, and entries in a snapshot cannot be lost", server)
+            }
             ActError::NoVote(server) => text!("{server}'s disk has no vote", server),
             ActError::SameEnds(server) => text!("{server} has no link to itself", server),
         }
@@ -587,13 +589,33 @@ impl World {
     fn deliver(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         if select.which != Which::All {
             let one = self.one_selected(select)?;
-            self.deliver_now(one, trace);
+            self.deliver_by_hand(one, trace);
             return Ok(());
         }
         for id in self.selected(select)? {
-            self.deliver_now(id, trace);
+            self.deliver_by_hand(id, trace);
         }
         Ok(())
+    }
+
+    /// Delivers a message that the reader chose. A server makes no decision about entries that it already has, so
+    /// the record of the arrival says why nothing happens.
+    fn deliver_by_hand(&mut self, id: u64, trace: &mut Trace) {
+        let Some(flight) = self.take_flight(id) else { return };
+        let gist = flight.trip().gist;
+        let receiver = flight.to.server();
+        let end_of_log = |world: &World| {
+            let log = world.server(receiver?)?.log();
+            (gist.first().is_some() && log.holds(gist.last())).then(|| log.last())
+        };
+        let before = end_of_log(self).filter(|_| self.protocol() == scenario::Protocol::Raft);
+        trace.delivered += 1;
+        self.arrive(flight, trace);
+        if let Some(What::Arrived(trip)) = trace.pages.last_mut()
+            && trip.id == id
+        {
+            trip.gist.is_redundant = before.is_some() && before == end_of_log(self);
+        }
     }
 
     fn deliver_now(&mut self, id: u64, trace: &mut Trace) {

@@ -79,6 +79,8 @@ impl World {
             disk.state = HardState { term, voted_for: Some(id) };
             disk.log.append(Entry { term, payload });
         });
+        // The operator has given up the old cluster, and does not repeat its requests in the new one.
+        self.joins.clear();
         self.write(&mut trace.pages, || What::IsOnlyMember(id));
         self.restart(Who::Server(id), trace)
     }

@@ -328,6 +328,10 @@ impl Trace {
 }
 
 impl Pages {
+    pub(crate) fn last_mut(&mut self) -> Option<&mut What> {
+        self.records.last_mut().map(|record| &mut record.what)
+    }
+
     pub(crate) fn write(&mut self, at: Time, event: u64, what: impl FnOnce() -> Option<What>) {
         if !self.silent {
             self.records.extend(what().map(|what| Record { at, event, what }));

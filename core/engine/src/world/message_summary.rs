@@ -12,6 +12,7 @@ pub struct MessageSummary {
     term: u32,
     last: (u32, u32),
     entries: u16,
+    pub(super) is_redundant: bool,
 }
 
 impl MessageSummary {
@@ -48,6 +49,7 @@ impl MessageSummary {
             term: small(term.0),
             last: (small(last.term.0), small(last.index.0)),
             entries: entries.try_into().unwrap_or(u16::MAX),
+            is_redundant: false,
         }
     }
 
@@ -66,6 +68,12 @@ impl MessageSummary {
     pub fn first(self) -> Option<Index> {
         let before = u64::from(self.last.1).checked_sub(self.entries.into())?;
         (self.entries > 0).then_some(Index(before + 1))
+    }
+
+    /// Returns true if the message was delivered by hand to a server that already had its entries.
+    #[doc(hidden)]
+    pub fn is_redundant(self) -> bool {
+        self.is_redundant
     }
 
     /// Returns true if the message contains the entry at an index.

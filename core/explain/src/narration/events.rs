@@ -38,6 +38,16 @@ pub(super) fn event(what: &What) -> Line {
         }
 
         // Messages.
+        What::Arrived(trip) if trip.gist.is_redundant() => {
+            let last = trip.gist.last().index;
+            story(text!(
+                "{message} arrives: {server} already has {entries}, and keeps its whole log.",
+                message = message(trip),
+                server = trip.to,
+                entries = phrases::entries(trip.gist.first().unwrap_or(last), last)
+            ))
+            .see("§5.3")
+        }
         What::Arrived(trip) => routine(text!("{message} arrives.", message = message(trip))),
         What::Lost(trip, loss @ Loss::Dropped) => story(lost(trip, *loss)),
         What::Lost(trip, loss) => detail(lost(trip, *loss)),

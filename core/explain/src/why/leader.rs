@@ -28,7 +28,10 @@ impl Past<'_> {
         if !view.members.votes(id) {
             let listens = view.members.listens(id);
             reasons.insert(0, Fact::NoVoter { server: id, listens }.since(self.membership(&view)));
-            return reasons;
+            // Until its removal is committed, a server can still win an election, without its own vote (§6).
+            if !is_candidate(&view) {
+                return reasons;
+            }
         }
         match view.role {
             RoleName::Candidate | RoleName::PreCandidate => {
@@ -90,11 +93,11 @@ impl Past<'_> {
             }
         }
         let mut next: Option<(Time, ServerId)> = None;
-        for server in up.iter().filter_map(|id| self.world.server(*id)) {
-            match server.view() {
-                Some(view) if matches!(view.role, RoleName::Candidate | RoleName::PreCandidate) => {
-                    reasons.extend(self.stands(server, &view));
-                }
+        for server in self.world.servers().iter().filter(|server| server.runs()) {
+            match (server.view(), self.never_stands(server.id)) {
+                (Some(view), _) if is_candidate(&view) => reasons.extend(self.stands(server, &view)),
+                _ if !up.contains(&server.id) => {}
+                (_, Some(reason)) => reasons.push(reason),
                 _ => {
                     let left = server.election_timer().map(|(_, due)| (due.since(self.now()), server.id));
                     next = [next, left].into_iter().flatten().min();
@@ -103,6 +106,14 @@ impl Past<'_> {
         }
         reasons.extend(next.map(|(left, server)| Fact::TimerRuns { server, left }.alone()));
         reasons
+    }
+
+    /// Returns a reason if the server has the setting `never-leads`.
+    fn never_stands(&self, id: ServerId) -> Option<Reason> {
+        (self.world.settings().of_server(id).config().election == Election::Never).then(|| {
+            let since = self.when_decided(id, |note| *note == Note::NeverStands);
+            Fact::Decided { server: id, note: Note::NeverStands }.since(since)
+        })
     }
 
     fn parted(&self, one: ServerId, other: ServerId) -> bool {
@@ -232,10 +243,7 @@ impl Past<'_> {
             };
             reasons.push(Fact::Follows { server: id, leader, term }.since(since));
         }
-        if self.world.settings().of_server(id).config().election == Election::Never {
-            let since = self.when_decided(id, |note| *note == Note::NeverStands);
-            reasons.push(Fact::Decided { server: id, note: Note::NeverStands }.since(since));
-        }
+        reasons.extend(self.never_stands(id));
         reasons.extend(self.last_try(id, view.term));
         if let Some((_, due)) = server.election_timer() {
             reasons.push(Fact::TimerRuns { server: id, left: due.since(self.now()) }.alone());
@@ -286,6 +294,10 @@ impl Past<'_> {
         reasons.extend(ended.map(|(note, when)| Fact::Decided { server: id, note }.since(Some(when))));
         reasons
     }
+}
+
+fn is_candidate(view: &View<'_>) -> bool {
+    matches!(view.role, RoleName::Candidate | RoleName::PreCandidate)
 }
 
 /// Returns the number of the event that caused a fact.

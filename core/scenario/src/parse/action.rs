@@ -192,7 +192,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
     Statement {
         word: "force-new-cluster",
         takes: "S1",
-        does: "Restarts the server as the only member of its cluster, with all entries of its log. Use this only after a majority is lost forever. Entries that only the lost servers have are gone. If these servers return, there are two clusters. etcd has the option `--force-new-cluster` for this, and Consul has the file `peers.json`.",
+        does: "Restarts the server as the only member of its cluster, with all entries of its log. Use this only after a majority is lost forever. Entries that only the lost servers have are gone. If these servers return and elect a leader among themselves, there are two clusters. If they reach the forced server first, they learn that they were removed. etcd has the option `--force-new-cluster` for this, and Consul has the file `peers.json`.",
         example: "force-new-cluster S1",
         parse: Parse::Who(Action::ForceNewCluster),
     },
