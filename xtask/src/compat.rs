@@ -1,8 +1,8 @@
-//! `cargo xtask compat`: tests the programs, scenarios and links of earlier commits with the libraries of today.
+//! `cargo xtask compat`: tests the programs, scenarios and links of earlier releases with the libraries of today.
 //!
-//! The command lines and the tests of these commits are compiled with today's libraries, and so is the list of the
-//! released API in `core/cli/tests/released`. If a public item is missing, has another type or has grown, the compiler
-//! names it. All commits are in one workspace, so that cargo builds the libraries once and checks them once.
+//! The list of the released API in `core/cli/tests/released` is compiled, and the command lines and tests of the
+//! releases are type-checked. If a public item is missing, has another type or has grown, the compiler names it. The
+//! `raftlab` of the native tests plays the files, so no library is built a second time.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,33 +12,38 @@ use std::thread;
 
 use serde_json::Value;
 
-use crate::files;
-use crate::packages::CRATES;
 use crate::run::{Outcome, cargo, command, root, run, target_dir};
+use crate::{files, native};
 
-/// A commit that counts as released.
-struct Commit {
-    name: &'static str,
-    /// The files that the tests need besides the `PROGRAMS`.
-    needed: &'static [&'static str],
+/// A released version.
+struct Version {
+    number: &'static str,
+    commit: &'static str,
+    /// The folders of its packages that use only the public API of the libraries.
+    programs: &'static [&'static str],
     /// The folder of its scenarios.
     scenarios: &'static str,
+    /// The folders of its lessons and levels.
+    documents: &'static [&'static str],
 }
 
-/// The commits, the latest first. Its command line plays the scenarios and links of all.
-const COMMITS: [Commit; 3] = [
-    Commit { name: "9cbdee1", needed: &["core/library", "docs"], scenarios: "core/library/scenarios" },
-    Commit { name: "a4963ab", needed: &["core/library", "docs"], scenarios: "core/library/scenarios" },
-    Commit { name: "9e36d30", needed: &["docs/explore.md", "www/scenarios"], scenarios: "www/scenarios" },
+const VERSIONS: [Version; 4] = [
+    // Its programs use `#[doc(hidden)]` items.
+    Version {
+        programs: &[],
+        documents: &["www/course/lessons", "core/library/levels"],
+        ..version("0.1.3", "9dc169ba")
+    },
+    version("0.1.2", "9cbdee12"),
+    version("0.1.1", "a4963ab0"),
+    Version { scenarios: "www/scenarios", ..version("0.1.0", "9e36d304") },
 ];
 
-/// The folders of the packages that use the libraries, in each commit.
-const PROGRAMS: [&str; 2] = ["core/cli", "tests"];
+const fn version(number: &'static str, commit: &'static str) -> Version {
+    Version { number, commit, programs: &["core/cli", "tests"], scenarios: "core/library/scenarios", documents: &[] }
+}
 
-/// The tests of the released API, exams, links to logs and recordings.
-const RELEASED: &str = "core/cli/tests/released";
-
-/// The files of that commit whose result a correction of the protocol changes, each with the reason:
+/// The released files whose result a correction of the protocol changes, each with the reason:
 /// `("tests/links/v2/figure-8.txt", "a leader commits no entry of an earlier term by counting (§5.4.2)")`.
 const CORRECTED: &[(&str, &str)] = &[
     ("tests/links/v1/removed-server.txt", REMOVED),
@@ -55,20 +60,17 @@ const CORRECTED: &[(&str, &str)] = &[
 
 const LEARNER: &str = "a voter that became a learner remembers it after a restart (§6)";
 /// The bug of the scenario leads to an old answer.
-const ANSWERS: &str = "since commit a4963ab, `raftlab check` also judges the answers to clients (§8)";
+const ANSWERS: &str = "since version 0.1.1, `raftlab check` also judges the answers to clients (§8)";
 
 const REMOVED: &str = "a removed server learns of its removal, and unseats no leader (§6)";
-
-/// The settings of the libraries: quick to build, and without overflow checks and debug assertions, as in a release.
-const SETTINGS: [&str; 3] = ["opt-level=0", "overflow-checks=false", "debug-assertions=false"];
 
 /// A kind of file, with the result that each file keeps, and its test.
 type Kind = (&'static str, &'static str, fn(&Release, &str) -> Outcome);
 
 const KINDS: [Kind; 3] = [
-    ("raft", "scenarios meet their expectations", Release::scenario),
-    ("links", "share links replay to their digests", Release::link),
-    ("exercises", "exercises give the same verdicts", Release::exercise),
+    ("raft", "scenarios, lessons and levels meet their expectations", Release::scenario),
+    ("tests/links", "share links replay to their digests", Release::link),
+    ("tests/exercises", "exercises give the same verdicts", Release::exercise),
 ];
 
 /// Runs all tests, or says why there is nothing to test.
@@ -77,34 +79,45 @@ pub fn compat() -> Outcome {
         println!("left out: {reason}");
         return Ok(());
     }
-    let mut differences = BTreeMap::new();
-    let (workspace, mut known) = (target_dir().join("compat/workspace"), BTreeSet::new());
+    let workspace = target_dir().join("compat/workspace");
     unpack(&workspace)?;
-    let raftlab = build(&workspace)?;
-    for commit in &COMMITS {
+    native::released_tests().and_then(|()| check_programs(&workspace)).map_err(|error| {
+        format!(
+            "{error}\na released program or file does not work with the libraries of today: \
+             keep the old names, in `compat.rs` of the library if they have moved, \
+             and put new variants and fields into new types"
+        )
+    })?;
+    let raftlab = native::raftlab()?;
+    let mut differences = BTreeMap::new();
+    let mut known = BTreeSet::new();
+    for version in &VERSIONS {
         let release =
-            Release { scenarios: commit.scenarios, folder: workspace.join(commit.name), raftlab: raftlab.clone() };
+            Release { scenarios: version.scenarios, folder: workspace.join(version.number), raftlab: raftlab.clone() };
         for (kind, result, test) in KINDS {
-            let (folder, ending) = match kind {
-                "raft" => (commit.scenarios.to_owned(), kind),
-                _ => (format!("tests/{kind}"), "txt"),
+            let (folders, ending) = match kind {
+                "raft" => ([&[version.scenarios], version.documents].concat(), kind),
+                _ => (vec![kind], "txt"),
             };
-            let mut files = files_with_ending(&release.folder, &release.folder.join(folder), ending)?;
+            let mut files = vec![];
+            for folder in folders {
+                files.extend(files_with_ending(&release.folder, &release.folder.join(folder), ending)?);
+            }
             // A list of differences is no link.
             files.retain(|file| !file.ends_with("corrected.txt"));
             // A file that did not change is tested once.
             files.retain(|file| release.read(file).is_ok_and(|text| known.insert((kind, text))));
             let found = differing(&files, |file| test(&release, file));
-            println!("{}: {} of {} {result}", commit.name, files.len() - found.len(), files.len());
+            println!("{}: {} of {} {result}", version.number, files.len() - found.len(), files.len());
             differences.extend(found);
         }
     }
     judge(&differences, CORRECTED)
 }
 
-/// The reason why a commit cannot be tested here. Its files are only in the git history.
+/// The reason why a release cannot be tested here. Its files are only in the git history.
 pub fn left_out() -> Option<String> {
-    COMMITS.iter().find_map(|commit| missing(commit.name))
+    VERSIONS.iter().find_map(|version| missing(version.commit))
 }
 
 fn missing(commit: &str) -> Option<String> {
@@ -146,7 +159,7 @@ fn differing(files: &[String], test: impl Fn(&str) -> Outcome + Sync) -> Vec<(St
     })
 }
 
-/// The files of a commit, and a command line that was built with the libraries of today.
+/// The files of a release, and the command line of today.
 struct Release {
     scenarios: &'static str,
     folder: PathBuf,
@@ -208,71 +221,47 @@ fn is_verdict(line: &str, verdict: &str) -> bool {
     line.split_whitespace().next() == Some(word) && (word != "solved" || line.ends_with(reason))
 }
 
-/// Runs the tests in `RELEASED`, and checks the types in all programs. Returns the command line of the latest commit.
-fn build(workspace: &Path) -> Outcome<PathBuf> {
-    let built = target_dir().join("compat");
-    let old = |verb| {
+/// Checks the types in the programs of all releases.
+fn check_programs(workspace: &Path) -> Outcome {
+    let check = |packages: &[&str]| {
         let mut cargo = cargo();
-        cargo.current_dir(workspace).args([verb, "--quiet", "--target-dir"]).arg(&built);
-        // Most crates of others are the same in both workspaces: cargo builds them once.
-        cargo.env("CARGO_BUILD_BUILD_DIR", target_dir());
-        for library in CRATES.iter().filter(|name| **name == "raft-core" || name.starts_with("raft-sim")) {
-            cargo.args(SETTINGS.map(|setting| format!("--config=profile.dev.package.{library}.{setting}")));
-        }
-        cargo
+        cargo.current_dir(workspace).args(["check", "--quiet", "--bins"]).args(packages);
+        // With the profile, folder and lock file of the other parts, cargo can reuse their macros and build scripts.
+        run(cargo.args(["--profile", native::CHECKED, "--target-dir"]).arg(target_dir()))
     };
-    run(old("test").args(["--package", "raftlab", "--test", "released"]))
-        .and_then(|()| run(old("check").args(["--workspace", "--exclude", "raftlab", "--bins", "--test", "it"])))
-        .map_err(|error| {
-            format!(
-                "{error}\na released program or file does not work with the libraries of today: \
-                 keep the old names, in `compat.rs` of the library if they have moved, \
-                 and put new variants and fields into new types"
-            )
-        })?;
-    Ok(built.join("debug").join(format!("raftlab{}", std::env::consts::EXE_SUFFIX)))
+    // It turns on the feature `programs`, whose `serde_json` makes comparisons in the tests of 0.1.0 ambiguous.
+    let with_programs = "at-9cbdee12-raftlab";
+    check(&["--workspace", "--exclude", with_programs, "--test", "it"])?;
+    check(&["--package", with_programs])
 }
 
-/// Writes a workspace with the libraries of today, and with a folder for each commit.
+/// Writes one workspace with a folder for each release, so that they share the libraries of today.
 fn unpack(workspace: &Path) -> Outcome {
-    let extract = |commit: &Commit, files: &[&str], folder: &Path| {
-        fs::create_dir_all(folder).map_err(files::at(folder))?;
-        let archive = workspace.with_extension("tar");
-        run(command("git").args(["archive", "--output"]).arg(&archive).arg(commit.name).args(files))?;
-        run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(folder))
-    };
-    let change = |folder: &Path, changed: &dyn Fn(&str) -> String| {
-        let manifest = folder.join("Cargo.toml");
-        files::write(&manifest, changed(&files::read(&manifest)?))
-    };
     files::remove(workspace)?;
-    let latest = &COMMITS[0];
-    extract(latest, &["Cargo.toml", "Cargo.lock"], workspace)?;
-    change(workspace, &|text| workspace_manifest(text, root()))?;
-    for commit in &COMMITS {
-        let folder = workspace.join(commit.name);
-        extract(commit, &[&PROGRAMS, commit.needed].concat(), &folder)?;
-        for program in PROGRAMS {
-            change(&folder.join(program), &|text| match (commit.name == latest.name, program) {
-                (true, "core/cli") => {
-                    format!(
-                        "{text}\n[[test]]\nname = \"released\"\npath = \"{}/{RELEASED}/main.rs\"\n",
-                        slashed(root())
-                    )
-                }
-                // The name of the package comes first, and no other package of the workspace may have it.
-                _ => text.replacen("\nname = \"", &format!("\nname = \"at-{}-", commit.name), 1),
-            })?;
+    let mut members = vec![];
+    for Version { number, commit, programs, .. } in VERSIONS {
+        let (folder, archive) = (workspace.join(number), workspace.with_extension("tar"));
+        fs::create_dir_all(&folder).map_err(files::at(&folder))?;
+        run(command("git").args(["archive", "--output"]).arg(&archive).args([commit, "core", "docs", "tests", "www"]))?;
+        run(command("tar").arg("-xf").arg(&archive).arg("-C").arg(&folder))?;
+        for program in programs {
+            let manifest = folder.join(program).join("Cargo.toml");
+            // The name of the package comes first, and no other package of the workspace may have it.
+            let renamed = files::read(&manifest)?.replacen("\nname = \"", &format!("\nname = \"at-{commit}-"), 1);
+            files::write(&manifest, renamed)?;
+            members.push(format!("{number}/{program}"));
         }
     }
-    Ok(())
+    files::copy(&root().join("Cargo.lock"), &workspace.join("Cargo.lock"))?;
+    let manifest = files::read(&root().join("Cargo.toml"))?;
+    files::write(&workspace.join("Cargo.toml"), workspace_manifest(&manifest, &members, root()))
 }
 
-/// The manifest of an old workspace, with the programs of all commits and with the libraries below `root`.
-fn workspace_manifest(manifest: &str, root: &Path) -> String {
+/// The manifest of a workspace with other members, and with the libraries below `root`.
+fn workspace_manifest(manifest: &str, members: &[String], root: &Path) -> String {
     let libraries = format!("path = \"{}/core/", slashed(root));
     let line = |line: &str| match line {
-        _ if line.starts_with("members") => format!("members = {:?}", PROGRAMS.map(|program| format!("*/{program}"))),
+        _ if line.starts_with("members") => format!("members = {members:?}"),
         _ if line.starts_with("default-members") => String::new(),
         // The old paths of the libraries are deprecated.
         "[workspace.lints.rust]" => format!("{line}\ndeprecated = \"allow\""),
@@ -327,8 +316,8 @@ mod tests {
     #[test]
     fn the_old_workspace_has_the_libraries_of_today() {
         let old = "members = [\"core/raft\", \"web\"]\nraft-core = { path = \"core/raft\" }\n[workspace.lints.rust]";
-        let new = "members = [\"*/core/cli\", \"*/tests\"]\nraft-core = { path = \"/tree/core/raft\" }\n\
+        let new = "members = [\"0.1.0/tests\"]\nraft-core = { path = \"/tree/core/raft\" }\n\
                    [workspace.lints.rust]\ndeprecated = \"allow\"";
-        assert_eq!(workspace_manifest(old, Path::new("/tree")), new);
+        assert_eq!(workspace_manifest(old, &["0.1.0/tests".into()], Path::new("/tree")), new);
     }
 }

@@ -167,7 +167,7 @@ enum Task {
         #[arg(value_name = "OPTION", trailing_var_arg = true, allow_hyphen_values = true)]
         options: Vec<String>,
     },
-    /// Test the programs, scenarios and links of an earlier commit with the libraries of today
+    /// Test the programs, scenarios and links of earlier releases with the libraries of today
     Compat,
     /// List the texts of the page without a translation, and the translations of old texts
     Translations,

@@ -26,6 +26,11 @@ pub fn long_tests() -> Outcome {
     run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
 }
 
+/// Runs the tests of the released API and files.
+pub fn released_tests() -> Outcome {
+    run(workspace_tests().args(["--test", "released"]))
+}
+
 /// Runs the tests that need etcd.
 pub fn etcd_tests() -> Outcome {
     if etcd::missing().is_some() {

@@ -46,7 +46,7 @@ const PARTS: [Part; 18] = [
         ..long(
             "compat",
             "programs, scenarios and links of a release",
-            "builds the simulator again, to find changes of the public API",
+            "type-checks the programs of earlier releases, and plays their files",
             compat::compat,
         )
     },

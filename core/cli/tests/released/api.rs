@@ -1,6 +1,9 @@
-//! The public API of commit 9cbdee1, as rustdoc listed it. The compiler checks it, and nothing here runs.
+//! The public API of version 0.1.2, as rustdoc listed it. The compiler checks it, and nothing here runs.
 //!
-//! This file never changes. An error in it means that a program of a user no longer compiles.
+//! Each later release adds a module, and no statement ever changes. An error means that a user's program no longer
+//! compiles.
+
+mod v0_1_3;
 
 use std::fmt::{Debug, Display};
 use std::hash::Hash;

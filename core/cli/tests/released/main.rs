@@ -1,4 +1,4 @@
-//! The release of commit 9cbdee1: its API, and links and files that it wrote. `cargo xtask compat` runs these tests too.
+//! Versions 0.1.2 and 0.1.3: their API, and links and files that they wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
@@ -14,8 +14,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use raft_sim::possible_logs::Logs;
 use raft_sim::possible_logs::exam::{Choice, Exam, Question, Sheet, letter};
+use raft_sim::possible_logs::{LogTable, Logs};
 use raft_sim::programs::{What, recording};
 use serde_json::{Value, json};
 
@@ -59,12 +59,59 @@ fn a_link_to_logs_opens_the_same_logs() {
     }
 }
 
-/// `raftlab play` wrote the first recording, and `raftlab test` the second.
+#[test]
+fn a_link_to_logs_keeps_their_names_and_facts() {
+    for line in include_str!("files/tables.txt").lines() {
+        let table = line.split(' ').next().and_then(LogTable::from_link).expect(line);
+        let verdict = if table.answer().is_ok() { "possible" } else { "impossible" };
+        assert_eq!(format!("{} {verdict}", table.link()), line);
+    }
+}
+
+/// Each line has the arguments of `raftlab`, and the JSON that version 0.1.3 printed, without its sentences.
+#[test]
+fn exams_of_edition_2_and_solved_levels_have_the_same_results() {
+    for line in include_str!("files/results.jsonl").lines() {
+        let released: Value = serde_json::from_str(line).expect(line);
+        let arguments = released["arguments"].as_array().expect(line).iter().filter_map(Value::as_str);
+        let mut result = serde_json::from_str(&raftlab(arguments.chain(["--json"]))).expect(line);
+        retain_keys(&mut result, &released["result"]);
+        assert_eq!(result, released["result"], "{}", released["arguments"]);
+    }
+}
+
+/// Removes the keys that the released value does not have, at any depth.
+fn retain_keys(value: &mut Value, released: &Value) {
+    match value {
+        Value::Object(fields) => {
+            fields.retain(|key, _| released.get(key).is_some());
+            fields.iter_mut().for_each(|(key, field)| retain_keys(field, &released[key]));
+        }
+        Value::Array(items) => items.iter_mut().enumerate().for_each(|(n, item)| retain_keys(item, &released[n])),
+        _ => {}
+    }
+}
+
+#[test]
+fn a_picture_opens_its_run() {
+    let text = raftlab(["text", "tests/released/files/picture.svg"]);
+    assert_eq!(text, "raft 1\nservers 1\nat 0ms timeout S1\nat 10ms write x=1\n");
+}
+
+/// Returns the output of a command that accepts its input. A wrong answer on a sheet has the exit code 1.
+fn raftlab<'a>(arguments: impl IntoIterator<Item = &'a str>) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_raftlab")).args(arguments).output().expect("raftlab starts");
+    assert!(matches!(output.status.code(), Some(0 | 1)), "{output:?}");
+    String::from_utf8(output.stdout).expect("a text")
+}
+
+/// `raftlab play` wrote the first recording, and `raftlab test` the others. The last program keeps its own time.
 #[test]
 fn a_recording_with_answers_plays_to_its_end() {
     for (text, answers, problem) in [
         (include_str!("files/answers.jsonl"), 82, None),
         (include_str!("files/failed-test.jsonl"), 10, Some("a vote changed")),
+        (include_str!("files/own-clock.jsonl"), 121, Some("a vote changed")),
     ] {
         let played = recording::read(text).expect("the programs get the recorded inputs");
         let steps = played.records.iter().filter(|record| matches!(record.what, What::Step { answer: Some(_), .. }));
