@@ -30,6 +30,8 @@ function marks(name) {
   return times;
 }
 
+const MARKS = new Map(SCENARIOS.map((name) => [name, marks(name)]));
+
 const PLACES = {
   "rows on a desktop": { viewport: { width: 1280, height: 800 }, query: "?", smallest: 13 },
   "rows on a phone": { viewport: { width: 390, height: 844 }, query: "?", smallest: 12 },
@@ -53,7 +55,7 @@ for (const language of ["en", "zh"]) {
         await openLink(page, `#demo=${name}&at=1us`);
         await until(page, name, (now) => now.t === 1 && !now.playing);
         // At a mark, messages have just left their sender. A little later, they are on their way.
-        for (const time of marks(name).flatMap((time) => [time, time + 6_000])) {
+        for (const time of MARKS.get(name).flatMap((time) => [time, time + 6_000])) {
           await command(page, "seek", { t: time });
           await until(page, `${time} µs of ${name}`, (now) => now.t === time);
           await atRest(page);

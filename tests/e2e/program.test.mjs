@@ -98,11 +98,15 @@ test("after the run of a failed test, the program gets a new cluster", { timeout
   await button(page, /^Course and scenarios.*Your Raft/).waitFor({ timeout: 60_000 });
 });
 
-test("a fixed scenario finds each typical mistake, and its run opens at the wrong step", { timeout: 600_000 }, async (t) => {
+// core/cli/tests/cli/typical_mistakes.rs has the other mistakes. These need messages, timers and a disk in the page.
+const IN_THE_PAGE = ["votes twice in a term", "sends only one heartbeat", "keeps its election timer as the leader", "forgets its vote in a crash"];
+
+test("a fixed scenario finds a typical mistake, and its run opens at the wrong step", { timeout: 600_000 }, async (t) => {
   const page = await openPage(t);
   await write(page, RAFT);
   await run(page);
-  for (const { name, says, code } of MISTAKES) {
+  for (const name of IN_THE_PAGE) {
+    const { says, code } = MISTAKES.find((mistake) => mistake.name === name);
     await write(page, code);
     await page.getByText(/^Your program has changed/).waitFor({ timeout: 60_000 });
     const found = await showFailure(page);

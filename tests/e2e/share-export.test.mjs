@@ -111,10 +111,8 @@ test("Mermaid reads the diagram of every shipped scenario", async () => {
   assert.match(said, /Parse error/, "and it would say so if it could not");
 });
 
-test("ShiViz's expression matches all of a log", async (t) => {
-  const page = await openPage(t, RUN);
-  await button(page, "Share").click();
-  const log = await textOf(page, "log with vector clocks for ShiViz");
+test("ShiViz's expression matches all of a log", () => {
+  const log = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", "--as", "shiviz");
   const [, pattern] = /```\n(\(\?<host>.*)\n```/.exec(readFileSync(new URL("../../docs/raftlab.md", import.meta.url), "utf8"));
   const events = [...log.matchAll(new RegExp(pattern, "g"))];
   assert.equal(events.map(([all]) => `${all}\n`).join(""), `${log.trimEnd()}\n`, "nothing lies between two events");

@@ -49,6 +49,64 @@ fn replayed(mistake: &str, title: &str) -> Option<Value> {
 fn check_problem(failure: &Value, says: &str) {
     let problem = failure["problem"].as_str().expect("a problem");
     assert!(problem.contains(says), "{problem}");
+    assert!(problem.starts_with("The scenario expects") || failure["raft"].is_string(), "no step of Raft: {problem}");
+}
+
+#[test]
+#[ignore = "long: shortens a failed run for each mistake"]
+fn a_fixed_scenario_finds_each_typical_mistake() {
+    for (mistake, title, says) in [
+        ("votes twice in a term", "three candidates at the same time end with one leader", "voted for both"),
+        ("counts a repeated vote twice", "a vote that arrives twice counts once", "necessary votes"),
+        ("counts a vote of an earlier term", "a vote of an earlier term does not count", "necessary votes"),
+        ("keeps its vote in a new term", "three candidates at the same time end with one leader", "still has its vote"),
+        (
+            "restarts its timer after a refused vote",
+            "three candidates at the same time end with one leader",
+            "timer again",
+        ),
+        ("sends only one heartbeat", "a leader without faults stays leader", "has no heartbeat timer"),
+        (
+            "starts no election timer when it steps down",
+            "a leader that steps down can be elected again",
+            "has no election timer",
+        ),
+        ("forgets its vote in a crash", "a vote survives a crash", "forgot this vote"),
+        ("compares logs by length alone", "a longer log with an older last term gets no vote", "log is older"),
+        (
+            "ignores the term of the previous entry",
+            "a longer log with an older last term gets no vote",
+            "another entry before it",
+        ),
+        (
+            "removes entries without a conflict",
+            "a late message does not shorten the log",
+            "removes only entries that conflict",
+        ),
+        (
+            "commits an entry of an earlier term (Figure 8)",
+            "a leader does not count the copies of an entry from its earlier term",
+            "Figure 8",
+        ),
+        (
+            "trusts a reply of an earlier term",
+            "a reply of an earlier term is no copy of an entry",
+            "before it was committed",
+        ),
+        (
+            "keeps matchIndex from its earlier term",
+            "a leader that leads again assumes nothing about the logs of its followers",
+            "before it was committed",
+        ),
+        (
+            "does not store a follower's entries",
+            "a follower's copy of an entry survives a crash",
+            "Another server applied",
+        ),
+    ] {
+        let Some(failure) = replayed(mistake, title) else { return };
+        check_problem(&failure, says);
+    }
 }
 
 /// The fixed scenarios run with any seeds.
