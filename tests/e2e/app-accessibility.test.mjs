@@ -3,6 +3,7 @@
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, leader, pause, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -22,10 +23,10 @@ const STATES = {
       await page.keyboard.press("2");
     },
   },
-  "the share dialog": { act: (page) => button(page, "Share").click() },
+  "the share dialog": { isDialog: true, act: (page) => button(page, "Share").click() },
   // A dialog covers the page, so time is stopped before it opens.
-  "the help": { act: async (page) => (await pause(page), page.keyboard.press("?")) },
-  "the scenarios": { act: async (page) => (await pause(page), page.keyboard.press("o")) },
+  "the help": { isDialog: true, act: async (page) => (await pause(page), page.keyboard.press("?")) },
+  "the scenarios": { isDialog: true, act: async (page) => (await pause(page), page.keyboard.press("o")) },
   "a scenario half way": { options: { hash: "#demo=minority-leader-and-heal&at=500ms" }, act: async () => {} },
   "a bad link": { options: { hash: "#s1.!!!" }, act: (page) => page.getByRole("alert").waitFor() },
   embed: { options: { query: "?embed=1" }, act: async () => {} },
@@ -33,12 +34,13 @@ const STATES = {
 
 for (const colorScheme of ["light", "dark"]) {
   describe(`axe is silent, ${colorScheme}`, () => {
-    for (const [name, { options, act }] of Object.entries(STATES)) {
+    for (const [name, { options, act, isDialog }] of Object.entries(STATES)) {
       test(name, async (t) => {
         const page = await openPage(t, { colorScheme, ...options });
         await act(page);
         await pause(page);
-        await page.waitForTimeout(200);
+        if (isDialog) await page.getByRole("dialog").waitFor();
+        await frames(page);
         await axe(page);
       });
     }

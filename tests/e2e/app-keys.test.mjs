@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, leader, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -74,7 +75,7 @@ describe("each key of the table does something", () => {
       const page = await openPage(t, { hash: RUN });
       await until(page, "a leader that stands still", (now) => leader(now) && !now.playing);
       await FIRST[names[0]]?.(page);
-      await page.waitForTimeout(150);
+      await frames(page);
       const before = await seen(page);
       await page.keyboard.press(names[0]);
       for (let n = 0; (await seen(page)) === before; n += 1) {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, play, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -34,7 +35,7 @@ test("a clicker's keys go from section to section, and hold there", async (t) =>
     await page.keyboard.press("PageUp");
     await at(page, "the section before", t);
   }
-  await page.waitForTimeout(300);
+  await frames(page, 10);
   assert.equal((await state(page)).t, 0, "time stands still");
 });
 

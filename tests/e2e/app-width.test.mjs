@@ -4,11 +4,13 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, pause, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const key = (name) => (page) => page.keyboard.press(name);
+const dialog = (name) => (page) => page.keyboard.press(name).then(() => page.getByRole("dialog").waitFor());
 const tab = (name) => (page) => page.getByRole("tab", { name, exact: true }).first().click();
 const inStory = (name) => async (page) => {
   await tab("Story")(page);
@@ -46,15 +48,15 @@ const OPENED = {
   },
   "the faults": (page) => page.locator(".faults-button").click(),
   "parting the network": key("x"),
-  "going to an event": key("f"),
+  "going to an event": dialog("f"),
   "the lens of a majority": key("q"),
   "the lens of what is known": key("b"),
   "the lens of what is safe": key("g"),
-  "the share dialog": key("s"),
-  "the library": key("o"),
-  "saved runs": key("'"),
-  "the help": key("?"),
-  comparing: key("r"),
+  "the share dialog": dialog("s"),
+  "the library": dialog("o"),
+  "saved runs": dialog("'"),
+  "the help": dialog("?"),
+  comparing: dialog("r"),
 };
 
 describe("nothing scrolls sideways at 320 px but text and tables", () => {
@@ -64,7 +66,7 @@ describe("nothing scrolls sideways at 320 px but text and tables", () => {
       await until(page, "the run", (now) => now.t > 0 && now.servers.length > 0);
       await pause(page);
       await open(page);
-      await page.waitForTimeout(250);
+      await frames(page);
       const found = await page.evaluate(() => {
         const controls = "button, a[href], input, select, textarea, [role=button], [role=tab], summary";
         const shown = (element) => element.getClientRects().length > 0;

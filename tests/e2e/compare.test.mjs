@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { staysTheSame } from "./lib/frames.mjs";
 import { button, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -51,9 +52,7 @@ test("protocols are chosen, played on one clock and measured", async (t) => {
   await settled(page, "time runs", now, (at) => at > 1_000);
   await dialog.getByRole("button", { name: "Pause both" }).click();
   await dialog.getByRole("button", { name: "Play both" }).waitFor();
-  const still = await now();
-  await page.waitForTimeout(300);
-  assert.equal(await now(), still, "time stands still");
+  await staysTheSame(page, now, "time stands still");
   await dialog.getByRole("button", { name: "End" }).click();
   await settled(page, "the end", now, (at) => at >= 5_000);
   const [pipelined, streaming, apart] = await settled(

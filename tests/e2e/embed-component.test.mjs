@@ -7,6 +7,7 @@ import { after, before, describe, test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { countWork, frames } from "./lib/frames.mjs";
 import { command, until } from "./lib/play.mjs";
 import { DIST, serveSite } from "./lib/server.mjs";
 
@@ -182,7 +183,7 @@ test("what other frames of the page say is passed over: commands to a figure, an
         }),
     );
   assert.equal(await ask(), 300_000);
-  await page.waitForTimeout(100);
+  await frames(page, 10);
   assert.equal(await ask(), 300_000);
   assert.equal(await high(), before);
 });
@@ -192,7 +193,7 @@ describe("what the page around it keeps", () => {
     const figures = `<div class="far"></div>${`<raft-playground scenario="leader-crash"></raft-playground>`.repeat(10)}`;
     const page = await openCourse(t, course(figures, script()), { prepare: countWork });
     await page.waitForFunction(() => customElements.get("raft-playground"));
-    await page.waitForTimeout(500);
+    await frames(page, 30);
     assert.equal(page.frames().length, 1);
     assert.equal(await page.evaluate(() => window.asked), 0, "no frame and no timer was asked for");
   });
@@ -213,7 +214,7 @@ describe("what the page around it keeps", () => {
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
     await settles(page, ran);
     const away = await ran();
-    await page.waitForTimeout(500);
+    await frames(page, 30);
     assert.equal(await ran(), away, "out of view, neither frames nor timers are asked for");
     await page.evaluate(() => scrollTo(0, 0));
     assert.ok(await grows(page, ran, away), "they go on");
@@ -364,25 +365,11 @@ test("hosts that know nothing of the protocol hear its height in their own words
   assert.equal(own, Math.floor(640 * 0.62) + 78);
 });
 
-/** Counts the frames and timers that each page asks for. */
-function countWork(page) {
-  return page.addInitScript(() => {
-    window.asked = 0;
-    for (const name of ["requestAnimationFrame", "setTimeout", "setInterval"]) {
-      const request = window[name].bind(window);
-      window[name] = (...given) => {
-        window.asked += 1;
-        return request(...given);
-      };
-    }
-  });
-}
-
-/** Waits until a number stays the same for half a second. */
+/** Waits until a number stays the same for 30 frames. */
 async function settles(page, read) {
   const end = Date.now() + 15_000;
   for (let last = await read(); ; ) {
-    await page.waitForTimeout(500);
+    await frames(page, 30);
     const now = await read();
     if (now === last) return;
     assert.ok(Date.now() < end, `it does not come to rest: ${last}, ${now}`);

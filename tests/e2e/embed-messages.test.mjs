@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { state } from "./lib/play.mjs";
 import { serveHost } from "./lib/server.mjs";
 
@@ -25,12 +26,12 @@ describe("in a sandboxed frame on another site", () => {
     await frame.locator("html[data-boot=ready]").waitFor({ state: "attached" });
     await page.waitForFunction(() => window.messages.some((m) => m.raftPlayground === 1 && m.type === "ready"));
     const before = await ask(page, "get-state");
-    await page.waitForTimeout(400);
+    await frames(page.frames()[1], 10);
     const later = await ask(page, "get-state");
     assert.deepEqual(later.value, before.value, "nothing moves by itself");
     assert.equal(before.value.playing, false);
     await frame.getByRole("button", { name: /play/i }).first().click();
-    await page.waitForTimeout(300);
+    await frames(page.frames()[1], 10);
     const playing = await ask(page, "get-state");
     assert.ok(playing.value.playing && playing.value.t > before.value.t);
     const focused = await page.evaluate(() => document.activeElement.tagName);

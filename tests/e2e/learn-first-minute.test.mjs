@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, command, leader, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
@@ -152,7 +153,7 @@ describe("a notice covers neither a server nor the sentence", () => {
       test(`${layout}, ${viewport.width}×${viewport.height}`, async (t) => {
         const page = await openPage(t, { layout, viewport, prepare: last });
         await page.getByText("Continue where you left off?").waitFor();
-        await page.waitForTimeout(300);
+        await frames(page);
         assert.deepEqual(await hidden(page, [".says"]), []);
       });
     }
@@ -161,7 +162,7 @@ describe("a notice covers neither a server nor the sentence", () => {
     const page = await openPage(t, { hash: "#lesson=write-and-commit" });
     await command(page, "load", { link: "#lesson=none" });
     await page.getByRole("alert").getByText("No lesson has this name.").waitFor();
-    await page.waitForTimeout(300);
+    await frames(page);
     assert.deepEqual(await hidden(page, [".talk-text", ".talk-buttons"]), []);
   });
 });
@@ -189,15 +190,15 @@ describe("the picture stays where it is, whatever happens and whatever the page 
           return JSON.stringify([box.x, box.y + scrollY, box.width, box.height, servers]);
         });
       await until(page, "a leader", leader);
-      await page.waitForTimeout(300);
+      await frames(page);
       let before = await places();
       await page.keyboard.press("c");
       await until(page, "a server is down", ({ servers }) => servers.some(({ role }) => role === "down"));
-      await page.waitForTimeout(300);
+      await frames(page);
       assert.equal(await places(), before, "after a crash");
       await until(page, "another leader", (now) => leader(now)?.term > 1, 60_000);
       await page.keyboard.press("w");
-      await page.waitForTimeout(1_500);
+      await frames(page, 90);
       if (layout === "start") {
         // The first write turns the ring into rows, in the same box.
         assert.deepEqual(JSON.parse(await places()).slice(0, 4), JSON.parse(before).slice(0, 4));
@@ -206,7 +207,8 @@ describe("the picture stays where it is, whatever happens and whatever the page 
       assert.equal(await places(), before, "after a write");
       await page.keyboard.press("1");
       await page.keyboard.press("Enter");
-      await page.waitForTimeout(300);
+      await page.locator(".menu").waitFor();
+      await frames(page);
       assert.equal(await places(), before, "with an open menu");
     });
   }

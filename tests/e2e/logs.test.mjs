@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, pause, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -46,7 +47,7 @@ test("an entry that changes the cluster says whom it names", async (t) => {
     const said = await page.locator("[aria-live=polite]").textContent();
     if (/configuration/.test(said)) return assert.match(said, /configuration, on .*\. Members: S\d.* S\d/);
     await page.keyboard.press("ArrowLeft");
-    await page.waitForTimeout(60);
+    await frames(page);
   }
   throw new Error("no configuration among the entries");
 });

@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { staysTheSame } from "./lib/frames.mjs";
 import { goTo, leader, pause, raftlab, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -78,9 +79,7 @@ test("many seeds stop when the reader wants it", async (t) => {
   await page.getByText(/^\d+ of 1000 runs counted$/).waitFor();
   await page.getByRole("button", { name: "Stop", exact: true }).click();
   const told = page.getByRole("status").getByText(/^\d+ runs until 1.0 s/);
-  const end = await told.textContent();
-  await page.waitForTimeout(300);
-  assert.equal(await told.textContent(), end);
+  const end = await staysTheSame(page, () => told.textContent(), "it has ended");
   assert.ok(Number.parseInt(end) < 1_000, end);
 });
 

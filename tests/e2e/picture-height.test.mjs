@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { command, openLink, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -93,7 +94,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
         const page = await openPage(t, { ...options, hash });
         await act?.(page);
         // The picture fits itself to a box that has changed.
-        await page.waitForTimeout(150);
+        await frames(page);
         const { share, ...seen } = await look(page);
         assert.ok(share >= 0.5, `${Math.round(share * 100)} % of the height`);
         assert.deepEqual(seen, { overlapping: false, outside: 0, hidden: "" });

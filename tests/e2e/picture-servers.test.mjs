@@ -73,7 +73,7 @@ test("another server is let lead from its menu", async (t) => {
   const first = leader(await until(page, "a leader", leader));
   const other = first.id === "S3" ? "S4" : "S3";
   await speed(page, "1×");
-  await page.waitForTimeout(300);
+  await until(page, "all have the first entry", ({ servers }) => servers.every(({ commit }) => commit > 0));
   await (await rare(page, other)).getByRole("button", { name: "Transfer leadership to it" }).click();
   await until(page, "the other leads", (now) => leader(now)?.id === other);
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { staysTheSame } from "./lib/frames.mjs";
 import { button, counts, play, speed, state, until } from "./lib/play.mjs";
 import { serveHost, servePage, STRICT_POLICY } from "./lib/server.mjs";
 
@@ -63,9 +64,7 @@ test("a search can be cancelled, and the picture goes on meanwhile", async (t) =
   await says(page).getByText(/^No violation yet in \d+ runs/).waitFor();
   await hunt(page).getByRole("button", { name: "Cancel" }).click();
   await says(page).getByText(/^Cancelled\. No violation in \d+ runs/).waitFor();
-  const ended = await says(page).innerText();
-  await page.waitForTimeout(400);
-  assert.equal(await says(page).innerText(), ended, "it has ended");
+  await staysTheSame(page, () => says(page).innerText(), "it has ended");
   await hunt(page).getByRole("button", { name: "Start search" }).waitFor();
 });
 

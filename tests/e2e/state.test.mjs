@@ -46,7 +46,7 @@ test("the same state whatever the frame rate", async (t) => {
     await client.send("Emulation.setCPUThrottlingRate", { rate });
     await speed(page, "1/20");
     await play(page);
-    await page.waitForTimeout(700);
+    await until(page, "a slow start", (now) => now.t > 20_000);
     await speed(page, "1×");
     await until(page, "a good part", (now) => now.t > 120_000);
     // A press of a button waits for frames.

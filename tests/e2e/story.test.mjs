@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { button, goTo, leader, pause, play, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -146,7 +147,8 @@ test("after a drag along the bar the story holds as much as after one press", as
   const [current, pane] = [await page.locator(".line.now").boundingBox(), await page.locator("#pane").boundingBox()];
   assert.ok(current.y >= pane.y && current.y + current.height <= pane.y + pane.height, JSON.stringify({ current, pane }));
   const dragged = await many();
-  await page.waitForTimeout(400);
+  // A press right after a drag counts as a part of it.
+  await frames(page, 15);
   await page.mouse.click(...at(0.5));
   await page.waitForFunction((many) => document.querySelectorAll(".story .line").length === many, dragged);
 });
@@ -184,11 +186,11 @@ test("the story tells a screen reader what is new, in one polite region", async 
   await page.waitForFunction(() => said.some(({ text }) => /crash/.test(text)));
   // The picture is arranged anew: no reason to talk into it.
   await page.setViewportSize({ width: 1100, height: 700 });
-  await page.waitForTimeout(2_500);
+  await page.waitForFunction(() => said.findIndex(({ text }) => /crash/.test(text)) < said.length - 1, null, { timeout: 60_000 });
   const said = await page.evaluate(() => window.said);
   const crash = said.findIndex(({ text }) => /crash/.test(text));
   const next = said[crash + 1];
-  assert.ok(!next || next.at - said[crash].at > 1_400, `spoken into: ${JSON.stringify(said)}`);
+  assert.ok(next.at - said[crash].at > 1_400, `spoken into: ${JSON.stringify(said)}`);
 });
 
 test("a line that is selected a second time has its sentence once", async (t) => {

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
 import { command, state } from "./lib/play.mjs";
 import { shown } from "./lib/shown.mjs";
 
@@ -64,12 +65,6 @@ const fill = (field, value) =>
     field.value = value;
     for (const type of ["input", "change"]) field.dispatchEvent(new Event(type, { bubbles: true }));
   }, value);
-
-/** Waits for the frames of a switch between branches: one to the end of the branch, and one to its start. */
-const frames = (page) =>
-  page.evaluate(async () => {
-    for (let n = 0; n < 3 || document.querySelector("[data-sliding]"); n += 1) await new Promise(requestAnimationFrame);
-  });
 
 /** Waits for the timers that complete the story and run an edited text. They end before this one, on any machine. */
 const timers = (page) => page.evaluate(() => new Promise((later) => setTimeout(later, 260)));

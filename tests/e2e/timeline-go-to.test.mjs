@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { staysTheSame } from "./lib/frames.mjs";
 import { button, leader, pause, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -53,9 +54,7 @@ test("a moment is written down as the clock shows it or the language does; anoth
   await field.press("Enter");
   await card.getByText(/^Searching: 20000\.000 s … /).waitFor();
   await card.getByRole("button", { name: "Cancel" }).click();
-  const stopped = (await state(page)).t;
-  await page.waitForTimeout(300);
-  assert.equal((await state(page)).t, stopped);
+  await staysTheSame(page, async () => (await state(page)).t, "the search has ended");
 });
 
 test("until a condition holds; a slip is shown at its word; what does not happen is said", async (t) => {
@@ -83,7 +82,5 @@ test("until a condition holds; a slip is shown at its word; what does not happen
   await field.fill("violated election-safety");
   await field.press("Enter");
   await card.getByRole("button", { name: "Cancel" }).click();
-  const stopped = (await state(page)).t;
-  await page.waitForTimeout(300);
-  assert.equal((await state(page)).t, stopped);
+  await staysTheSame(page, async () => (await state(page)).t, "the search has ended");
 });
