@@ -50,6 +50,7 @@ mod outlook;
 mod read_question;
 mod read;
 mod row;
+mod spreadsheet;
 mod run;
 mod table;
 mod backwards;

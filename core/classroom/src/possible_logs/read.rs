@@ -8,9 +8,11 @@ use core::fmt;
 
 use raft_core::compact;
 use raft_core::{Index, Position, ServerId, Term};
+use raft_sim_scenario::characters::is_forbidden;
 use raft_sim_scenario::{MAX_SERVER_NUMBER, units};
 
 use super::row::{Mistake, PrintedRow, bare, is_role, label_and_cells, words};
+use super::spreadsheet::normalise;
 use super::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog};
 
 /// A mistake in the text of a log.
@@ -33,7 +35,8 @@ impl fmt::Display for ReadError {
 impl core::error::Error for ReadError {}
 
 pub(super) fn error(place: usize, word: &str, text: String) -> ReadError {
-    ReadError { place, word: word.into(), text }
+    let visible = |c: char| if is_forbidden(c) { format!("U+{:04X}", u32::from(c)) } else { c.into() };
+    ReadError { place, word: word.into(), text: text.chars().map(visible).collect() }
 }
 
 /// The error for a text without a table.
@@ -73,7 +76,8 @@ impl LogTable {
     /// Reads one text for each server, or a table with a line for each server. docs/raftlab.md lists the forms. A log
     /// without a name belongs to the server with its number.
     pub fn read<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<LogTable, ReadError> {
-        let texts: Vec<&str> = texts.into_iter().collect();
+        let texts = texts.into_iter().map(normalise).collect::<Result<Vec<_>, _>>()?;
+        let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
         let mut lines = lines(&texts);
         let first = take_head(&mut lines, texts.len() == 1).map_err(|(word, text)| error(0, &word, text))?;
         check_quotes(&lines)?;
@@ -118,7 +122,7 @@ fn is_rule(line: &str, place: usize) -> bool {
         && (!is_empty_log || place == 1 && line.contains('|'))
 }
 
-fn names_indexes(label: &str) -> bool {
+pub(super) fn names_indexes(label: &str) -> bool {
     HEADS.contains(&label.to_ascii_lowercase().as_str())
 }
 

@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::read::{NO_LOG, error, is_head};
 use super::row::{PrintedRow, is_keyword, label_and_cells, words};
+use super::spreadsheet::normalise;
 use super::{LogTable, ReadError};
 
 /// The first words of lines such as `Question 3`, which have the form of a log.
@@ -31,7 +32,8 @@ pub struct PastedQuestion {
 impl PastedQuestion {
     /// Reads as [`LogTable::read`] does, but a single text can have sentences around its table.
     pub fn read(texts: &[&str]) -> Result<PastedQuestion, ReadError> {
-        let lines = texts.iter().flat_map(|text| text.trim_start_matches('\u{feff}').split(['\n', '\r']));
+        let normalised = texts.iter().copied().map(normalise).collect::<Result<Vec<_>, _>>()?;
+        let lines = normalised.iter().flat_map(|text| text.trim_start_matches('\u{feff}').split(['\n', '\r']));
         let lines: Vec<&str> = lines.filter(|line| !line.trim().is_empty()).collect();
         let whole = LogTable::read(texts.iter().copied());
         let is_around = if whole.is_ok() { is_caption } else { is_prose };
@@ -92,7 +94,7 @@ fn starts_as_row(line: &str) -> bool {
 }
 
 /// Returns true for a caption, a sentence, or a part of a sentence.
-fn is_prose(line: &str) -> bool {
+pub(super) fn is_prose(line: &str) -> bool {
     let parts = || line.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty());
     let is_word = |part: &&str| part.len() > 1 && part.chars().all(char::is_alphabetic);
     let ends_sentence = line.trim_end().ends_with(['.', '?', ':', '。', '？', '：']) && parts().any(|it| is_word(&it));

@@ -12,6 +12,9 @@ use super::{MOST_ENTRIES, MOST_TERMS};
 /// A wrong word, and the problem with the right form.
 pub(super) type Mistake = (String, String);
 
+/// The error for a row that could be an empty log or no log.
+pub(super) const BLANK_ROW: &str = "the row is blank: remove it, or write \"none\" for an empty log";
+
 const LEADS: [&str; 2] = ["leader", "leads"];
 const DOWN: [&str; 4] = ["down", "crashed", "dead", "offline"];
 /// The words for a place without an entry.
@@ -106,6 +109,11 @@ fn mistake(word: &str, text: String) -> Mistake {
 impl PrintedRow {
     /// Reads a line whose first entry has this index.
     pub fn read(line: &str, first: Index) -> Result<PrintedRow, Mistake> {
+        if line.contains(',') && line.trim_matches([',', ' ']).is_empty() {
+            return Err(mistake(line, BLANK_ROW.into()));
+        }
+        // An empty cell between commas is a place without an entry.
+        let line = &line.replace(",,", ",_,");
         let (label, cells) = label_and_cells(line);
         let mut row = PrintedRow::default();
         row.read_label(label)?;
