@@ -123,6 +123,23 @@ test("a dropped folder gives the rows of the command line, and a report of an ob
   assert.match(report, /the end<\/h2>[^]*<svg[^]*&lt;i&gt;Two&lt;\/i&gt; lead\./);
 });
 
+test("namesakes keep their numbers and addresses, and a note names them", async (t) => {
+  const page = await openPage(t, { hash: link(EXERCISE) });
+  const dialog = await openClass(page);
+  const text = `Name;Kennziffer;Email;Link\nAda;0070011;ada@example.org;${link(solution(1))}\nAda;0070012;;\n`;
+  const file = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(text) };
+  await dialog.getByLabel("Class list, or files").setInputFiles(file);
+  await dialog.getByText("1 of 2 solved the exercise.").waitFor();
+  await dialog.getByRole("note").getByText("graded separately").waitFor();
+  await dialog.getByRole("columnheader", { name: "Student number" }).waitFor();
+  await dialog.getByRole("cell", { name: "0070011", exact: true }).waitFor();
+  await axe(page);
+  await withFolder(async (folder) => {
+    writeFileSync(join(folder, "class.csv"), text);
+    assert.equal(await saved(page, dialog), graded(folder, "class.csv"));
+  });
+});
+
 test("input without a solution says what is expected", async (t) => {
   const page = await openPage(t);
   const dialog = await openClass(page);

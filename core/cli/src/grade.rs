@@ -61,6 +61,10 @@ struct GradedRow {
     marks: Option<ExamMarks>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     levels: Vec<GradedLevel>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    student_number: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    email: String,
 }
 
 /// A student's result in a level.
@@ -113,7 +117,10 @@ impl Grade {
             );
         }
         let mut results = Results::default();
-        submissions.iter().for_each(|submission| add(&mut results, submission));
+        for student in &submissions {
+            add(&mut results, &student.submission);
+            results.identify(&student.identity);
+        }
         if self.csv {
             out.write_all(results.csv().as_bytes())?;
         } else if self.json {
@@ -145,6 +152,8 @@ fn graded(results: &Results, row: usize, result: &Row) -> GradedRow {
             misconceptions: marks.misconceptions().map(|(mistake, count)| (mistake.name(), count)).collect(),
         }),
         levels: levels(results, result).collect(),
+        student_number: result.identity().number.clone(),
+        email: result.identity().email.clone(),
     }
 }
 

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_sim_classroom::class_list::Count;
 use raft_sim_classroom::exam_files;
 
-use super::results_view::SaveResults;
+use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
 use super::{Assignment, text as says};
 use crate::dom::browser;
@@ -42,6 +42,7 @@ pub fn ExamResults() -> impl IntoView {
                     <td class="reason">{row.reason().to_string()}</td>
                     <td class="same">{results.same_run(n).join(", ")}</td>
                     <td>{report}</td>
+                    {identity_cells(results, row)}
                 </tr>
             }
         });
@@ -54,18 +55,15 @@ pub fn ExamResults() -> impl IntoView {
                 </tr>
             }
         });
+        let heads = [says::EXAM_COLUMNS.map(String::from).into(), identity_heads(results)].concat();
         Some(view! {
             <div class="compare">
                 <FilledTable
                     name=says::MISCONCEPTIONS
-                    heads=says::COUNTS
+                    heads=says::COUNTS.map(String::from).into()
                     rows=counts.map(IntoAny::into_any).collect()
                 />
-                <FilledTable
-                    name=says::RESULTS
-                    heads=says::EXAM_COLUMNS
-                    rows=students.map(IntoAny::into_any).collect()
-                />
+                <FilledTable name=says::RESULTS heads rows=students.map(IntoAny::into_any).collect() />
                 <SaveResults />
             </div>
         })
@@ -74,11 +72,11 @@ pub fn ExamResults() -> impl IntoView {
 
 /// A table, if it has rows. It takes the focus, so that keys can scroll it on a narrow screen.
 #[component]
-fn FilledTable(name: &'static str, heads: [&'static str; 5], rows: Vec<AnyView>) -> impl IntoView {
+fn FilledTable(name: &'static str, heads: Vec<String>, rows: Vec<AnyView>) -> impl IntoView {
     (!rows.is_empty()).then(|| {
         view! {
             <div class="wide" tabindex="0">
-                <NamedTable name heads=heads.map(String::from).into()>
+                <NamedTable name heads>
                     {rows}
                 </NamedTable>
             </div>

@@ -9,7 +9,7 @@ use raft_sim_classroom::game::Move;
 use raft_sim_classroom::level::Level;
 use raft_sim_scenario::text::Text;
 
-use super::results_view::SaveResults;
+use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
 use super::{Assignment, text as says};
 use crate::dom::charts::NamedTable;
@@ -24,6 +24,7 @@ pub fn HomeworkResults() -> impl IntoView {
         let Assignment::Levels(homework) = &class.assignment else { return None };
         let mut heads: Vec<String> = says::COLUMNS[..3].iter().map(|name| name.to_string()).collect();
         heads.extend_from_slice(class.results.levels());
+        heads.extend(identity_heads(&class.results));
         let students = class.results.rows().iter().enumerate().map(|(n, row)| {
             let cell = |(place, (heading, level)): (usize, &(String, Arc<Level>))| {
                 let (mark, name) = (row.levels().get(place).cloned(), says::show_level(&class.name(n), heading));
@@ -37,6 +38,7 @@ pub fn HomeworkResults() -> impl IntoView {
                     <td class="result">{t(says::result(row.word()))}</td>
                     <td class="reason">{row.reason()}</td>
                     {cells}
+                    {identity_cells(&class.results, row)}
                 </tr>
             }
         });

@@ -15,7 +15,7 @@ pub mod text;
 
 use raft_core::compact;
 use raft_sim_classroom::class_list::{
-    ClassList, Homework, Results, Solution, Submission, account_of, of_each_student, of_student, student_of,
+    Homework, Results, Roster, Solution, Student, Submission, account_of, student_of,
 };
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
@@ -41,42 +41,44 @@ pub enum Assignment {
 pub struct Class {
     /// Its work.
     pub assignment: Assignment,
-    submissions: Vec<Submission>,
+    /// Its students, and the notes about their list.
+    pub roster: Roster,
     /// A row for each judged submission.
     pub results: Results,
 }
 
 impl Class {
     /// Starts to judge the submissions.
-    pub fn new(assignment: Assignment, submissions: Vec<Submission>) -> Class {
-        Class { assignment, submissions, results: Results::default() }
+    pub fn new(assignment: Assignment, roster: Roster) -> Class {
+        Class { assignment, roster, results: Results::default() }
     }
 
     /// Judges the next submission. Returns true at the end.
     pub fn go_on(&mut self) -> bool {
-        if let Some(next) = self.submissions.get(self.results.rows().len()) {
+        if let Some(Student { identity, submission: next, .. }) = self.roster.students.get(self.results.rows().len()) {
             match &self.assignment {
                 Assignment::Exercise(exercise) => self.results.add(exercise, next),
                 Assignment::Exam(exam) => self.results.add_answers(exam, next),
                 Assignment::Levels(homework) => self.results.add_levels(homework, next),
             }
+            self.results.identify(identity);
         }
         self.is_over()
     }
 
     /// Returns true if all submissions are judged.
     pub fn is_over(&self) -> bool {
-        self.results.rows().len() == self.submissions.len()
+        self.results.rows().len() == self.roster.students.len()
     }
 
     /// Returns the number of submissions.
     pub fn size(&self) -> usize {
-        self.submissions.len()
+        self.roster.students.len()
     }
 
     /// Returns the solution that counts for a student.
     pub fn solution(&self, row: usize) -> Option<&Solution> {
-        self.submissions.get(row)?.solutions.get(self.results.rows().get(row)?.best)
+        self.roster.students.get(row)?.submission.solutions.get(self.results.rows().get(row)?.best)
     }
 
     /// Returns true if a student has handed in a whole sheet that got no marks.
@@ -117,12 +119,13 @@ impl Class {
 
 /// Returns the submissions in files: one file is a class list. Several files, or the files of a folder, have one student
 /// each. A file has its text and its path, which starts with the chosen folder.
-pub fn submissions(files: &[(String, String)]) -> Vec<Submission> {
+pub fn submissions(files: &[(String, String)]) -> Roster {
     if let [(file, text)] = files
         && !file.contains('/')
     {
-        let mut found = ClassList::of_file(file, text).submissions;
-        if let [Submission { name, file: of_one, .. }] = &mut *found
+        let mut found = Roster::of_file(file, text).merged();
+        found.notes.extend(found.guessed_header.as_deref().map(text::guessed_header));
+        if let [Student { submission: Submission { name, file: of_one, .. }, .. }] = &mut *found.students
             && name.is_empty()
         {
             of_one.clone_from(file);
@@ -133,31 +136,29 @@ pub fn submissions(files: &[(String, String)]) -> Vec<Submission> {
     // The order of `raftlab grade`: folder by folder.
     compact::sort_by(&mut files, |(a, _), (b, _)| a.split('/').cmp(b.split('/')));
     let of_file = |(path, text): &(String, String)| {
-        let account = account_of(owner(path)).to_owned();
-        let found = of_student(ClassList::of_file(path, text).submissions, student_of(owner(path)));
-        found.into_iter().map(move |submission| (account.clone(), submission))
+        Roster::of_file(path, text).of_owner(student_of(owner(path)), account_of(owner(path)))
     };
-    of_each_student(files.into_iter().flat_map(of_file))
+    files.into_iter().flat_map(of_file).collect::<Roster>().merged()
 }
 
 /// Returns true if most solutions are sheets of an exam.
-pub fn are_sheets(submissions: &[Submission]) -> bool {
-    are_most(submissions, |link| read_sheet(link).is_ok())
+pub fn are_sheets(roster: &Roster) -> bool {
+    are_most(roster, |link| read_sheet(link).is_ok())
 }
 
 /// Returns true if a solution is a sheet of this exam.
-pub fn has_sheet_of(exam: &ExamPlan, submissions: &[Submission]) -> bool {
-    let mut all = submissions.iter().flat_map(|submission| &submission.solutions);
+pub fn has_sheet_of(exam: &ExamPlan, roster: &Roster) -> bool {
+    let mut all = roster.students.iter().flat_map(|student| &student.submission.solutions);
     all.any(|(Solution::Link(link) | Solution::Text(link))| exam.grade(link).is_ok())
 }
 
 /// Returns true if most solutions are those of levels.
-pub fn are_games(submissions: &[Submission]) -> bool {
-    are_most(submissions, |link| Solutions::read(link).is_ok())
+pub fn are_games(roster: &Roster) -> bool {
+    are_most(roster, |link| Solutions::read(link).is_ok())
 }
 
-fn are_most(submissions: &[Submission], fits: fn(&str) -> bool) -> bool {
-    let all = || submissions.iter().flat_map(|submission| &submission.solutions);
+fn are_most(roster: &Roster, fits: fn(&str) -> bool) -> bool {
+    let all = || roster.students.iter().flat_map(|student| &student.submission.solutions);
     2 * all().filter(|solution| matches!(solution, Solution::Link(link) if fits(link))).count() > all().count()
 }
 
@@ -216,7 +217,8 @@ mod tests {
     fn folders_come_in_the_order_of_the_command_line() {
         let files = ["in/Ada.txt", "in/Ada/b.txt", "in/Ada-x/a.txt", "in/.x/a.txt"];
         let files: Vec<_> = files.iter().map(|path| (path.to_string(), path.to_string())).collect();
-        let names: Vec<String> = submissions(&files).into_iter().map(|submission| submission.name).collect();
+        let names: Vec<String> =
+            submissions(&files).students.into_iter().map(|student| student.submission.name).collect();
         assert_eq!(names, ["Ada", "Ada-x"], "a student with two files has one row");
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use raft_sim_classroom::class_list::Solution;
+use raft_sim_classroom::class_list::{Results, Row, Solution};
 use raft_sim_engine::share_link::View;
 use raft_sim_explain::export;
 
@@ -28,6 +28,7 @@ pub fn ExerciseResults() -> impl IntoView {
         heads.extend_from_slice(results.questions());
         heads.extend(results.has_explanations().then(|| says::EXPLANATIONS.into()));
         heads.extend([says::COMPARE.into(), says::RUN.into()]);
+        heads.extend(identity_heads(results));
         Some((heads, results.rows().len()))
     })?;
     let chosen = ChosenRows::default();
@@ -46,6 +47,24 @@ pub fn ExerciseResults() -> impl IntoView {
             <ChosenTexts chosen />
         </div>
     })
+}
+
+/// The doubtful decisions about the class list, such as rows that count as one student.
+#[component]
+pub fn ListNotes() -> impl IntoView {
+    let notes = with_class(use_page(), |class| Some(class.roster.notes.clone())).unwrap_or_default();
+    notes.into_iter().map(|note| view! { <p role="note">{t(note)}</p> }).collect_view()
+}
+
+/// Returns the headings of the columns that identify a student.
+pub fn identity_heads(results: &Results) -> Vec<String> {
+    results.identity_columns(says::STUDENT_NUMBER, says::EMAIL).into_iter().map(String::from).collect()
+}
+
+/// Returns a student's cells in these columns.
+pub fn identity_cells(results: &Results, row: &Row) -> AnyView {
+    let values = results.identity_columns(&row.identity().number, &row.identity().email);
+    values.into_iter().map(|value| view! { <td>{value.to_string()}</td> }).collect_view().into_any()
 }
 
 /// The button that saves the results as a table.
@@ -100,6 +119,7 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
                 {results.has_explanations().then(|| written(explanations.join("\n")))}
                 <td>{has_solution.then(|| view! { <CompareButton chosen row student=name.clone() /> })}</td>
                 <td class="opens">{open} {report}</td>
+                {identity_cells(results, result)}
             </tr>
         })
     })

@@ -49,6 +49,10 @@ pub const PASTE: &str = "Or paste the list";
 pub const CHECK: &str = "Check";
 /// The first columns of the results.
 pub const COLUMNS: [&str; 4] = ["Student", "Result", "Reason", "Same run as"];
+/// The column with the number of a student.
+pub const STUDENT_NUMBER: &str = "Student number";
+/// The column with the email address.
+pub const EMAIL: &str = "Email";
 /// The column with explanations.
 pub const EXPLANATIONS: &str = "Explanations";
 /// The column with the choice of two texts.
@@ -103,6 +107,21 @@ pub fn workbook(file: &str) -> Text {
         "The page cannot read “{file}”. Save the spreadsheet as CSV, or use raftlab grade.",
         file = Text::verbatim(file)
     )
+}
+
+/// The message for a file that the browser cannot open.
+pub fn unreadable(file: &str) -> Text {
+    text!("The browser cannot open “{file}”. Choose the files again.", file = Text::verbatim(file))
+}
+
+/// The note about a guessed encoding.
+pub fn not_unicode(file: &str) -> Text {
+    text!("“{file}” is read as Windows-1252. If names look wrong, save it as UTF-8.", file = Text::verbatim(file))
+}
+
+/// The note about a first row that may be a student.
+pub fn guessed_header(row: &str) -> Text {
+    text!("The first row is read as the names of the columns: {row}", row = Text::verbatim(row))
 }
 
 /// The message for a mail.

@@ -5,18 +5,18 @@ use leptos::attr::custom::custom_attribute;
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File, HtmlInputElement, SubmitEvent};
 use raft_library::levels;
-use raft_sim_classroom::class_list::{Homework, Submission, is_mail, is_workbook};
+use raft_sim_classroom::class_list::{Homework, Roster, is_mail, is_workbook};
 use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::level::Level;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, parse};
-use raft_sim_traces::decode::decode;
+use raft_sim_traces::decode::{Encoding, decode};
 use wasm_bindgen_futures::JsFuture;
 
 use super::exam_view::ExamResults;
 use super::homework_view::HomeworkResults;
-use super::results_view::ExerciseResults;
+use super::results_view::{ExerciseResults, ListNotes};
 use super::text as says;
 use super::{Assignment, Class, are_games, are_sheets, has_sheet_of, submissions};
 use crate::dom::dropped::{Located, MOST_FILES, entries, files};
@@ -60,7 +60,7 @@ struct Grading {
     levels: RwSignal<String>,
     wrong: RwSignal<Text>,
     /// The sheets that wait for the link to their exam.
-    waiting: RwSignal<Vec<Submission>>,
+    waiting: RwSignal<Roster>,
 }
 
 /// Returns the numbers of the levels that the dialog checks.
@@ -86,7 +86,7 @@ pub fn GradeDialog(
     let here = if own_level(page).is_some() { Some(says::THIS_LEVEL) } else { has_goal.then_some(says::THIS_RUN) };
     let &Grading { class, exercise, levels, wrong, waiting } = page.state();
     exercise.set(if is_exam { Some(EXAM) } else { here.is_none().then_some(LEVELS) });
-    waiting.set(Vec::new());
+    waiting.set(Roster::default());
     wrong.set(Text::default());
     let progress = |class: &Class| match class.assignment {
         Assignment::Exercise(_) if class.is_over() => says::solved(class.results.solved(), class.size()),
@@ -129,11 +129,12 @@ pub fn GradeDialog(
                 <p class="warm" role="alert">
                     {move || t(wrong.get())}
                 </p>
-                <When holds=move || waiting.with(|sheets| !sheets.is_empty())>
+                <When holds=move || waiting.with(|sheets| !sheets.students.is_empty())>
                     <ExamLinkField />
                 </When>
                 <p role="status">{move || t(class.with_some(progress))}</p>
                 <When holds=move || class.with_some(Class::is_over)>
+                    <ListNotes />
                     <ExamResults />
                     <ExerciseResults />
                     <HomeworkResults />
@@ -239,8 +240,11 @@ fn read(page: Page, files: Vec<Located>) {
     }
     leptos::task::spawn_local(async move {
         let mut texts = Vec::new();
+        let mut notes = Vec::new();
         for (path, file) in files {
-            let Ok(buffer) = JsFuture::from(file.array_buffer()).await else { continue };
+            let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
+                return wrong.set(says::unreadable(&path));
+            };
             let bytes = Uint8Array::new(&buffer).to_vec();
             if is_workbook(&bytes) {
                 return wrong.set(says::workbook(&path));
@@ -248,9 +252,15 @@ fn read(page: Page, files: Vec<Located>) {
             if is_mail(&bytes) {
                 return wrong.set(says::mail(&path));
             }
-            texts.push((path, decode(&bytes).0.into_owned()));
+            let (text, encoding) = decode(&bytes);
+            if encoding == Encoding::Windows1252 && notes.is_empty() {
+                notes.push(says::not_unicode(&path));
+            }
+            texts.push((path, text.into_owned()));
         }
-        begin(page, submissions(&texts));
+        let mut roster = submissions(&texts);
+        roster.notes.extend(notes);
+        begin(page, roster);
     });
 }
 
@@ -279,13 +289,13 @@ fn assignment(page: Page, exercise: Option<usize>) -> Result<Option<Assignment>,
     Ok(scenario.and_then(Exercise::new).map(|exercise| Assignment::Exercise(exercise.into())))
 }
 
-fn begin(page: Page, submissions: Vec<Submission>) {
+fn begin(page: Page, submissions: Roster) {
     let &Grading { class, exercise, wrong, waiting, .. } = page.state();
-    waiting.set(Vec::new());
+    waiting.set(Roster::default());
     JUDGE.end();
-    if submissions.is_empty() || submissions.len() > MOST_SUBMISSIONS {
+    if submissions.students.is_empty() || submissions.students.len() > MOST_SUBMISSIONS {
         class.set(None);
-        return wrong.set(if submissions.is_empty() { says::NOTHING } else { says::TOO_MANY }.into());
+        return wrong.set(if submissions.students.is_empty() { says::NOTHING } else { says::TOO_MANY }.into());
     }
     if are_sheets(&submissions) {
         exercise.set(Some(EXAM));

@@ -16,8 +16,19 @@ const GIVEN: &str = "first given vorname prénom prenom nombre nome имя 名";
 const FAMILY: &str = "last family surname nachname familienname nom apellido apellidos cognome фамилия 姓";
 /// Words for a column that identifies a student without a name: `Student ID`, `Email address`.
 const ACCOUNTS: &str = "mail email user username login id number nummer";
-/// Those of them that are always the same for a student.
-const LOGINS: &str = "mail email user username login";
+/// Words for a column with email addresses.
+const EMAILS: &str = "mail email mailadresse emailadresse courriel correo почта 邮箱 电子邮箱 电子邮件 メールアドレス";
+/// Words for a column with logins.
+const LOGINS: &str = "user username login netid benutzername";
+/// Words that mean a student number on their own.
+const STUDENT_NUMBERS: &str = "studentid studentnumber idnumber sid matrikelnummer matrikelnr matrikel matr matriculation \
+                               matricule matrícula matricola 学号 學號 学籍番号 学生番号 학번";
+/// Words for a number of any kind.
+const NUMBERS: &str = "id number nummer no nr numéro número номер";
+/// Words for something else that has a number or an address: `Response ID`, `Tutor email`.
+const NOT_STUDENTS: &str = "response submission answer attempt try row phone mobile tutor teacher instructor partner \
+                            group team course section file exercise assignment task level sheet points score grade \
+                            last date time timestamp";
 /// Words that give a column another meaning: `File name`, `Last modified`.
 const OTHERS: &str =
     "no nr group team course file exercise assignment task modified changed updated access download date time";
@@ -64,11 +75,33 @@ pub fn is_sum(name: &str) -> bool {
     SUMS.contains(&name.trim().to_lowercase().as_str())
 }
 
-/// Returns true if a column has the same value in all rows of a student. The column `ID` of a form can have the number of
-/// the answer.
-pub fn is_identity(heading: &str) -> bool {
+/// The meaning of a column for the identity of a student.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum ColumnKind {
+    Email,
+    Login,
+    StudentNumber,
+    /// A number that may belong to the student or to the row.
+    Id,
+    /// A value that belongs to something else, such as a group.
+    Other,
+    Unknown,
+}
+
+/// Returns the meaning of a column, by its name.
+pub fn kind(heading: &str) -> ColumnKind {
     let heading = Heading::new(heading);
-    heading.has_word(LOGINS) || heading.has_word(ACCOUNTS) && heading.0.split_whitespace().count() > 1
+    let has = |words| heading.has_word(words);
+    match has(NUMBERS) {
+        _ if has(NOT_STUDENTS) => ColumnKind::Other,
+        _ if has(EMAILS) => ColumnKind::Email,
+        _ if has(STUDENT_NUMBERS) => ColumnKind::StudentNumber,
+        // `SIS User ID`, `ID number`
+        true if has(NAMES) || has("user") || has("id") && has("number nummer") => ColumnKind::StudentNumber,
+        _ if has(LOGINS) => ColumnKind::Login,
+        true => ColumnKind::Id,
+        false => ColumnKind::Unknown,
+    }
 }
 
 /// Returns the columns that make up a student's name. `filled` returns the number of names in a column: a form without a

@@ -1,14 +1,16 @@
 //! Class lists of spreadsheets, forms, learning platforms and mails. They contain the solutions of students.
 //!
 //! A table has a row for each student, in any order of columns, with or without a header. A plain text has a link for
-//! each student, with the name before it or on the line above. [`ClassList::read`] recognises both kinds. [`Results`]
+//! each student, with the name before it or on the line above. [`Roster::read`] recognises both kinds. [`Results`]
 //! grades the submissions.
 
 mod headings;
 mod homework;
 mod html;
+mod identity;
 mod plain;
 mod results;
+mod roster;
 mod students;
 mod table;
 #[cfg(test)]
@@ -22,7 +24,9 @@ use raft_sim_engine::share_link;
 use raft_sim_scenario::characters::is_forbidden;
 
 pub use homework::{Homework, LevelMark};
+pub use identity::Identity;
 pub use results::{Count, Results, Row, unread};
+pub use roster::{Roster, Student};
 pub use students::{account_of, of_each_student, of_student, student_of};
 
 /// A class list.
@@ -57,6 +61,23 @@ pub enum Solution {
 impl ClassList {
     /// Reads a text.
     pub fn read(text: &str) -> ClassList {
+        Roster::read(text).into()
+    }
+
+    /// Reads the text of a file: a list, a link or a scenario.
+    pub fn of_file(file: &str, text: &str) -> ClassList {
+        Roster::of_file(file, text).into()
+    }
+
+    /// Reads the cells of a spreadsheet.
+    pub fn of_rows(rows: Vec<Vec<String>>) -> ClassList {
+        Roster::of_rows(rows).into()
+    }
+}
+
+impl Roster {
+    /// Reads a text.
+    pub fn read(text: &str) -> Roster {
         // Some programs end a line with only a carriage return.
         let lines = if text.contains('\n') { Cow::Borrowed(text) } else { Cow::Owned(text.replace('\r', "\n")) };
         // A quote stays encoded: it would end a cell.
@@ -68,29 +89,21 @@ impl ClassList {
             text.strip_prefix("sep=").and_then(|rest| Some((*rest.as_bytes().first()?, rest.split_once('\n')?.1)));
         match hint.or_else(|| Some((table::delimiter(text)?, text))) {
             Some((delimiter, text)) if delimiter.is_ascii() => table::read(table::split(text, delimiter)),
-            _ => ClassList {
-                submissions: of_each_student(
-                    plain::read(&html::text(text)).into_iter().map(|one| (String::new(), one)),
-                ),
-                guessed_header: None,
-            },
+            _ => plain::read(&html::text(text)).into_iter().map(|one| Student::new("", one)).collect(),
         }
     }
 
     /// Reads the text of a file: a list, a link or a scenario.
-    pub fn of_file(file: &str, text: &str) -> ClassList {
+    pub fn of_file(file: &str, text: &str) -> Roster {
         if is_scenario(text) || file.ends_with(".raft") && share_link::only_link(text).is_none() {
             let solutions = [Solution::Text(text.into())].into();
-            return ClassList {
-                submissions: [Submission { solutions, ..Submission::default() }].into(),
-                ..ClassList::default()
-            };
+            return Roster::from_iter([Student::new("", Submission { solutions, ..Submission::default() })]);
         }
-        ClassList::read(text)
+        Roster::read(text)
     }
 
     /// Reads the cells of a spreadsheet.
-    pub fn of_rows(rows: Vec<Vec<String>>) -> ClassList {
+    pub fn of_rows(rows: Vec<Vec<String>>) -> Roster {
         table::read(rows)
     }
 }

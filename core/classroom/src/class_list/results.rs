@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use raft_sim_engine::share_link::LinkError;
 
-use super::{Homework, LevelMark, Solution, Submission};
+use super::{Homework, Identity, LevelMark, Solution, Submission};
 use crate::exercise::{Exercise, Graded, Verdict, Written};
 use crate::possible_logs::exam::{Exam, ExamPlan, Marks, Misconception, SheetMarks};
 
@@ -28,6 +28,8 @@ pub struct Results {
     is_exam: bool,
     /// The headings of the levels, if the submissions are a homework.
     levels: Vec<String>,
+    /// True if some student has a number, and the same for an email address.
+    has_identity: [bool; 2],
 }
 
 /// The frequency of a misconception in a class.
@@ -56,6 +58,7 @@ pub struct Row {
     pub written: Written,
     /// The graded sheet of an exam of edition 1. [`Row::sheet_marks`] has that of any edition.
     pub marks: Option<Marks>,
+    identity: Identity,
     sheet_marks: Option<SheetMarks>,
     run: Option<String>,
     /// The number of solutions that the student submitted.
@@ -121,6 +124,24 @@ impl Results {
             Err(why) => Row { unread: Some(why), ..Row::default() },
         };
         self.push(submission, None, row);
+    }
+
+    /// Sets the identity of the student in the row that was added last.
+    pub fn identify(&mut self, identity: &Identity) {
+        if let Some(row) = self.rows.last_mut() {
+            row.identity.clone_from(identity);
+            self.has_identity[0] |= !identity.number.is_empty();
+            self.has_identity[1] |= !identity.email.is_empty();
+        }
+    }
+
+    /// Returns the last cells of a row or a header: the number and the email address, each if some student has one.
+    pub fn identity_columns<'a>(&self, number: &'a str, email: &'a str) -> Vec<&'a str> {
+        [number, email]
+            .into_iter()
+            .zip(self.has_identity)
+            .filter_map(|(text, is_used)| is_used.then_some(text))
+            .collect()
     }
 
     /// Returns the headings of the levels of a homework. [`Row::levels`] has the same order.
@@ -199,73 +220,70 @@ impl Results {
 
     /// Returns the table for a spreadsheet: UTF-8 with a byte-order mark, which Excel needs.
     pub fn csv(&self) -> String {
-        if self.is_exam {
-            return self.exam_csv();
-        }
-        if !self.levels.is_empty() {
-            return self.homework_csv();
-        }
-        let mut out = String::from("\u{FEFF}number,name,verdict,solved_at_us,reason,same_run_as");
-        let has_explanations = self.has_explanations();
-        let explanations = has_explanations.then_some("explanations");
-        for heading in self.questions.iter().map(String::as_str).chain(explanations) {
-            out.push_str(&format!(",{}", cell(heading)));
-        }
-        out.push('\n');
-        for (row, number) in self.rows.iter().zip(1..) {
-            let at = match row.verdict {
-                Some(Verdict::Solved(at)) => at.0.to_string(),
-                _ => String::new(),
-            };
-            let (name, reason, same) =
-                (cell(&row.name), cell(&row.reason()), cell(&self.same_run(number - 1).join("; ")));
-            out.push_str(&format!("{number},{name},{},{at},{reason},{same}", row.word()));
-            // A row without a solution has no answers.
-            let answers = (0..self.questions.len()).map(|n| row.written.answers.get(n).map_or("", String::as_str));
-            answers.for_each(|answer| out.push_str(&format!(",{}", cell(answer))));
-            if has_explanations {
-                out.push_str(&format!(",{}", cell(&row.written.explanations.join("; "))));
-            }
-            out.push('\n');
+        let (header, rows) = match self.levels[..] {
+            _ if self.is_exam => self.exam_csv(),
+            [] => self.exercise_csv(),
+            _ => self.homework_csv(),
+        };
+        let mut out = format!(
+            "\u{FEFF}number,name,verdict,{header}{}\n",
+            cells(self.identity_columns("student_number", "email"))
+        );
+        for ((row, middle), number) in self.rows.iter().zip(rows).zip(1..) {
+            let identity = cells(self.identity_columns(&row.identity.number, &row.identity.email));
+            out += &format!("{number},{},{},{middle}{identity}\n", cell(&row.name), row.word());
         }
         out
     }
 
+    /// Returns the columns between the verdict and the identity: their header, and their text in each row.
+    fn exercise_csv(&self) -> (String, Vec<String>) {
+        let explanations = self.has_explanations().then_some("explanations");
+        let line = |(place, row): (usize, &Row)| {
+            let at = match row.verdict {
+                Some(Verdict::Solved(at)) => at.0.to_string(),
+                _ => String::new(),
+            };
+            // A row without a solution has no answers.
+            let answers = (0..self.questions.len()).map(|n| row.written.answers.get(n).cloned().unwrap_or_default());
+            let written = answers.chain(explanations.map(|_| row.written.explanations.join("; ")));
+            at + &cells([row.reason(), self.same_run(place).join("; ")].into_iter().chain(written))
+        };
+        let header = format!("solved_at_us,reason,same_run_as{}{}", cells(&self.questions), cells(explanations));
+        (header, self.rows.iter().enumerate().map(line).collect())
+    }
+
     /// Returns the number of wins, and a column for each level with the number of moves.
-    fn homework_csv(&self) -> String {
-        let mut out = String::from("\u{FEFF}number,name,verdict,reason,levels_won");
-        self.levels.iter().for_each(|heading| out += &format!(",{}", cell(heading)));
-        for (row, number) in self.rows.iter().zip(1..) {
+    fn homework_csv(&self) -> (String, Vec<String>) {
+        let line = |row: &Row| {
             let won = row.levels().iter().filter_map(LevelMark::moves).count();
-            out += &format!("\n{number},{},{},{},{won}", cell(&row.name), row.word(), cell(&row.reason()));
-            for place in 0..self.levels.len() {
-                let moves = row.levels().get(place).and_then(LevelMark::moves);
-                out += &format!(",{}", moves.map(|moves| moves.to_string()).unwrap_or_default());
-            }
-        }
-        out + "\n"
+            let moves = (0..self.levels.len()).map(|place| Some(row.levels().get(place)?.moves()?.to_string()));
+            format!("{},{won}{}", cell(&row.reason()), cells(moves.map(Option::unwrap_or_default)))
+        };
+        (format!("reason,levels_won{}", cells(&self.levels)), self.rows.iter().map(line).collect())
     }
 
     /// Returns the points, and a column for each misconception of the class.
-    fn exam_csv(&self) -> String {
-        let mut out = String::from("\u{FEFF}number,name,verdict,reason,same_sheet_as,sheet,points");
+    fn exam_csv(&self) -> (String, Vec<String>) {
         let counts = self.misconceptions();
-        counts.iter().for_each(|count| out += &format!(",{}", count.misconception.name()));
-        for (place, row) in self.rows.iter().enumerate() {
-            let same = cell(&self.same_run(place).join("; "));
-            out += &format!("\n{},{},{},{},{same}", place + 1, cell(&row.name), row.word(), cell(&row.reason()));
-            let Some(marks) = &row.sheet_marks else {
-                out += &",".repeat(2 + counts.len());
-                continue;
-            };
-            out += &format!(",{},{}", marks.sheet.student, marks.points);
-            counts.iter().for_each(|count| out += &format!(",{}", marks.chosen[count.misconception as usize]));
-        }
-        out + "\n"
+        let line = |(place, row): (usize, &Row)| {
+            let marks = row.sheet_marks().map_or(",".repeat(2 + counts.len()), |marks| {
+                let chosen = counts.iter().map(|count| marks.chosen[count.misconception as usize].to_string());
+                format!(",{},{}{}", marks.sheet.student, marks.points, cells(chosen))
+            });
+            format!("{},{}{marks}", cell(&row.reason()), cell(&self.same_run(place).join("; ")))
+        };
+        let names = cells(counts.iter().map(|count| count.misconception.name()));
+        (format!("reason,same_sheet_as,sheet,points{names}"), self.rows.iter().enumerate().map(line).collect())
     }
 }
 
 impl Row {
+    /// Returns the student's number and email address.
+    pub fn identity(&self) -> &Identity {
+        &self.identity
+    }
+
     /// Returns the graded sheet of an exam.
     pub fn sheet_marks(&self) -> Option<&SheetMarks> {
         self.sheet_marks.as_ref()
@@ -323,6 +341,11 @@ fn rank(verdict: &Verdict) -> u8 {
         Verdict::Other(_) | Verdict::Elsewhere => 2,
         Verdict::Unreadable(_) => 3,
     }
+}
+
+/// Returns cells that continue a row, each after its comma.
+fn cells(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    texts.into_iter().fold(String::new(), |row, text| row + "," + &cell(text.as_ref()))
 }
 
 /// Quotes a cell if necessary. A spreadsheet would execute text that starts like a formula, also after a `;`, which

@@ -1,14 +1,13 @@
 //! The students behind submissions. A student can have several rows in a list, several files, and two folders of a
 //! learning platform, and gets one row.
 
-use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::compact;
 
-use super::{Solution, Submission};
+use super::{ClassList, Roster, Solution, Student, Submission};
 
 /// Names that forms write for everyone who is not logged in.
 const NOBODY: [&str; 8] = ["anonymous", "anonym", "anonyme", "anónimo", "guest", "unknown", "n/a", "匿名"];
@@ -21,57 +20,12 @@ pub(super) fn is_nobody(name: &str) -> bool {
 /// Joins the submissions of each student. The first value of a pair is the account: an address, a login or a number,
 /// which is empty if it is not known. Two students with the same name have different accounts.
 pub fn of_each_student(all: impl IntoIterator<Item = (String, Submission)>) -> Vec<Submission> {
-    let mut rows: Vec<(String, Submission)> = Vec::new();
-    let mut known: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (account, submission) in all {
-        let account = if is_nobody(&account) { String::new() } else { account.trim().to_lowercase() };
-        let name = comparable(&submission.name);
-        let find = |key: &str| known.get(key).into_iter().flatten().copied();
-        let same_account = find(&format!("@{account}")).next().filter(|_| !account.is_empty());
-        let fits = |row: &usize| account.is_empty() || rows[*row].0.is_empty();
-        let row = same_account.or_else(|| find(&name).find(fits).filter(|_| !name.is_empty()));
-        let row = row.unwrap_or_else(|| {
-            rows.push((String::new(), Submission::default()));
-            rows.len() - 1
-        });
-        for key in [format!("@{account}"), name] {
-            let places = known.entry(key).or_default();
-            if !places.contains(&row) {
-                places.push(row);
-            }
-        }
-        let (known_account, student) = &mut rows[row];
-        if known_account.is_empty() {
-            *known_account = account;
-        }
-        if student.name.is_empty() {
-            student.name = submission.name;
-        }
-        if student.file.is_empty() {
-            student.file = submission.file;
-        }
-        for solution in submission.solutions {
-            if !student.solutions.contains(&solution) {
-                student.solutions.push(solution);
-            }
-        }
-    }
-    let shares_name = |row: usize| {
-        let name = comparable(&rows[row].1.name);
-        !name.is_empty() && known.get(&name).is_some_and(|rows| rows.len() > 1)
-    };
-    let shared: Vec<bool> = (0..rows.len()).map(shares_name).collect();
-    let named = |((account, mut student), shared): ((String, Submission), bool)| {
-        if shared && !account.is_empty() && comparable(&student.name) != account {
-            student.name = format!("{} ({account})", student.name);
-        }
-        student
-    };
-    rows.into_iter().zip(shared).map(named).collect()
+    let roster: Roster = all.into_iter().map(|(account, submission)| Student::new(&account, submission)).collect();
+    ClassList::from(roster).submissions
 }
 
 /// Returns a name in a form that is the same for `Example, Ada` and `ada example`; empty if it names nobody.
-fn comparable(name: &str) -> String {
+pub(super) fn comparable(name: &str) -> String {
     if is_nobody(name) {
         return String::new();
     }

@@ -9,8 +9,10 @@ use alloc::vec::Vec;
 use csv_core::{ReadRecordResult, ReaderBuilder};
 use raft_sim_engine::share_link::find_link;
 
+use super::headings::ColumnKind;
+use super::identity::IdentityColumns;
 use super::students::is_nobody;
-use super::{ClassList, Solution, Submission, headings, html, label, of_each_student, solutions};
+use super::{Identity, Roster, Solution, Student, Submission, headings, html, label, solutions};
 
 /// The number of bytes that are read to recognise the format.
 const SAMPLE: usize = 64 * 1024;
@@ -73,7 +75,7 @@ pub fn split(text: &str, delimiter: u8) -> Vec<Vec<String>> {
 }
 
 /// Reads the submissions in the rows of a table.
-pub fn read(rows: Vec<Vec<String>>) -> ClassList {
+pub fn read(rows: Vec<Vec<String>>) -> Roster {
     let rows: Vec<Vec<TableCell>> =
         rows.iter().map(|row| row.iter().map(|cell| TableCell::new(cell)).collect()).collect();
     let first = rows.iter().position(|row| row.iter().any(TableCell::is_solution)).unwrap_or(rows.len());
@@ -91,21 +93,27 @@ pub fn read(rows: Vec<Vec<String>>) -> ClassList {
     let cells = |column: usize| students.iter().filter_map(move |row| row.get(column));
     let filled = |column| cells(column).filter(|cell| !is_nobody(&cell.text) && !cell.is_solution()).count();
     let accounts = || (0..headings.len()).filter(|column| headings::is_account(headings[*column]));
-    let identity = accounts().find(|column| headings::is_identity(headings[*column]) && filled(*column) > 0);
+    let is_personal = |column: &usize| {
+        !matches!(headings::kind(headings[*column]), ColumnKind::Id | ColumnKind::Other) && filled(*column) > 0
+    };
     let table = TableColumns {
         width: if headings.is_empty() { width } else { headings.len() },
         links: links.or_else(|| headings.iter().position(|heading| headings::is_link(heading))),
         names: headings::name_columns(&headings, filled),
-        account: identity.or_else(|| accounts().next()),
-        identity,
+        account: accounts().find(is_personal).or_else(|| accounts().next()),
     };
+    // Joined exports repeat their header.
+    let students = students.iter().filter(|row| texts(row) != headings);
+    let named: Vec<_> = students.clone().map(|row| (table.name(row), table.values(row))).collect();
+    let identities = IdentityColumns::find(&headings, &named);
     let mut before = None;
-    let submissions = students.iter().filter_map(|row| {
-        before = table.submission(row, before.take());
+    let students = students.zip(named).filter_map(|(row, (name, values))| {
+        before = table.student(row, name, identities.read(&values), before.take());
         before.clone()
     });
-    ClassList {
-        submissions: of_each_student(submissions),
+    Roster {
+        students: students.collect(),
+        notes: Vec::new(),
         guessed_header: if known.is_none() && header.is_some() { Some(headings.join(", ")) } else { None },
     }
 }
@@ -146,21 +154,26 @@ struct TableColumns {
     names: Vec<usize>,
     /// The column with the address or the number of a student. It is used for students without a name.
     account: Option<usize>,
-    /// The column that has the same value in all rows of a student.
-    identity: Option<usize>,
 }
 
 impl TableColumns {
-    /// Parses a row. Returns the account and the submission. Empty rows and sums are not submissions.
-    fn submission(&self, row: &[TableCell], before: Option<(String, Submission)>) -> Option<(String, Submission)> {
+    /// Parses a row. Empty rows and sums are not students.
+    fn student(
+        &self,
+        row: &[TableCell],
+        mut name: String,
+        mut identity: Identity,
+        before: Option<Student>,
+    ) -> Option<Student> {
         let text = |column: usize| row.get(column).map_or("", |cell| &cell.text);
-        let (mut name, mut account) = (self.name(row), self.identity.map_or("", text).to_owned());
         // A name can stand beside several rows, in merged cells or only once.
-        let is_named = self.names.iter().chain(&self.account).any(|column| !text(*column).is_empty());
-        if let Some((known, before)) = before.filter(|_| !is_named && !self.names.is_empty())
+        let is_named = self.names.iter().chain(&self.account).any(|column| !text(*column).is_empty())
+            || identity.keys().iter().any(|key| !key.is_empty());
+        if let Some(before) = before.filter(|_| !is_named && !self.names.is_empty())
             && row.iter().any(TableCell::is_solution)
         {
-            (account, name) = (known, before.name);
+            name = before.submission.name;
+            identity = Identity { possible_numbers: identity.possible_numbers, ..before.identity };
         }
         let mut solutions: Vec<Solution> = row.iter().flat_map(|cell| cell.solutions.iter().cloned()).collect();
         solutions.dedup();
@@ -174,14 +187,33 @@ impl TableColumns {
             solutions.extend(answer.cloned().map(Solution::Link));
         }
         let is_student = name.contains(char::is_alphanumeric) || !solutions.is_empty();
-        is_student.then(|| (account, Submission { name, solutions, file: String::new() }))
+        is_student.then(|| Student { identity, submission: Submission { name, solutions, file: String::new() } })
+    }
+
+    /// Returns the number of cells that a name adds: `Example, Ada` without quotes uses two and moves the link.
+    fn extra_cells(&self, row: &[TableCell]) -> usize {
+        let more = if self.names.len() == 1 { row.len().saturating_sub(self.width) } else { 0 };
+        let link = row.iter().position(TableCell::is_solution);
+        if link == self.links.map(|links| links + more) { more } else { 0 }
+    }
+
+    /// Returns the text in each column, without the names and the solutions.
+    fn values<'a>(&self, row: &'a [TableCell]) -> Vec<&'a str> {
+        let more = self.extra_cells(row);
+        let value = |column: usize| {
+            let cell = &row[if self.names.iter().any(|name| *name < column) { column + more } else { column }];
+            if self.names.contains(&column) || self.links == Some(column) || cell.is_solution() {
+                ""
+            } else {
+                &*cell.text
+            }
+        };
+        (0..row.len() - more).map(value).collect()
     }
 
     fn name(&self, row: &[TableCell]) -> String {
         let link = row.iter().position(TableCell::is_solution);
-        // A name such as `Example, Ada` without quotes uses two cells and moves the link.
-        let more = if self.names.len() == 1 { row.len().saturating_sub(self.width) } else { 0 };
-        let more = if link == self.links.map(|links| links + more) { more } else { 0 };
+        let more = self.extra_cells(row);
         let part = |column: &usize| row.get(*column..=column + more).map(|cells| texts(cells).join(", "));
         let named: Vec<String> = self.names.iter().filter_map(part).filter(|part| !part.is_empty()).collect();
         if !named.is_empty() {

@@ -8,8 +8,7 @@ use encoding_rs::Encoding;
 use mail_parser::mailbox::mbox::MessageIterator;
 use mail_parser::{Message, MessageParser};
 use raft_sim_classroom::class_list::{
-    ClassList, Solution, Submission, account_of, is_mail, is_scenario, is_workbook, of_each_student, of_student,
-    student_of, unread,
+    Roster, Solution, Student, Submission, account_of, is_mail, is_scenario, is_workbook, student_of, unread,
 };
 use raft_sim_engine::share_link::all_links;
 use raft_sim_traces::decode;
@@ -19,9 +18,6 @@ use crate::input::is_link;
 use crate::output::note;
 use crate::source::{STDIN, empty_error, is_blank, read_maybe_empty};
 use crate::workbook;
-
-/// A submission with the account of its student: an address or a number, or nothing.
-type Handed = (String, Submission);
 
 /// The beginnings of files that contain no text, and what they are.
 const OTHERS: [(&[u8], &str); 7] = [
@@ -35,12 +31,12 @@ const OTHERS: [(&[u8], &str); 7] = [
 ];
 
 /// Collects the submissions, one for each student. A path that does not exist is an error, and nothing is judged.
-pub fn submissions(arguments: &[String], encoding: Option<&'static Encoding>) -> Result<Vec<Submission>, String> {
+pub fn submissions(arguments: &[String], encoding: Option<&'static Encoding>) -> Result<Vec<Student>, String> {
     let is_path = |argument: &&String| !is_link(argument) && !argument.contains("://") && *argument != "-";
     if let Some(missing) = arguments.iter().filter(is_path).find(|path| !Path::new(path).exists()) {
         return Err(format!("{missing}: no such file, and no link"));
     }
-    let mut all: Vec<Handed> = Vec::new();
+    let mut all: Vec<Student> = Vec::new();
     for argument in arguments {
         let path = Path::new(argument);
         if path.is_dir() {
@@ -61,12 +57,12 @@ pub fn submissions(arguments: &[String], encoding: Option<&'static Encoding>) ->
             let mut found = match read(argument, &bytes, encoding) {
                 Ok((found, _)) => found,
                 Err(why) if arguments.len() == 1 => return Err(format!("{argument} is {why}")),
-                Err(why) => vec![(String::new(), of_unread(&file, &why))],
+                Err(why) => vec![Student::new("", of_unread(&file, &why))],
             };
             if found.is_empty() && arguments.len() > 1 {
                 note(format!("{argument} is skipped: it has no students and no solutions"));
             }
-            if let [(_, Submission { name, file: of_one, .. })] = &mut *found
+            if let [Student { submission: Submission { name, file: of_one, .. }, .. }] = &mut *found
                 && name.is_empty()
             {
                 *of_one = file;
@@ -74,10 +70,12 @@ pub fn submissions(arguments: &[String], encoding: Option<&'static Encoding>) ->
             all.extend(found);
         } else {
             let solutions = vec![Solution::Link(argument.clone())];
-            all.push((String::new(), Submission { solutions, ..Submission::default() }));
+            all.push(Student::new("", Submission { solutions, ..Submission::default() }));
         }
     }
-    Ok(of_each_student(all))
+    let roster = Roster::from_iter(all).merged();
+    roster.notes.iter().for_each(note);
+    Ok(roster.students)
 }
 
 /// Returns a submission whose reason names the file that cannot be read.
@@ -86,13 +84,13 @@ fn of_unread(file: &str, what: &str) -> Submission {
 }
 
 /// Returns the submissions in the files of a folder.
-fn of_files(files: &[File], encoding: Option<&'static Encoding>) -> Vec<Handed> {
+fn of_files(files: &[File], encoding: Option<&'static Encoding>) -> Vec<Student> {
     let groups = archive::groups(files);
     files.iter().flat_map(|file| of_file(file, &groups, encoding)).collect()
 }
 
 /// Returns the submissions in a file of a folder. Learning platforms make a folder for each student, or a file.
-fn of_file(file: &File, groups: &BTreeSet<String>, encoding: Option<&'static Encoding>) -> Vec<Handed> {
+fn of_file(file: &File, groups: &BTreeSet<String>, encoding: Option<&'static Encoding>) -> Vec<Student> {
     let File { path, bytes } = file;
     let parts: Vec<&str> = path.split('/').collect();
     let file = parts.last().copied().unwrap_or_default();
@@ -102,29 +100,18 @@ fn of_file(file: &File, groups: &BTreeSet<String>, encoding: Option<&'static Enc
     let folder = platform.or(folders.get(usize::from(is_group))).copied();
     let owner = folder.unwrap_or_else(|| file.rsplit_once('.').map_or(file, |(stem, _)| stem));
     let (student, account) = (student_of(owner), account_of(owner));
-    let of_owner = |submission: Submission| (account.to_owned(), Submission { name: student.to_owned(), ..submission });
     match bytes.as_ref().map_err(Clone::clone).and_then(|bytes| read(path, bytes, encoding)) {
-        Ok((found, true)) if found.iter().all(|(_, one)| !one.name.is_empty()) => found,
-        Ok((found, _)) => {
-            let found: Vec<Submission> = found.into_iter().map(|(_, submission)| submission).collect();
-            if folder.is_some() {
-                let solutions = found.into_iter().flat_map(|submission| submission.solutions).collect();
-                return vec![of_owner(Submission { solutions, ..Submission::default() })];
-            }
-            match &mut *of_student(found, student) {
-                [one] => vec![of_owner(std::mem::take(one))],
-                list => list.iter_mut().map(|one| (String::new(), std::mem::take(one))).collect(),
-            }
-        }
-        Err(why) => vec![of_owner(of_unread(file, &why))],
+        Ok((found, true)) if found.iter().all(|one| !one.submission.name.is_empty()) => found,
+        Ok((found, _)) if folder.is_some() => Roster::from_iter(found).of_folder(student, account),
+        Ok((found, _)) => Roster::from_iter(found).of_owner(student, account),
+        Err(why) => vec![Student::new(account, Submission { name: student.to_owned(), ..of_unread(file, &why) })],
     }
 }
 
 /// Reads a file. The second value is true for mails, whose senders are the students. The error says what the file is.
-fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result<(Vec<Handed>, bool), String> {
-    let plain = |list: Vec<Submission>| list.into_iter().map(|one| (String::new(), one)).collect::<Vec<_>>();
+fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result<(Vec<Student>, bool), String> {
     if is_workbook(bytes) {
-        return Ok((plain(of_workbook(file, bytes)?), false));
+        return Ok((of_workbook(file, bytes)?, false));
     }
     if let Some((_, kind)) = OTHERS.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err((*kind).to_owned());
@@ -150,14 +137,14 @@ fn read(file: &str, bytes: &[u8], encoding: Option<&'static Encoding>) -> Result
             }
         }
     }
-    Ok((plain(list(file, ClassList::of_file(file, &text))), false))
+    Ok((list(file, Roster::of_file(file, &text)), false))
 }
 
 /// Reads the sheets with solutions, or all sheets if none has one.
-fn of_workbook(file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
-    let sheets = workbook::read(file, bytes)?.into_iter().map(|(name, rows)| (name, ClassList::of_rows(rows)));
+fn of_workbook(file: &str, bytes: &[u8]) -> Result<Vec<Student>, String> {
+    let sheets = workbook::read(file, bytes)?.into_iter().map(|(name, rows)| (name, Roster::of_rows(rows)));
     let (mut used, mut skipped): (Vec<_>, Vec<_>) =
-        sheets.partition(|(_, sheet)| sheet.submissions.iter().any(|one| !one.solutions.is_empty()));
+        sheets.partition(|(_, sheet)| sheet.students.iter().any(|one| !one.submission.solutions.is_empty()));
     if used.is_empty() {
         used.append(&mut skipped);
     }
@@ -165,22 +152,22 @@ fn of_workbook(file: &str, bytes: &[u8]) -> Result<Vec<Submission>, String> {
     Ok(used.into_iter().flat_map(|(name, sheet)| list(&name, sheet)).collect())
 }
 
-fn list(file: &str, list: ClassList) -> Vec<Submission> {
+fn list(file: &str, list: Roster) -> Vec<Student> {
     if let Some(header) = list.guessed_header {
         note(format!("{file}: the first row is read as the names of the columns: {header}"));
     }
-    list.submissions
+    list.students
 }
 
 /// Returns what the sender of a mail submitted, or the list in the mail.
-fn of_mail(mail: &Message) -> Vec<Handed> {
+fn of_mail(mail: &Message) -> Vec<Student> {
     let sender = mail.from().and_then(|from| from.first());
     let address = sender.and_then(|sender| sender.address()).unwrap_or_default();
     let name = sender.and_then(|sender| sender.name()).unwrap_or(address);
     let texts = [mail.body_text(0), mail.body_html(0)].into_iter().flatten();
     let body = texts
-        .map(|text| ClassList::read(&text).submissions)
-        .find(|list| list.iter().any(|one| !one.solutions.is_empty()));
+        .map(|text| Roster::read(&text))
+        .find(|list| list.students.iter().any(|one| !one.submission.solutions.is_empty()));
     let attached = mail.attachments().filter(|part| !part.is_message()).flat_map(|part| {
         let text = decode::decode(part.contents()).0.into_owned();
         if is_scenario(&text) {
@@ -190,8 +177,5 @@ fn of_mail(mail: &Message) -> Vec<Handed> {
         }
     });
     let attached = Submission { solutions: attached.collect(), ..Submission::default() };
-    match &mut *of_student(body.unwrap_or_else(|| vec![attached]), name) {
-        [one] => vec![(address.to_owned(), std::mem::take(one))],
-        list => list.iter_mut().map(|one| (String::new(), std::mem::take(one))).collect(),
-    }
+    body.unwrap_or_else(|| Roster::from_iter([Student::new("", attached)])).of_owner(name, address)
 }

@@ -248,3 +248,9 @@ fn grade_takes_levels_by_their_numbers_and_names_each_level() {
     assert_eq!(raftlab(&["check", "core/library/levels/first-write.raft"], "").code, 0);
     assert!(raftlab(&["run", "core/library/levels/echo.raft"], "").err.contains("makes this a level"));
 }
+
+#[test]
+fn a_workbook_can_contain_a_table_of_logs() {
+    let book = workbook(&[("Logs", "Server|1|2\na|1|1\nb|1"), ("Notes", "c|1")]);
+    assert_eq!(super::spreadsheets::logs(&book), "a[1,1] b[1]");
+}

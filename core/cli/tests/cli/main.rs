@@ -12,6 +12,7 @@ mod lab;
 mod logs;
 mod seeds;
 mod slides;
+mod spreadsheets;
 mod typical_mistakes;
 mod own_raft;
 mod page;
