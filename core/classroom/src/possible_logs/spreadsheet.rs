@@ -107,6 +107,13 @@ fn rewrite(lines: &[&str], separator: char) -> Result<Vec<String>, ReadError> {
     let mut rewritten: Vec<String> = lines.iter().map(|line| line.trim_matches([separator, '"']).to_string()).collect();
     let cells = lines.iter().map(|line| split(line, separator)).enumerate();
     let (places, mut rows): (Vec<usize>, Vec<Vec<&str>>) = cells.filter(|(_, row)| !is_text(row)).unzip();
+    if rows.iter().all(|row| row[0].is_empty()) && counts_up(&rows[0][1..]) {
+        return Err(error(
+            0,
+            "",
+            "the first row can be the indexes or a log: write names into the first column".into(),
+        ));
+    }
     // Blank columns before and after the names are a margin.
     for column in [0, 1] {
         let margins = rows.iter().filter_map(|row| row.iter().skip(column).position(|cell| !cell.is_empty()));

@@ -10,6 +10,7 @@ use tempfile::TempDir;
 use super::Answer;
 
 const SCENARIO: &str = "raft 1\ntitle Tiny\nservers 3\nat 0ms timeout S1\nat 40ms note The end.\n";
+const IDLE_PROGRAM: &str = r#"while read -r line; do echo '{"effects":[],"role":"follower","term":0}'; done"#;
 const TABLE: &str = "a: 1 1 2\nb: 1 1\nc: 1\n";
 const CLASS: &str = "Name,Link\nAda,#solved=half.w11s12t3s34.end\n";
 
@@ -108,7 +109,7 @@ fn every_command_treats_each_kind_of_input_alike() {
         ("empty.txt", "\u{feff} \r\n"),
         ("page.html", "<!doctype html><head>"),
         ("solved.raft", include_str!("files/solved.raft")),
-        ("idle.sh", r#"while read -r line; do echo '{"effects":[],"role":"follower","term":0}'; done"#),
+        ("idle.sh", IDLE_PROGRAM),
     ]);
     for (line, content, says) in READERS {
         here.write("input", content);
@@ -189,6 +190,21 @@ fn pictures_replace_neither_a_foreign_file_nor_their_input() {
         assert_eq!(here.run(&format!("export a.raft --as {format} --out new")).code, 0);
         here.check(&format!("export new/001.svg --as {format} --out new"), &[2], "would replace this input");
     }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_test_replaces_its_own_failures_but_no_foreign_file_and_not_its_program() {
+    let here = Workspace::new(&[("idle.sh", IDLE_PROGRAM)]);
+    let line = "test --stage election --random --seeds 1..2 --failures saved -- sh idle.sh";
+    for _ in 0..2 {
+        here.check(line, &[1], "--replay saved/");
+    }
+    let saved: Vec<_> = here.path("saved").read_dir().expect("a folder").flatten().map(|file| file.path()).collect();
+    saved.iter().for_each(|file| fs::write(file, "mine").expect("a file"));
+    here.check(line, &[1], "raftlab did not write this file");
+    assert!(saved.iter().all(|file| fs::read(file).expect("a file") == b"mine"));
+    here.check(&line.replace("--random", "--random --junit idle.sh"), &[2], "would replace this input");
 }
 
 #[test]

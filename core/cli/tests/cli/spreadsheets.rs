@@ -113,6 +113,7 @@ fn an_ambiguous_table_of_logs_is_refused() {
         ("S1\t\t2\nS2\t1\t2", "log 1: entry 1 is missing"),
         ("1,1\n,\n1,", "log 2: the row is blank"),
         ("Server,,2\nS1,1,1\nS2,1,", "write an index above each entry"),
+        (",1,2\n,1,1\n,1,", "the indexes or a log"),
         ("Week 3,,\nS1,1,1\nS2,1,", "\"Week 3\" does not look like a server"),
         ("Knoten;1;2\nS1;1;1\nS2;1;", "write \"index\""),
         ("S1,1,1\nS2,1,\nTotal,2,1", "\"Total\" does not look like a server"),
