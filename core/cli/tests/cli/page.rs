@@ -30,11 +30,11 @@ fn serve_with(command: &str, arguments: &[&str]) -> (Server, String) {
 }
 
 pub fn serve_from(mut raftlab: Command, command: &str, arguments: &[&str]) -> (Server, String) {
-    let page = std::env::temp_dir().join(format!("raftlab page {}.html", std::process::id()));
+    let page = tempfile::NamedTempFile::with_prefix("raftlab page ").expect("a temporary file");
     std::fs::write(&page, PAGE).expect("a temporary file");
     let mut child = raftlab
         .args([command, "--no-browser", "--port", "0", "--page"])
-        .arg(page)
+        .arg(page.path())
         .args(arguments)
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
