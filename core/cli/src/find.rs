@@ -63,7 +63,7 @@ impl Find {
             return Ok(verdict(!found.is_empty()));
         }
         if hits.first().is_some_and(|hit| !hit.fits) {
-            writeln!(out, "Nothing fits well. These scenarios have some of your words:\n")?;
+            writeln!(out, "Related scenarios:\n")?;
         }
         let text = |hit: &Hit<'_>| {
             problem(hit, &question) + &hit.found.map(|found| as_text(&found, address.as_deref())).unwrap_or_default()

@@ -16,7 +16,7 @@ const STOP_WORDS: &str = " a about after all also am an and any are as at be bec
     due supposedly sometimes unexpectedly suddenly randomly setup ";
 
 /// Each group is one word for the search.
-const SYNONYMS: [&str; 35] = [
+const SYNONYMS: [&str; 36] = [
     "server node member peer machine host instance replica broker manager",
     "majority quorum",
     "leader leadership master primary",
@@ -52,6 +52,7 @@ const SYNONYMS: [&str; 35] = [
     "forever endless ever",
     "itself himself themselves",
     "lack miss missed",
+    "tell inform notify",
 ];
 
 /// The stems of all synonyms, each with the word that stands for its group.
@@ -81,7 +82,7 @@ pub fn words(text: &str) -> Vec<String> {
                 _ => {}
             }
             let small = name.parse().ok().and_then(|number: usize| NUMBERS.get(number.wrapping_sub(2)));
-            all.extend(small.map(|number| number.to_string()));
+            all.extend(small.map(|number| meaning(number)));
             continue;
         }
         for name in name.split('.') {
@@ -283,6 +284,7 @@ mod tests {
     fn log_lines_and_sections_have_words() {
         assert_eq!(words("tocommit(3730) is out of range [lastIndex(0)]"), words("tocommit 3730 range lastIndex 0"));
         assert_eq!(words("Figure 8"), ["figur", "figur8", "eight"]);
+        assert_eq!(words("3 of 5"), words("three of five"));
         assert_eq!(words("(§5.4.2)."), ["5.4.2"]);
         assert_eq!(words("领导者的日志"), words("leader log"));
         assert_eq!(words("选民"), ["选民"], "an unknown word stays");

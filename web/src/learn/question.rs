@@ -82,7 +82,7 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         let Some(found) = hit.found else { continue };
         let text = match (is_first, hit.fits) {
             (true, true) => found.text().to_owned().into(),
-            (true, false) => words::NEAR.into(),
+            (true, false) => Text::sentences([words::NEAR.into(), found.text().to_owned().into()]),
             (false, _) => Text::default(),
         };
         let title = found.answer.map_or(found.entry.title.as_str(), |answer| answer.question);

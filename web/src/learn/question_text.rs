@@ -13,7 +13,7 @@ pub const CHECK_LOG: &str = "Check this log for violations";
 /// The row that opens the editor for a program.
 pub const OWN_RAFT: &str = "Write your own Raft in JavaScript";
 /// The text of a first row that does not answer the question.
-pub const NEAR: &str = "Nothing fits well. This run has some of your words.";
+pub const NEAR: &str = "A related scenario.";
 /// The message if nothing was found.
 pub const NOTHING: &str = "Nothing fits. Try fewer words, a name such as nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log.";
 /// The message after a scenario has taken the place of a lesson.

@@ -13,7 +13,7 @@ const SERVER: &str = "server*|node*|member*|master*|follower*|peer*|cluster|raft
 
 /// The name of each answer, with its wordings. A wording is a sequence of parts, and a part has one of several words.
 /// `*` stands for any ending.
-const COMPLAINTS: [(&str, &[&[&str]]); 3] = [
+const COMPLAINTS: [(&str, &[&[&str]]); 4] = [
     (
         "leader-changes",
         &[
@@ -33,10 +33,10 @@ const COMPLAINTS: [(&str, &[&[&str]]); 3] = [
             &["leader", FAILS, "elected"],
             &["no", "leader", "elected"],
             &["leader", "election", "fail*|never|stuck"],
-            &["no|lost|loses|losing", "quorum"],
             &["cluster", "no|without", "leader"],
         ],
     ),
+    ("majority-is-down", &[&["no|lost|loses|losing|loss", "quorum"], &["quorum", "lost|loss"]]),
     ("cannot-join", &[&[SERVER, FAILS, "join*|rejoin*"], &[FAILS, "join|rejoin", SERVER], &[SERVER, "join*", "fail*"]]),
 ];
 

@@ -4,11 +4,13 @@
 //!
 //! 1. A word counts more, the fewer scenarios contain it.
 //! 2. The best line of a scenario counts most: the one that has most in common with the question, and little else.
+//!    Words in the same order count more: "two leaders" is not "the leader of two servers".
 //! 3. All other words of the question count too, more in a title or a symptom than in a note.
 //! 4. A word that no scenario contains counts half, as the most similar word: a typing error, or an unfinished word.
 //!
 //! The best scenario need not fit. It is a result only if it has enough of the question, whose unknown words count
-//! against it, and it needs more of a question that names no part of Raft. Its answer must fit on its own.
+//! against it, and it needs more of a question that names no part of Raft. Its answer must fit on its own,
+//! and must not be about a narrower question.
 
 use crate::answers::{Answer, answers};
 use crate::catalogue::{Entry, Kind};
@@ -62,6 +64,15 @@ const ANSWERS: f32 = 0.55;
 /// The additional weight of a line that asks in the same way: `why … need`, `what happens`.
 const SAME_QUESTION: f32 = 0.15;
 
+/// The additional weight of a line in which the words of the question follow one another.
+const SAME_ORDER: f32 = 0.6;
+
+/// A short question needs this share of the question of an answer: "all nodes down" does not ask about two servers.
+const ASKS_THE_SAME: f32 = 0.4;
+
+/// An answer that has this many words of a question is about it, however its own question is worded.
+const SPECIFIC: usize = 3;
+
 /// Answers whose advice can destroy data. Each needs a question with one of the words that state its condition.
 /// An answer with two rows needs a word of each.
 const CONDITIONS: [(&str, &[&str]); 3] = [
@@ -80,7 +91,7 @@ struct IndexedLine {
     /// The place of the answer that contains it.
     answer: Option<usize>,
     weight: f32,
-    /// Its words, by their place in the vocabulary, each once.
+    /// Its words, by their place in the vocabulary, in the order of the text.
     words: Vec<usize>,
     /// The length of the vector of its words.
     length: f32,
@@ -174,9 +185,17 @@ impl Overlap {
                 *weight = weight.max(line.weight);
             }
         }
+        if shared <= 0.0 {
+            return;
+        }
+        let has_pair = |terms: &&[QueryTerm]| {
+            line.words.windows(2).any(|words| terms[0].words.contains(&words[0]) && terms[1].words.contains(&words[1]))
+        };
+        let in_order = query.terms.windows(2).filter(has_pair).count() as f32 / (query.terms.len() - 1).max(1) as f32;
         let same = (query.asks & line.asks).count_ones() as f32 / (query.asks | line.asks).count_ones().max(1) as f32;
         let similar = shared / (query.known.sqrt() * line.length).max(f32::MIN_POSITIVE);
-        self.similar = self.similar.max(similar * line.weight * (1.0 + SAME_QUESTION * same));
+        self.similar =
+            self.similar.max(similar * line.weight * (1.0 + SAME_QUESTION * same) * (1.0 + SAME_ORDER * in_order));
         self.in_one_line = self.in_one_line.max(own * (line.weight / ABOUT).min(1.0));
         let sameness = subject / (query.subject.sqrt() * line.length).max(f32::MIN_POSITIVE);
         if line.denies || !query.denies {
@@ -202,6 +221,12 @@ impl Overlap {
         (anywhere + self.in_one_line) / (2.0 * query.all).max(f32::MIN_POSITIVE)
     }
 
+    /// Returns the number of the question's words that the lines have, without the names of products.
+    fn shared(&self, query: &Query) -> usize {
+        let counts = |(term, weight): &(&QueryTerm, &f32)| **weight > 0.0 && !term.is_joined && !term.is_product;
+        query.terms.iter().zip(&self.weights).filter(counts).count()
+    }
+
     /// Returns true if these lines of an answer fit the question, and its own question has a word of it.
     fn answers(&self, query: &Query) -> bool {
         self.weights.contains(&TITLE) && self.value(query, |weight| weight) >= ANSWERS * query.all
@@ -212,6 +237,13 @@ impl Overlap {
 fn may_advise(answer: &Answer, question: &str) -> bool {
     let mut conditions = CONDITIONS.iter().filter(|(name, _)| *name == answer.name);
     conditions.all(|(_, words)| words.iter().any(|word| question.to_lowercase().contains(word)))
+}
+
+/// Returns the sum of the rarities of some words. Each counts once.
+fn value_of(mut words: Vec<usize>, vocabulary: &[(String, f32)]) -> f32 {
+    words.sort_unstable();
+    words.dedup();
+    words.iter().map(|word| vocabulary[*word].1).sum()
 }
 
 impl Index {
@@ -249,9 +281,7 @@ impl Index {
         let mut scenarios = vec![(0u16, None); all.len()];
         let mut indexed: Vec<IndexedLine> = Vec::new();
         for (place, answer, weight, asks, denies, words) in &lines {
-            let mut words: Vec<usize> = words.iter().map(place_of).collect();
-            words.sort_unstable();
-            words.dedup();
+            let words: Vec<usize> = words.iter().map(place_of).collect();
             for word in &words {
                 let (count, last) = &mut scenarios[*word];
                 if last.replace(*place) != Some(*place) {
@@ -275,7 +305,7 @@ impl Index {
         let vocabulary: Vec<(String, f32)> =
             all.into_iter().zip(&scenarios).map(|(word, (count, _))| (word.clone(), rarity(word, *count))).collect();
         for line in &mut indexed {
-            line.length = line.words.iter().map(|word| vocabulary[*word].1).sum::<f32>().sqrt();
+            line.length = value_of(line.words.clone(), &vocabulary).sqrt();
         }
         let kinds = entries.iter().map(|entry| if entry.kind == Kind::Shown { 1.0 } else { OTHER_KIND }).collect();
         Index { vocabulary, lines: indexed, answers, kinds, of_raft: words(&OF_RAFT.to_lowercase()) }
@@ -310,9 +340,16 @@ impl Index {
         found.sort_by(|(one, _), (other, _)| other.total_cmp(one));
         let best = found.first().map_or(0.0, |(score, _)| *score);
         let own = |place: usize| self.answers.iter().zip(&answers).filter(move |(_, (_, scenario))| *scenario == place);
+        // A name alone, such as `nextIndex` or `next index`, asks what it means.
+        let is_name = query.terms.len() == 1
+            || query.terms.iter().any(|term| term.is_joined)
+            || question.is_ascii() && !question.contains(' ');
         let answer = |place: usize| {
-            let fitting =
-                own(place).filter(|(answer, (overlap, _))| overlap.answers(&query) && may_advise(answer, question));
+            let fitting = own(place).filter(|(answer, (overlap, _))| {
+                overlap.answers(&query)
+                    && (is_name || self.asks_the_same(&query, answer, overlap))
+                    && may_advise(answer, question)
+            });
             fitting.max_by(|(_, (one, _)), (_, (other, _))| one.score(&query).total_cmp(&other.score(&query)))
         };
         let shown = found.into_iter().take_while(|(score, _)| *score >= best * SHARE);
@@ -321,12 +358,17 @@ impl Index {
                 scenarios[place].sameness >= SAME || own(place).all(|(answer, _)| may_advise(answer, question));
             let fits = scenarios[place].share(&query) >= FITS && is_meant;
             let answer = answer(place).map(|(answer, _)| answer).filter(|_| fits);
-            let Overlap { weights, sameness, .. } = &scenarios[place];
-            let counts = |(term, weight): &(&QueryTerm, &f32)| **weight > 0.0 && !term.is_joined && !term.is_product;
-            let shared = query.terms.iter().zip(weights).filter(counts).count();
-            Ranked { place, answer, fits, sameness: *sameness, shared }
+            Ranked { place, answer, fits, sameness: scenarios[place].sameness, shared: scenarios[place].shared(&query) }
         };
         shown.map(ranked).collect()
+    }
+
+    /// Returns true if a question has enough of an answer's own question, or several words of the answer.
+    fn asks_the_same(&self, query: &Query, answer: &Answer, overlap: &Overlap) -> bool {
+        let own: Vec<usize> = words(answer.question).iter().filter_map(|word| self.place(word)).collect();
+        let asked = own.iter().copied().filter(|word| query.terms.iter().any(|term| term.words.contains(word)));
+        overlap.shared(query) >= SPECIFIC
+            || value_of(asked.collect(), &self.vocabulary) >= ASKS_THE_SAME * value_of(own, &self.vocabulary)
     }
 
     /// Returns the words of a question that count, each once.

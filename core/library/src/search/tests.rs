@@ -140,6 +140,19 @@ fn the_first_result_answers_the_question_or_there_is_none() {
 }
 
 #[test]
+fn a_few_shared_words_bring_no_answer_to_another_question() {
+    let library = Library::new();
+    for question in ["all nodes down", "two majorities", "snapshot and log", "read your own writes"] {
+        assert_eq!(library.ask(question)[0].answer.map(|answer| answer.name), None, "{question}");
+    }
+}
+
+#[test]
+fn the_order_of_the_words_counts() {
+    assert_eq!(found("the leader commits and dies before it notifies the followers")[0], "committed-and-nobody-knows");
+}
+
+#[test]
 fn each_answer_is_the_first_result_for_its_own_question() {
     let library = Library::new();
     let first = |answer: &Answer| library.ask(answer.question).first().and_then(|found| Some(found.answer?.name));
