@@ -150,7 +150,7 @@ test("a wrong link says what is wrong, and the level stays", async (t) => {
     ["#level=17", "numbers 1 to 16"],
     ["#level=echo&moves=t5r5", "Move 2 is not possible"],
     ["#solved=half.w11s1", "incomplete"],
-    [`#text=${encodeURIComponent("raft 1\nlevel mine\ncard crash S1\ngoal leader\n")}`, "Line 3: a card is a request"],
+    [`#text=${encodeURIComponent("raft 1\nlevel mine\ncard crash S1\ngoal leader\n")}`, "Line 3: expected a request without a server"],
     [`#text=${encodeURIComponent("raft 1\nlevel half\nabout Win.\ngoal leader\n")}`, "Write another name"],
   ]) {
     await command(page, "load", { link });

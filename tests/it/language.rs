@@ -39,7 +39,7 @@ impl Chance {
         (self.number() % n.max(1) as u64) as usize
     }
 
-    fn one_in(&mut self, n: usize) -> bool {
+    pub fn one_in(&mut self, n: usize) -> bool {
         self.below(n) == 0
     }
 
@@ -51,7 +51,7 @@ impl Chance {
 // Scenarios, from every form that the language has.
 
 /// A scenario of the language, not always one that makes sense.
-fn any_scenario(chance: &mut Chance) -> String {
+pub fn any_scenario(chance: &mut Chance) -> String {
     let servers = 1 + chance.below(15);
     let mut text = String::from("raft 1\n");
     if chance.one_in(2) {
@@ -102,7 +102,7 @@ fn any_scenario(chance: &mut Chance) -> String {
     text
 }
 
-fn any_text(chance: &mut Chance) -> &'static str {
+pub fn any_text(chance: &mut Chance) -> &'static str {
     const TEXTS: [&str; 7] = ["A leader falls", "x # y", "größer — שלום 👩‍🔬", "#1", "S1 & S2 = 100%?", "a", "raft 1"];
     TEXTS[chance.below(TEXTS.len())]
 }
@@ -464,7 +464,7 @@ fn mangle(chance: &mut Chance, text: &mut Vec<char>) {
     }
 }
 
-fn mangled(chance: &mut Chance, of: &str) -> String {
+pub fn mangled(chance: &mut Chance, of: &str) -> String {
     let mut text: Vec<char> = of.chars().collect();
     for _ in 0..1 + chance.below(3) * chance.below(2) {
         mangle(chance, &mut text);

@@ -7,6 +7,7 @@ mod chaos;
 mod paper;
 mod digests;
 mod docs;
+mod documents;
 mod exercises;
 mod explore;
 mod features;

@@ -21,8 +21,6 @@
 //!
 //! Each run of a lesson is an ordinary [`Scenario`], so a reader can share it, and change it with all tools.
 
-mod lines;
-
 use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -34,13 +32,12 @@ use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::kv_store::Outcome;
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::Moment;
-use raft_sim_picture::moment::ShownParts;
+use raft_sim_picture::moment::{RaftPart, ShownParts};
+use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Parsed, Predicate, Quiz, Scenario, Step, Who};
+use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Step, Who, has_opening};
 
 use crate::mistake::LineMistake;
-use lines::PlainRun;
-pub use lines::is_lesson;
 
 /// The greatest number of events in a run of a lesson.
 const MOST_EVENTS: usize = 50_000;
@@ -104,10 +101,19 @@ pub struct LessonRun {
 impl LessonScript {
     /// Reads a lesson, and plays its runs to find the stops.
     pub fn read(text: &str) -> Result<LessonScript, LineMistake> {
-        let (runs, mut script) = (lines::plain_runs(text)?, LessonScript::default());
-        for (place, plain) in runs.iter().enumerate() {
-            let wrong = |line: u32, why| LineMistake::in_text(text, line, why);
-            script.add_run(plain, place + 1 == runs.len(), &wrong)?;
+        LessonScript::of(&Document::parse(text).map_err(LineMistake::first)?)
+    }
+
+    /// Plays the runs of a document to find the stops.
+    #[doc(hidden)]
+    pub fn of(document: &Document) -> Result<LessonScript, LineMistake> {
+        let wrong = |line: u32, why| LineMistake::in_text(document.source(), line, why);
+        if let Some(name) = &document.first_run().extras.level_name {
+            return Err(wrong(name.line, text!("a lesson has no line \"level\"")));
+        }
+        let mut script = LessonScript::default();
+        for (place, run) in document.runs().iter().enumerate() {
+            script.add_run(run, place + 1 == document.runs().len(), &wrong)?;
         }
         Ok(script)
     }
@@ -128,33 +134,41 @@ impl LessonScript {
         self.false_claims.extend(other.false_claims);
     }
 
-    fn add_run(&mut self, plain: &PlainRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LineMistake> {
-        let Parsed { scenario, lines } = raft_sim_scenario::parse(&plain.text)?;
-        let Played { run: played, ends, broken_at } = Played::of(&scenario);
+    fn add_run(&mut self, written: &DocumentRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LineMistake> {
+        let DocumentRun { scenario, lines, extras, .. } = written.clone();
+        let Played { run: played, ends, broken_at, is_cut } = Played::of(&scenario);
         for failure in played.failures() {
             let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
             self.false_claims.push((failure.at, wrong(line, failure.text.clone())));
         }
-        let (parts, timeouts) = (plain.parts.unwrap_or_default(), timeouts(&scenario, &ends));
+        let parts = extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default();
+        let timeouts = timeouts(&scenario, &ends);
         let (run, first) = (Arc::new(LessonRun { scenario, parts, timeouts, broken_at }), self.stops.len());
-        let mut buttons = plain.buttons.iter().peekable();
+        let mut buttons = extras.buttons.iter().peekable();
         for (place, step) in run.scenario.steps.iter().enumerate() {
-            let (line, next) = (lines.trigger(place), lines.trigger(place + 1));
+            let line = lines.trigger(place);
             let Some((_, event)) = ends.get(place) else {
-                return Err(wrong(line, text!("the run does not reach this step")));
+                let why = match is_cut {
+                    true => text!(
+                        "a run of a lesson has at most {n} events, and this step comes later: choose an earlier time",
+                        n = MOST_EVENTS
+                    ),
+                    false => text!("the run does not reach this step"),
+                };
+                return Err(wrong(line, why));
             };
             let Some(mut stop) = LessonStop::of(step, &run, *event, line).map_err(|why| wrong(line, why))? else {
                 continue;
             };
             if stop.question.is_none() {
-                let own = buttons.next_if(|(at, _)| *at > line && (*at < next || next == 0));
-                stop.button = own.map(|(_, button)| button.clone());
+                let own = buttons.next_if(|button| button.value.step == place);
+                stop.button = own.map(|button| Button::of(&button.value));
             }
             self.stops.push(stop);
         }
-        if let Some((line, _)) = buttons.next() {
+        if let Some(button) = buttons.next() {
             return Err(wrong(
-                *line,
+                button.line,
                 text!("a button needs a \"stop\" in its step, and a stop has one button or one question"),
             ));
         }
@@ -175,6 +189,22 @@ impl LessonScript {
     }
 }
 
+/// Returns true if a text is a scenario with a stop, and with a line that only a lesson has.
+pub fn is_lesson(text: &str) -> bool {
+    DocumentKind::of(text) == DocumentKind::Lesson && has_opening(text)
+}
+
+fn shown_parts(words: &[&str]) -> ShownParts {
+    let named = RaftPart::ALL.into_iter().filter(|(_, word)| words.contains(word));
+    named.fold(ShownParts::NONE, |parts, (part, _)| parts.with(part))
+}
+
+impl Button {
+    fn of(StepButton { words, is_switch, .. }: &StepButton) -> Button {
+        if *is_switch { Button::Switch(words.clone()) } else { Button::Deed(words.clone()) }
+    }
+}
+
 /// A function that returns the mistake in a line.
 type Wrong<'a> = &'a dyn Fn(u32, Text) -> LineMistake;
 
@@ -184,6 +214,8 @@ struct Played {
     /// The time and the number of events after each step that it has reached.
     ends: Vec<(Time, u64)>,
     broken_at: Option<u64>,
+    /// True if it has ended at the limit of events.
+    is_cut: bool,
 }
 
 impl Played {
@@ -191,8 +223,10 @@ impl Played {
         let mut trace = Trace::new();
         let (mut run, mut ends, mut broken_at) = (Run::new(Arc::new(scenario.clone()), &mut trace), Vec::new(), None);
         let mut checks = 0..MOST_CHECKS;
+        let mut is_cut = true;
         for _ in 0..MOST_EVENTS {
             if run.is_over() || !run.step(&mut trace) {
+                is_cut = false;
                 break;
             }
             let is_read =
@@ -203,7 +237,7 @@ impl Played {
             }
             ends.resize(run.steps_done(), (world.now(), world.events()));
         }
-        Played { run, ends, broken_at }
+        Played { run, ends, broken_at, is_cut }
     }
 }
 

@@ -19,7 +19,7 @@
 //! assert!(Game::after(level.expect("a level").into(), &moves).is_ok_and(|game| game.is_won()));
 //! ```
 
-mod lines;
+mod checks;
 #[cfg(test)]
 mod tests;
 
@@ -30,11 +30,11 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_picture::Moment;
+use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Predicate, Scenario};
+use raft_sim_scenario::{Action, Predicate, Scenario, has_opening};
 
 use crate::mistake::LineMistake;
-pub use lines::is_level;
 
 /// A level.
 #[derive(Clone, PartialEq, Debug)]
@@ -80,7 +80,22 @@ pub struct BrokenRule {
 impl Level {
     /// Reads a level, and plays its start and its guide.
     pub fn read(text: &str) -> Result<Level, LineMistake> {
-        lines::read(text)
+        Level::of(&Document::parse(text).map_err(LineMistake::first)?)
+    }
+
+    /// Plays the start and the guide of a document.
+    #[doc(hidden)]
+    pub fn of(document: &Document) -> Result<Level, LineMistake> {
+        checks::level_of(document)
+    }
+
+    /// Returns true if its goal is a lost write, and no client ever writes. Such a level opens, but nobody can win it.
+    #[doc(hidden)]
+    pub fn lacks_write(&self) -> bool {
+        let mut actions = self.start.steps.iter().flat_map(|step| &step.actions);
+        let writes = self.cards.iter().any(|card| !card.operation.is_read())
+            || actions.any(|action| matches!(action, Action::Request { operation, .. } if !operation.is_read()));
+        self.goal.is_none() && !writes
     }
 
     /// Returns its name in links.
@@ -152,6 +167,11 @@ impl Level {
         }
         moment
     }
+}
+
+/// Returns true if a text is a scenario with a line `level`.
+pub fn is_level(text: &str) -> bool {
+    DocumentKind::of(text) == DocumentKind::Level && has_opening(text)
 }
 
 /// Splits a translated [`BrokenRule::sentence`]: its start, the paper's words, the level's words, and its end.

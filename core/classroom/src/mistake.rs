@@ -1,6 +1,7 @@
-//! The lines that lessons and levels add to a scenario: their first word, and their mistakes.
+//! The mistakes of lessons and levels.
 
 use alloc::string::String;
+use alloc::vec::Vec;
 use core::fmt;
 
 use raft_sim_scenario::ParseError;
@@ -23,6 +24,11 @@ impl LineMistake {
         LineMistake { line, found: found.trim().chars().filter(|it| !it.is_control()).take(60).collect(), text }
     }
 
+    /// Returns the first mistake of a text that the parser refuses.
+    pub(crate) fn first(mut mistakes: Vec<ParseError>) -> LineMistake {
+        mistakes.swap_remove(0).into()
+    }
+
     /// Returns the mistake in a line of a text.
     pub(crate) fn in_text(whole: &str, line: u32, text: Text) -> LineMistake {
         LineMistake::new(line, whole.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default(), text)
@@ -39,10 +45,4 @@ impl fmt::Display for LineMistake {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{}: {}", self.line, self.text.as_str())
     }
-}
-
-/// Returns the first word of a line, and the rest.
-pub(crate) fn first_word(line: &str) -> (&str, &str) {
-    let (word, rest) = line.trim().split_once([' ', '\t']).unwrap_or((line.trim(), ""));
-    (word, rest.trim_start())
 }

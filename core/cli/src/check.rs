@@ -7,17 +7,18 @@ use std::process::ExitCode;
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_classroom::game::Game;
-use raft_sim_classroom::lesson::{LessonScript, is_lesson};
-use raft_sim_classroom::level::{Level, is_level};
+use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_classroom::possible_logs::Logs;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::verdict::Unexpected;
+use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
 
-use crate::input::{load, text_if};
+use crate::document::OpenDocument;
+use crate::input::Loaded;
 use crate::outcome::Outcome;
 use crate::output::Output;
 
@@ -130,13 +131,17 @@ impl CheckedFile {
 }
 
 fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
-    if let Some(text) = text_if(file, |text| is_level(text) || is_lesson(text)) {
-        return if is_level(&text) { (check_level(file, &text), Vec::new()) } else { check_lesson(file, &text) };
-    }
-    let loaded = match load(file) {
-        Ok(loaded) => loaded,
-        Err(errors) => return (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new()),
-    };
+    let checked = OpenDocument::read(file).and_then(|open| match open.document.kind() {
+        DocumentKind::Level => Ok((check_level(&open.game()?), Vec::new())),
+        DocumentKind::Lesson => Ok(check_lesson(&open.unchecked_lesson()?)),
+        _ => Loaded::of_scenario(&open).map(check_scenario),
+    });
+    checked.unwrap_or_else(|errors| {
+        (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new())
+    })
+}
+
+fn check_scenario(loaded: Loaded) -> (FileVerdict, Vec<Warning>) {
     let mut warnings: Vec<Warning> = texts_that_name_servers(&loaded.parsed).collect();
     let impossible = Logs::of_start(&loaded.parsed.scenario).and_then(|logs| logs.objection());
     warnings.extend(impossible.map(|reason| Warning { line: None, text: reason.at_start().into() }));
@@ -156,23 +161,18 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     (verdict, warnings)
 }
 
-/// Checks the lines, the start and the guide of a level.
-fn check_level(file: &str, text: &str) -> FileVerdict {
-    match Level::read(text) {
-        Ok(level) => {
-            let (run, _) = Run::played(Game::new(level.into()).scenario(), MOST_EVENTS);
-            FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: 0 }
-        }
-        Err(mistake) => FileVerdict::Error { errors: vec![format!("{file}:{mistake}")] },
+fn check_level(game: &Game) -> FileVerdict {
+    if game.level().lacks_write() {
+        let text =
+            "the goal \"a saved write is lost\" needs a write: add \"card write x=1\", or write in a step".into();
+        return FileVerdict::Failed { failures: vec![CheckFailure { line: None, text, at_us: 0 }] };
     }
+    let (run, _) = Run::played(game.scenario(), MOST_EVENTS);
+    FileVerdict::Ok { steps: run.steps_done(), events: run.world().events(), simulated_us: 0 }
 }
 
 /// Checks the claims of each run of a lesson. Its violations are its subject, so they are no failures.
-fn check_lesson(file: &str, text: &str) -> (FileVerdict, Vec<Warning>) {
-    let script = match LessonScript::read(text) {
-        Ok(script) => script,
-        Err(mistake) => return (FileVerdict::Error { errors: vec![format!("{file}:{mistake}")] }, Vec::new()),
-    };
+fn check_lesson(script: &LessonScript) -> (FileVerdict, Vec<Warning>) {
     let failure = |(at, claim): &(Time, LineMistake)| CheckFailure {
         line: Some(claim.line),
         text: claim.text.to_string(),

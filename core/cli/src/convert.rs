@@ -1,4 +1,4 @@
-//! `raftlab format`, `link` and `text`: the forms of a scenario.
+//! `raftlab format`, `link` and `text`: the forms of a scenario, a lesson or a level.
 
 use std::env;
 use std::io::Write;
@@ -6,9 +6,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use raft_core::Time;
-use raft_sim_engine::share_link::{View, decode, encode};
 use raft_sim_engine::timeline::Timeline;
-use raft_sim_scenario as scenario;
 
 use crate::arguments::time;
 use crate::check::MOST_EVENTS;
@@ -19,7 +17,7 @@ use crate::output::{Output, note};
 /// The address at which `cargo xtask serve` shows the page.
 pub const LOCAL: &str = "http://127.0.0.1:8080/";
 
-/// Print the canonical text of a scenario
+/// Print the canonical text of a scenario, a lesson or a level
 #[derive(Args)]
 pub struct Format {
     #[command(flatten)]
@@ -50,7 +48,7 @@ pub struct Text {
 impl Format {
     /// Prints the text.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let text = scenario::format(&self.input.load()?.parsed.scenario);
+        let text = self.input.open()?.document.format();
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
     }
@@ -59,21 +57,18 @@ impl Format {
 impl Link {
     /// Prints the link. With a time, the link has the digest of that state, and the page compares it.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let loaded = self.input.load()?;
-        let scenario = loaded.parsed.scenario;
-        let mut view = View { seed: None, servers: None, ..loaded.view };
+        let mut open = self.input.open()?;
         if let Some(at) = self.at {
-            (view.at, view.event) = (Some(at), None);
+            open.move_to(at)?;
         }
-        if let Some(at) = view.at.filter(|_| view.event.is_none()) {
-            let mut timeline = Timeline::new(scenario.clone());
+        if let (Some(at), None, Some(parsed)) = (open.view.at, open.view.event, open.document.plain()) {
+            let mut timeline = Timeline::new(parsed.scenario);
             if !timeline.approach(at, MOST_EVENTS) {
                 return Err(format!("--at {at}: the run is there only after {MOST_EVENTS} events").into());
             }
-            view.digest = Some(timeline.run().world().digest());
+            open.view.digest = Some(timeline.run().world().digest());
         }
-        let link = self.url.map(base).transpose()?.unwrap_or_default() + &encode(&scenario, &view);
-        decode(&link).map_err(|error| format!("{}: no page could open its link: {error}", self.input.file))?;
+        let link = self.url.map(base).transpose()?.unwrap_or_default() + &open.link()?;
         writeln!(out, "{link}")?;
         Ok(ExitCode::SUCCESS)
     }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
-use raft_sim_engine::share_link::{MAX_LINK, View, encode};
+use raft_sim_engine::share_link::{View, encode};
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel};
 use raft_sim_scenario::Scenario;
@@ -16,7 +16,8 @@ use raft_sim_traces as foreign_traces;
 use crate::arguments::{count, time};
 use crate::check::MOST_EVENTS;
 use crate::convert::{base, known_address};
-use crate::input::Input;
+use crate::document::OpenDocument;
+use crate::input::{Input, Loaded};
 use crate::outcome::Outcome;
 use crate::output::files::write_pictures;
 use crate::output::{Output, note, note_late_start};
@@ -112,7 +113,12 @@ impl Export {
         if format == Format::Slides {
             return self.write_slides(out);
         }
-        let loaded = self.input.load()?;
+        let open = self.input.open()?;
+        if format == Format::Html {
+            out.write_all(self.one_file(open)?.as_bytes())?;
+            return Ok(ExitCode::SUCCESS);
+        }
+        let loaded = Loaded::of_any(&open)?;
         let to = loaded.time(self.to);
         let scenario = Arc::new(loaded.parsed.scenario);
         if format == Format::Frames {
@@ -120,7 +126,6 @@ impl Export {
         }
         let text = match format {
             Format::Trace => foreign_traces::write(scenario, to, MOST_EVENTS),
-            Format::Html => self.one_file(&scenario, loaded.view)?,
             Format::Report => export::report(scenario, to, MOST_EVENTS),
             Format::Svg => {
                 let excerpt = self.excerpt(scenario.clone(), to)?;
@@ -133,16 +138,11 @@ impl Export {
     }
 
     /// Returns the page in one file. It opens at the time of an option, or else as the link of the run does.
-    fn one_file(&self, scenario: &Scenario, view: View) -> Result<String, String> {
-        let asked = self.to.or(Some(self.from).filter(|from| *from > Time::ZERO));
-        let link = encode(scenario, &asked.map_or(view, |at| View { at: Some(at), event: None, digest: None, ..view }));
-        if link.len() > MAX_LINK {
-            let limit = MAX_LINK / 1024;
-            return Err(format!(
-                "{}: the link of this run is longer than {limit} KiB: shorten its texts",
-                self.input.file
-            ));
+    fn one_file(&self, mut open: OpenDocument) -> Result<String, String> {
+        if let Some(at) = self.to.or(Some(self.from).filter(|from| *from > Time::ZERO)) {
+            open.move_to(at)?;
         }
+        let link = open.link()?;
         let page = read_page(self.page.as_deref())?;
         export::page_with_run(&String::from_utf8_lossy(&page), &link)
             .ok_or_else(|| "--page: this file is not the page raft-playground.html of this version".into())

@@ -11,10 +11,13 @@ use clap::{Args, ValueHint};
 use encoding_rs::Encoding;
 use raft_sim_classroom::class_list::{Count, LevelMark, Results, Row, Submission};
 use raft_sim_classroom::exercise::{Exercise, Verdict};
-use raft_sim_classroom::possible_logs::exam::{EXAM_LINK, ExamPlan};
+use raft_sim_classroom::possible_logs::exam::ExamPlan;
+use raft_sim_engine::share_link::route::{Overlay, Route};
+use raft_sim_scenario::document::DocumentKind;
 use serde::Serialize;
 
-use crate::input::load;
+use crate::document::OpenDocument;
+use crate::input::Loaded;
 use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
 
@@ -93,14 +96,19 @@ struct StudentAnswer {
 impl Grade {
     /// Judges every solution and prints a line for each.
     pub fn run(self, out: &mut Output) -> Outcome {
-        if self.exercise.contains(EXAM_LINK) {
-            let exam = ExamPlan::read(&self.exercise).map_err(|error| format!("link: {error}"))?;
+        if let Ok(Route { overlay: Some(Overlay::Exam(link)), .. }) = Route::parse(&self.exercise) {
+            let exam = ExamPlan::read(&link).map_err(|error| format!("link: {error}"))?;
             return self.judge(|results, submission| results.add_answers(&exam, submission), out);
         }
         if let Some(homework) = homework::read(&self.exercise)? {
             return self.judge(|results, submission| results.add_levels(&homework, submission), out);
         }
-        let scenario = load(&self.exercise)?.parsed.scenario;
+        let open = OpenDocument::read(&self.exercise)?;
+        if open.document.kind() == DocumentKind::Level {
+            let homework = homework::of(&[open])?;
+            return self.judge(|results, submission| results.add_levels(&homework, submission), out);
+        }
+        let scenario = Loaded::of_scenario(&open)?.parsed.scenario;
         let exercise = Exercise::new(scenario)
             .ok_or_else(|| format!("{}: no exercise: it has no line `goal …`", self.exercise))?;
         self.judge(|results, submission| results.add(&exercise, submission), out)

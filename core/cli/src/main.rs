@@ -13,6 +13,7 @@ mod explore;
 mod export;
 mod find;
 mod grade;
+mod document;
 mod input;
 mod lab;
 mod log_file;

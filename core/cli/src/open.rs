@@ -1,11 +1,10 @@
 //! `raftlab open`: the page on this machine, without a network.
 
 use clap::{Args, ValueHint};
-use raft_sim_engine::share_link::encode;
 use raft_sim_traces as foreign_traces;
 use serde_json::json;
 
-use crate::input::load;
+use crate::document::OpenDocument;
 use crate::outcome::Outcome;
 use crate::output::Output;
 use crate::page::{PageOptions, Request, file_name, with_element};
@@ -30,10 +29,7 @@ impl Open {
         let recording = self.file.as_deref().filter(|file| is_recording(file));
         let element = recording.map(drop_element).transpose()?;
         let link = match &self.file {
-            Some(file) if element.is_none() => {
-                let loaded = load(file)?;
-                encode(&loaded.parsed.scenario, &loaded.view)
-            }
+            Some(file) if element.is_none() => OpenDocument::read(file)?.link()?,
             _ => String::new(),
         };
         let page = self.page.read()?;

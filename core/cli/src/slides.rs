@@ -5,29 +5,27 @@ use std::path::Path;
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_sim_classroom::lesson::{LessonScript, is_lesson};
 use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
 use raft_sim_engine::share_link::{View, encode};
+use raft_sim_scenario::document::DocumentKind;
 
-use crate::input::{Input, text_if};
+use crate::input::{Input, Loaded};
 use crate::output::files::{picture_name, write_pictures};
 use crate::output::note;
 
 /// Returns the slides of a scenario or a lesson. Their links start with an address, and a run lasts at least until a time.
 pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, String> {
     let mut deck = Deck::new(String::from);
-    if let Some(text) = text_if(&input.file, is_lesson) {
-        let script = LessonScript::read(&text).map_err(|mistake| format!("{}:{mistake}", input.file))?;
-        if let Some((_, claim)) = script.false_claims().first() {
-            return Err(format!("{}:{claim}", input.file));
-        }
+    let open = input.open()?;
+    if open.document.kind() == DocumentKind::Lesson {
+        let script = open.lesson()?;
         let title = script.stops()[0].run.scenario().title.clone();
         deck.add_lesson(title.into(), &script, &|_, stop| {
             [address, &encode(stop.run.scenario(), &View { event: Some(stop.event), ..View::default() })].concat()
         });
         return Ok(deck);
     }
-    let loaded = input.load()?;
+    let loaded = Loaded::of_any(&open)?;
     let until = loaded.time(until).unwrap_or_default();
     let link = [address, &encode(&loaded.parsed.scenario, &View::default())].concat();
     deck.add_run(Arc::new(loaded.parsed.scenario), until, &link);

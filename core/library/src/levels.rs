@@ -53,7 +53,7 @@ pub fn homework(list: &str) -> Result<Homework, Text> {
         })?;
         numbers.extend(first..=last);
     }
-    let mut homework = Homework::default();
+    let mut homework = Homework::of_game(NAMES);
     for (level, number) in all().into_iter().zip(1..).filter(|(_, number)| numbers.contains(number)) {
         homework.add(format!("{number} {}", level.title()), level);
     }

@@ -28,7 +28,7 @@ pub fn format(scenario: &Scenario) -> String {
     out
 }
 
-fn header(scenario: &Scenario, out: &mut String) {
+pub(crate) fn header(scenario: &Scenario, out: &mut String) {
     let usual = Scenario::default();
     if !scenario.title.is_empty() {
         line(out, format_args!("title {}", clean_text(&scenario.title, MAX_TITLE)));
@@ -125,12 +125,16 @@ pub fn format_step(step: &Step) -> String {
     self::step(step, &[])
 }
 
-fn step(step: &Step, sites: &[Site]) -> String {
-    let mut out = match &step.trigger {
+pub(crate) fn trigger(trigger: &Trigger) -> String {
+    match trigger {
         Trigger::At(time) => alloc::format!("at {}", moment(*time)),
         Trigger::After(time) => alloc::format!("after {}", moment(*time)),
         Trigger::When { predicate, within } => alloc::format!("when {}", awaited(predicate, within)),
-    };
+    }
+}
+
+fn step(step: &Step, sites: &[Site]) -> String {
+    let mut out = trigger(&step.trigger);
     let actions = sites::actions(&step.actions, sites);
     if let [action] = actions.as_slice() {
         line(&mut out, format_args!(" {action}"));

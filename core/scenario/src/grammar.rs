@@ -7,7 +7,8 @@ use alloc::vec::Vec;
 
 use raft_core::compact;
 
-use super::highlighting::{SMALL, TEXTS, picks_messages, takes_text};
+use super::document::statements::STATEMENTS;
+use super::highlighting::{SMALL, picks_messages, takes_text};
 use super::keywords::{FIELDS, KINDS, RESERVED, STATES};
 use super::parse::{ACTIONS, HEADER, TRIGGERS};
 use super::settings::TABLE;
@@ -21,7 +22,8 @@ pub const SCOPE: &str = "source.raft-scenario";
 /// Returns `raft.tmLanguage.json`. Its regular expressions have the same meaning in Oniguruma and JavaScript.
 pub fn textmate() -> String {
     let words_of = |all: &mut dyn Iterator<Item = &'static str>| any_of(all.collect());
-    let headers = words_of(&mut HEADER.iter().map(|row| row.word).filter(|word| !TEXTS.contains(word)));
+    let first_words = || HEADER.iter().map(|row| row.word).chain(STATEMENTS.iter().map(|row| row.word));
+    let headers = words_of(&mut first_words().filter(|word| !takes_text(word)));
     let triggers = words_of(&mut TRIGGERS.iter().map(|row| row.word));
     let speaks = |word: &&str| takes_text(word);
     let says = words_of(&mut ACTIONS.iter().map(|row| row.word).filter(speaks));
@@ -38,11 +40,20 @@ pub fn textmate() -> String {
     let told = ["ok", "failed", "unknown", "expired", "order"].into_iter();
     let answered = r#"(?<!\S)(ask)\s+(text)\s+("[^"]*")\s*=(.*)$"#;
     let words = words_of(&mut small.chain(values).chain(told).chain(choices).chain(Budget::words()));
-    let texts = any_of(TEXTS.to_vec());
+    let texts = words_of(&mut first_words().filter(speaks));
     let rules = [
         rule("comment.line.number-sign", r"(?<!\S)#(?!\d).*$"),
         captures(&format!(r"^\s*({texts})(?=\s|$)(.*)$"), &["keyword.control", "string.unquoted"]),
         captures(&format!(r"(?<!\S)({says})(?=\s|$)(.*)$"), &["keyword.control", "string.unquoted"]),
+        captures(
+            &format!(r"^\s*(only)([\s\d]+)({texts})(?=\s|$)(.*)$"),
+            &["keyword.control", "constant.numeric", "keyword.control", "string.unquoted"],
+        ),
+        captures(
+            &format!(r"^\s*(only)([\s\d]+)({headers}|{triggers})(?!\S)"),
+            &["keyword.control", "constant.numeric", "keyword.control"],
+        ),
+        captures(r"^\s*(guide\s+[\w-]+)([^:]*):(.*)$", &["keyword.control", "variable.other", "string.unquoted"]),
         captures(answered, &["keyword.control", "keyword.other", "string.quoted.double", "string.unquoted"]),
         rule("string.quoted.double", "\"[^\"]*\""),
         captures(&format!(r"(?<!\S)(set)\s+({settings})(?!\S)"), &["keyword.control", "variable.parameter"]),

@@ -5,6 +5,8 @@ mod class;
 use alloc::vec::Vec;
 
 pub use self::class::Class;
+use super::document::PICTURE_PARTS;
+use super::document::statements::{LOST_WRITE, STATEMENTS};
 use super::keywords;
 use super::keywords::{COMPARISONS, FIELDS, KINDS, RESERVED, STATES};
 use super::lex::{Line, Roster, Word, link_ends};
@@ -58,7 +60,9 @@ pub(crate) const SMALL: &[&str] = &[
 /// Returns true if the rest of the line is a text for the reader.
 pub(crate) fn takes_text(statement: &str) -> bool {
     let action = Statement::find(ACTIONS, statement);
-    TEXTS.contains(&statement) || action.is_some_and(|row| matches!(row.parse, ParseAction::Text(..)))
+    TEXTS.contains(&statement)
+        || Statement::find(STATEMENTS, statement).is_some_and(|row| row.takes == "TEXT")
+        || action.is_some_and(|row| matches!(row.parse, ParseAction::Text(..)))
 }
 
 /// Returns true if the statement selects messages. `#2` is then not a comment.
@@ -70,7 +74,15 @@ pub(crate) fn picks_messages(statement: &str) -> bool {
 pub fn tokens(line: &str) -> Vec<Token> {
     let nobody = Roster::default();
     let mut reader = Highlighter { line: Line::new(line, 1, &nobody), text: line, head: "", last: "", all: Vec::new() };
-    while reader.next() {}
+    // The sentence of a guide follows a colon, which ends no word elsewhere.
+    let colon = line.find(':').filter(|_| reader.line.peek().is_some_and(|word| word.text == "guide"));
+    if let Some(colon) = colon {
+        reader.all = tokens(&line[..colon]);
+        reader.put(colon, colon + 1, Class::Sign);
+        reader.text_from(colon + 1);
+    } else {
+        while reader.next() {}
+    }
     reader.all
 }
 
@@ -159,9 +171,14 @@ impl<'a> Highlighter<'a> {
 
     fn class(&self, word: Word<'_>) -> Class {
         let text = word.text;
+        let starts_statement = self.all.is_empty() || matches!(self.head, "only" | "card" | "guide");
         match text {
-            _ if self.all.is_empty() && statements().any(|(word, _)| word == text) => Class::Statement,
+            _ if starts_statement && statements().any(|(word, _)| word == text) => Class::Statement,
             _ if self.all.is_empty() => Class::Value,
+            _ if self.head == "show" && PICTURE_PARTS.contains(&text) => Class::Name,
+            _ if self.head == "goal" && self.text[self.all[0].at.end..].trim_start().starts_with(LOST_WRITE) => {
+                Class::Word
+            }
             "|" | "+" => Class::Sign,
             _ if keywords::find(COMPARISONS, text).is_some() => Class::Sign,
             _ if self.is_action(word) => Class::Statement,
@@ -201,8 +218,8 @@ impl<'a> Highlighter<'a> {
             "rule" => rule::Rule::find(text).is_some(),
             "protocol" => super::Protocol::find(text).is_some(),
             "preset" => Preset::find(text).is_some(),
-            // Any word can be the name of a site.
-            "site" => self.head == "site",
+            // Any word can be the name of a site or a level.
+            "site" | "level" => self.head == self.last,
             "bug" => crate::bugs::Bug::find(text).is_some(),
             "violated" | "violation" => SafetyProperty::find(text).is_some(),
             _ => false,

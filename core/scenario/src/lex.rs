@@ -9,7 +9,7 @@ use core::ops::Range;
 
 use raft_core::{ServerId, Term, Time};
 
-use super::characters::shown;
+use super::characters::{is_forbidden, shown};
 use super::error::{ParseError, Problem};
 use super::nodes::{End, Site, Who};
 use super::predicate::Compare;
@@ -85,6 +85,17 @@ impl<'a> Line<'a> {
     /// Returns the same line at another position.
     pub(crate) fn from(&self, at: usize) -> Self {
         Line { at, ..*self }
+    }
+
+    /// Returns the same line with other servers and clients.
+    pub(crate) fn with(self, names: &'a Roster) -> Self {
+        Line { names, ..self }
+    }
+
+    /// Refuses a character that can hide or reorder text, anywhere in the line.
+    pub(crate) fn check_characters(&self) -> Result<()> {
+        let forbidden = self.text.char_indices().find(|(_, c)| is_forbidden(*c));
+        forbidden.map_or(Ok(()), |(at, c)| Err(self.error(Word { text: "", at }, Problem::Forbidden(c))))
     }
 
     /// Returns the next word without taking it; `None` at the end of the statement.
@@ -200,6 +211,14 @@ impl<'a> Line<'a> {
             self.at = self.text.len() - rest.len() + sign.len_utf8();
         }
         here
+    }
+
+    /// Takes everything up to a sign or the end, and the sign. Returns the part before it as a line.
+    pub(crate) fn take_until(&mut self, sign: char) -> Line<'a> {
+        let end = self.text[self.at..].find(sign).map_or(self.text.len(), |length| self.at + length);
+        let before = Line { text: &self.text[..end], ..*self };
+        self.at = self.text.len().min(end + sign.len_utf8());
+        before
     }
 
     /// Takes the text between `{` and `}` if it is next.

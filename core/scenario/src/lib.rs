@@ -6,6 +6,7 @@
 //! - [`rule`]: rules of Raft that a scenario redefines, as expressions.
 //! - [`error`]: errors with their place and a correction.
 //! - [`parse`](mod@parse): from text to scenario, in linear time. A text with an error is refused completely.
+//! - `document`: a scenario, a lesson or a level, with the statements that [`Scenario`] has no place for.
 //! - [`repair`]: text as people save, type and paste it.
 //! - [`format`](mod@format): from scenario to its canonical text.
 //! - [`highlighting`]: the class of each word in a line; [`complete`](parse::complete): the completion at the cursor.
@@ -66,6 +67,8 @@ pub(crate) mod spelling;
 pub(crate) mod lex;
 pub(crate) mod sites;
 pub mod parse;
+#[doc(hidden)]
+pub mod document;
 pub mod repair;
 pub mod format;
 pub mod highlighting;

@@ -14,7 +14,8 @@ use alloc::vec::Vec;
 use raft_core::Time;
 
 use super::ast::{Action, Predicate, Scenario, Step, Trigger};
-use super::characters::{is_forbidden, shown};
+use super::characters::shown;
+use super::document::statements::STATEMENTS;
 use super::error::{ParseError, Problem};
 use super::lex::{CURSOR, Line, Result, Roster, Word};
 use super::protocol::Protocol;
@@ -83,13 +84,15 @@ impl<P> Statement<P> {
 pub(crate) fn statements() -> impl Iterator<Item = (&'static str, &'static str)> {
     let actions = ACTIONS.iter().map(|row| (row.word, row.does));
     let triggers = TRIGGERS.iter().map(|row| (row.word, row.does));
-    actions.chain(triggers).chain(HEADER.iter().map(|row| (row.word, row.does)))
+    let further = STATEMENTS.iter().map(|row| (row.word, row.does));
+    actions.chain(triggers).chain(HEADER.iter().map(|row| (row.word, row.does))).chain(further)
 }
 
 pub(crate) use action::ACTIONS;
 pub(crate) use action::Parse as ParseAction;
+pub(crate) use complete::complete_in;
 pub use complete::{Help, Offer, complete};
-pub(crate) use header::{HEADER, names as names_in};
+pub(crate) use header::{HEADER, names as names_in, names_of};
 pub(crate) use predicate::PREDICATES;
 
 type ParseTrigger = fn(&mut Line<'_>) -> Result<Trigger>;
@@ -148,10 +151,23 @@ pub fn mistakes(text: &str) -> Vec<ParseError> {
         Ok(opened) => opened,
         Err(mistake) => return Vec::from([mistake]),
     };
-    let mut parser = Parser::new(&names);
+    parse_lines(&lines(text, &names).collect::<Vec<_>>(), &names, &mut |_, _| None).err().unwrap_or_default()
+}
+
+/// A parser that sees each line first, with the index of the current step. `None` leaves the line to the scenario.
+type FurtherStatements<'a> = &'a mut dyn FnMut(Line<'_>, Option<usize>) -> Option<Result<()>>;
+
+/// Parses lines, and continues after a mistake as [`mistakes`] describes.
+pub(crate) fn parse_lines(
+    lines: &[Line<'_>],
+    names: &Roster,
+    further: FurtherStatements<'_>,
+) -> core::result::Result<Parsed, Vec<ParseError>> {
+    let mut parser = Parser::new(names);
     let mut mistakes = Vec::new();
-    for line in lines(text, &names) {
-        let Err(mistake) = parser.statement(line) else { continue };
+    for line in lines.iter().map(|line| line.with(names)) {
+        let step = parser.parsed.scenario.steps.len().checked_sub(1);
+        let Err(mistake) = further(line, step).unwrap_or_else(|| parser.statement(line)) else { continue };
         match mistake.problem {
             // Either of the two times can be the wrong one.
             Problem::Over(_) => parser.earliest = Time::ZERO,
@@ -166,7 +182,7 @@ pub fn mistakes(text: &str) -> Vec<ParseError> {
             break;
         }
     }
-    mistakes
+    if mistakes.is_empty() { Ok(parser.parsed) } else { Err(mistakes) }
 }
 
 /// Checks the first line, and returns the text and the names that it can use.
@@ -193,13 +209,13 @@ pub fn parse_condition(text: &str, scenario: &Scenario) -> core::result::Result<
 }
 
 /// Checks one line alone: a line of the header, or an action.
-pub(crate) fn check_statement(text: &str, names: &Roster, in_steps: bool) -> Result<()> {
-    let mut parser = Parser::new(names);
+pub(crate) fn check_statement(line: Line<'_>, in_steps: bool) -> Result<()> {
+    let mut parser = Parser::new(line.names);
     if in_steps {
         parser.begin(Trigger::At(Time::ZERO), 1);
         parser.takes_reason = true;
     }
-    parser.statement(Line::new(text, 1, names))
+    parser.statement(line)
 }
 
 fn lines<'a>(text: &'a str, names: &'a Roster) -> impl Iterator<Item = Line<'a>> {
@@ -211,12 +227,7 @@ pub(crate) fn at_start(problem: Problem) -> ParseError {
 }
 
 fn check_characters(text: &str) -> Result<()> {
-    for (line, number) in text.lines().zip(1..) {
-        if let Some((column, c)) = line.chars().zip(1..).find(|(c, _)| is_forbidden(*c)).map(|(c, n)| (n, c)) {
-            return Err(ParseError { line: number, column, ..at_start(Problem::Forbidden(c)) });
-        }
-    }
-    Ok(())
+    lines(text, &Roster::default()).try_for_each(|line| line.check_characters())
 }
 
 /// Parses `within TIME` if it is next.

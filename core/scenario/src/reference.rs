@@ -18,6 +18,7 @@ pub fn tables() -> Vec<(&'static str, String)> {
         ("header", statements(HEADER)),
         ("triggers", statements(TRIGGERS)),
         ("actions", statements(ACTIONS)),
+        ("documents", statements(document::statements::STATEMENTS)),
         ("kinds", rows(["Kind", "Message"], KINDS.iter().map(|(_, name, means)| [code(name), (*means).into()]))),
         ("predicates", predicates()),
         ("states", rows(["State", "Meaning"], STATES.iter().map(|(_, name, means)| [code(name), (*means).into()]))),
@@ -50,7 +51,7 @@ pub fn explained() -> String {
 }
 
 fn statements<P>(table: &[Statement<P>]) -> String {
-    let row = |s: &Statement<P>| [code(&format!("{} {}", s.word, s.takes)), s.does.into(), code(s.example)];
+    let row = |s: &Statement<P>| [code(format!("{} {}", s.word, s.takes).trim_end()), s.does.into(), code(s.example)];
     rows(["Statement", "Meaning", "Example"], table.iter().map(row))
 }
 

@@ -25,9 +25,10 @@ pub use self::frame::has_opening;
 use self::line::TrackedLine;
 use super::ast::{Predicate, Scenario};
 use super::characters::shown;
+use super::document::{self, DocumentRun};
 use super::error::{ParseError, Problem};
 use super::highlighting::takes_text;
-use super::lex::{Result, Roster};
+use super::lex::{Line, Result, Roster};
 use super::parse::{at_start, check_statement, is_trigger, names_in};
 use super::{MAX_BYTES, MAX_MISTAKES, Parsed, mistakes, parse, parse_condition};
 
@@ -48,7 +49,7 @@ pub fn read(text: &str) -> core::result::Result<Parsed, Vec<ParseError>> {
     match parse(text) {
         Ok(parsed) => Ok(parsed),
         Err(error) if text.len() > MAX_BYTES => Err(Vec::from([error])),
-        Err(_) => RepairedText::of(text).and_then(|repaired| repaired.parse(text)),
+        Err(_) => RepairedText::of(text, check_statement).and_then(|repaired| repaired.parse(text)),
     }
 }
 
@@ -66,7 +67,7 @@ pub fn repaired(text: &str) -> Option<String> {
     if parse(text).is_ok() {
         return Some(String::from(text));
     }
-    let repaired = RepairedText::of(text).ok().filter(|_| text.len() <= MAX_BYTES)?.text();
+    let repaired = RepairedText::of(text, check_statement).ok().filter(|_| text.len() <= MAX_BYTES)?.text();
     parse(&repaired).is_ok().then_some(repaired)
 }
 
@@ -79,21 +80,43 @@ pub fn read_condition(text: &str, scenario: &Scenario) -> Result<(Predicate, Opt
     })
 }
 
+/// Reads a document as a person wrote it. Returns its runs, and its text after the repairs.
+pub(crate) fn document(written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
+    match document::parse::runs(written, &|line| line) {
+        Ok(runs) => return Ok((runs, written.into())),
+        Err(mistakes) if written.len() > MAX_BYTES => return Err(mistakes),
+        Err(_) => {}
+    }
+    let repaired = RepairedText::of(written, document::parse::check_statement)?;
+    match repaired.document(written) {
+        // The second half of a broken sentence can look like a statement: "won the election".
+        Err(mistakes) if repaired.is_wrapped => {
+            RepairedText::of(written, check_statement)?.document(written).map_err(|_| mistakes)
+        }
+        read => read,
+    }
+}
+
+/// Checks one line alone. The flag is true below the header.
+type CheckLine = fn(Line<'_>, bool) -> Result<()>;
+
 /// A text after its repairs.
 struct RepairedText {
     lines: Vec<TrackedLine>,
+    /// True if a mail program may have broken its lines.
+    is_wrapped: bool,
 }
 
 impl RepairedText {
-    fn of(text: &str) -> core::result::Result<RepairedText, Vec<ParseError>> {
+    fn of(text: &str, check: CheckLine) -> core::result::Result<RepairedText, Vec<ParseError>> {
         let begins = |start: &str| text.get(..start.len()).is_some_and(|text| text.eq_ignore_ascii_case(start));
         if let Some((_, what)) = DOCUMENTS.iter().find(|(start, _)| begins(start)) {
             return Err(Vec::from([at_start(Problem::Document(what))]));
         }
         let PastedScenario { mut lines, wrap } = PastedScenario::find(text).map_err(|error| Vec::from([error]))?;
         let names = repair_roster(&mut lines);
-        repair_statements(&mut lines, &names, wrap);
-        Ok(RepairedText { lines })
+        repair_statements(&mut lines, &names, wrap, check);
+        Ok(RepairedText { lines, is_wrapped: wrap.is_some() })
     }
 
     fn text(&self) -> String {
@@ -110,6 +133,15 @@ impl RepairedText {
             }
             Err(_) => Err(mistakes(&text).into_iter().map(|error| self.place(error, written)).collect()),
         }
+    }
+
+    /// Does the same for a document, and returns the repaired text, too.
+    fn document(&self, written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
+        let text = self.text();
+        if let Err(mistakes) = document::parse::runs(&text, &|line| line) {
+            return Err(mistakes.into_iter().map(|error| self.place(error, written)).collect());
+        }
+        Ok((document::parse::runs(&text, &|line| self.line(line).map_or(line, TrackedLine::number))?, text))
     }
 
     fn line(&self, number: u32) -> Option<&TrackedLine> {
@@ -170,7 +202,7 @@ fn repair_roster(lines: &mut [TrackedLine]) -> Roster {
 }
 
 /// Repairs all other lines.
-fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap: Option<usize>) {
+fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap: Option<usize>, check_line: CheckLine) {
     let (mut in_steps, mut mistakes, mut ends_lines) = (false, 0, false);
     let mut before: Option<usize> = None;
     let mut at = 0;
@@ -181,10 +213,10 @@ fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap: Option<
             continue;
         }
         let was_in_steps = in_steps;
-        in_steps |= is_trigger(&word);
-        let check = |text: &str| check_statement(text, names, in_steps);
+        in_steps |= is_trigger(&lines[at].statement_after_only());
+        let check = |text: &str| check_line(Line::new(text, 1, names), in_steps);
         let joined = before.zip(wrap).and_then(|(before, width)| {
-            let check = |text: &str| check_statement(text, names, was_in_steps);
+            let check = |text: &str| check_line(Line::new(text, 1, names), was_in_steps);
             continued(&lines[before], &lines[at], width, &check)
         });
         if let (Some(joined), Some(before)) = (joined, before) {
@@ -210,7 +242,7 @@ fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap: Option<
         at += 1;
     }
     // If lines end with a semicolon, it does not belong to a value either.
-    let has_value = |line: &&mut TrackedLine| !line.statement().is_empty() && !takes_text(&line.statement());
+    let has_value = |line: &&mut TrackedLine| !line.statement().is_empty() && !takes_text(&line.statement_after_only());
     for line in lines.iter_mut().filter(|line| ends_lines && has_value(line)) {
         line.cut_end(';');
     }

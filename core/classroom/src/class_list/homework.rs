@@ -11,7 +11,11 @@ use crate::level::Level;
 
 /// The levels that a class has got, each with the heading of its column.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Homework(Vec<(String, Arc<Level>)>);
+pub struct Homework {
+    levels: Vec<(String, Arc<Level>)>,
+    /// The names of the game's levels in their order, because a link can call a level by its number.
+    numbered: &'static [&'static str],
+}
 
 /// The result of a student in one level.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,14 +30,20 @@ pub enum LevelMark {
 }
 
 impl Homework {
+    /// Creates an empty homework for a game with these levels.
+    #[doc(hidden)]
+    pub fn of_game(names: &'static [&'static str]) -> Homework {
+        Homework { levels: Vec::new(), numbered: names }
+    }
+
     /// Adds a level.
     pub fn add(&mut self, heading: String, level: Arc<Level>) {
-        self.0.push((heading, level));
+        self.levels.push((heading, level));
     }
 
     /// Returns the levels, each with its heading.
     pub fn levels(&self) -> &[(String, Arc<Level>)] {
-        &self.0
+        &self.levels
     }
 
     /// Returns the best mark for each level, or the reason why no link of a student can be read.
@@ -41,7 +51,7 @@ impl Homework {
         let (mut read, mut unread) = (Vec::new(), None);
         for Solution::Link(link) | Solution::Text(link) in handed_in {
             match Solutions::read(link) {
-                Ok(solutions) => read.push(solutions),
+                Ok(solutions) => read.push(solutions.with_names(self.numbered)),
                 Err(why) => unread = Some(why),
             }
         }
@@ -57,13 +67,13 @@ impl Homework {
                 None => LevelMark::Missing,
             }
         };
-        Ok(self.0.iter().map(mark).collect())
+        Ok(self.levels.iter().map(mark).collect())
     }
 
     /// Returns the marks of a student in words.
     pub(super) fn reason(&self, marks: &[LevelMark]) -> String {
         let mut reason = format!("{} of {} levels", marks.iter().filter_map(LevelMark::moves).count(), marks.len());
-        for ((heading, _), mark) in self.0.iter().zip(marks) {
+        for ((heading, _), mark) in self.levels.iter().zip(marks) {
             if let LevelMark::NotWon(why) = mark {
                 reason += &format!("; {heading}: {why}");
             }

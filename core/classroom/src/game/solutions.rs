@@ -44,6 +44,17 @@ impl Solutions {
         Some(word(link.split_once(name)?.1))
     }
 
+    /// Replaces the number of each level, from 1, by its name.
+    #[cfg(feature = "class-lists")]
+    pub(crate) fn with_names(mut self, names: &[&str]) -> Solutions {
+        for (level, _) in &mut self.0 {
+            if let Some(name) = level.parse().ok().and_then(|number: usize| names.get(number.checked_sub(1)?)) {
+                *level = (*name).into();
+            }
+        }
+        self
+    }
+
     /// Returns the link, from `#` on.
     pub fn link(&self) -> String {
         let pairs: String = self.0.iter().map(|(name, moves)| format!("{name}.{moves}.")).collect();

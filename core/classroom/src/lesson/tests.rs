@@ -2,8 +2,6 @@
 
 use alloc::string::ToString;
 
-use raft_sim_picture::moment::RaftPart;
-
 use super::*;
 
 const TWO_RUNS: &str = "raft 1
@@ -58,10 +56,10 @@ fn a_timer_that_a_step_ends_runs_out_before_this_step() {
 #[test]
 fn a_mistake_has_its_line_its_text_and_the_right_form() {
     for (from, to, line, found, says) in [
-        ("show roles", "show rolls", 4, "show rolls", "no part \"rolls\": write some of disks, copies"),
-        ("only 2 show", "only 3 show", 5, "only 3 show terms", "runs from 1 to 2"),
-        ("only 2 show", "only show", 5, "only show terms", "runs from 1 to 2"),
-        ("press End its timer", "press", 8, "press", "such as \"press Crash S1\""),
+        ("show roles", "show rolls", 4, "rolls", "did you mean \"roles\""),
+        ("only 2 show", "only 3 show", 5, "3", "must be from 1 to 2"),
+        ("only 2 show", "only show", 5, "show", "only 1 bug double-vote"),
+        ("press End its timer", "press", 8, "", "such as \"press Crash S1\""),
         (
             "press End its timer\nat 100ms timeout S1",
             "at 100ms timeout S1\npress End",
@@ -69,8 +67,9 @@ fn a_mistake_has_its_line_its_text_and_the_right_form() {
             "press End",
             "needs a \"stop\"",
         ),
-        ("only 1 at 105ms stop", "at 105ms stop", 10, "at 105ms stop S1 leads.", "start its step with \"only\""),
+        ("only 1 at 105ms stop", "at 105ms stop", 12, "switch", "start its step with \"only\""),
         ("ask \"", "ask all \"", 13, "only 2 at 105ms ask all \"Does S1 win?\" Yes (No)", "one question with a choice"),
+        ("only 2 at 105ms", "only 2 at 9000s\nonly 2 at 9001s", 13, "only 2 at 9000s", "at most 50"),
         ("only 1 rule", "only 1 rulle", 3, "rulle", "did you mean \"rule\""),
         ("at 100ms timeout S1", "when S3 term = 9 within 1ms", 9, "when S3 term = 9 within 1ms", "does not reach"),
     ] {
@@ -84,4 +83,9 @@ fn a_mistake_has_its_line_its_text_and_the_right_form() {
 fn an_ordinary_scenario_is_no_lesson() {
     assert!(is_lesson(TWO_RUNS));
     assert!(!is_lesson("raft 1\nabout only a show\nat 0ms stop press it\n# show logs\n"));
+}
+
+#[test]
+fn the_language_has_a_word_for_each_part_of_the_picture() {
+    assert_eq!(RaftPart::ALL.map(|(_, word)| word), raft_sim_scenario::document::PICTURE_PARTS);
 }

@@ -14,7 +14,7 @@ use raft_sim_engine::share_link::all_links;
 use raft_sim_traces::decode;
 
 use super::archive::{self, File, MOST_BYTES};
-use crate::input::is_link;
+use crate::document::is_link;
 use crate::output::note;
 use crate::source::{STDIN, empty_error, is_blank, read_maybe_empty};
 use crate::workbook;

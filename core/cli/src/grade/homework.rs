@@ -4,40 +4,56 @@ use std::path::Path;
 
 use raft_library::levels;
 use raft_sim_classroom::class_list::Homework;
-use raft_sim_classroom::level::{Level, is_level};
+use raft_sim_classroom::level::is_level;
+use raft_sim_scenario::MAX_BYTES;
+use raft_sim_scenario::document::DocumentKind;
 
-use crate::input::text_if;
+use crate::document::OpenDocument;
 use crate::output::note;
+use crate::source::read_text;
 
-/// Returns the levels that an argument names; `None` if it names none, and so is an exercise.
+/// Returns the levels of a list or a folder; `None` if the argument names a single document.
 pub fn read(argument: &str) -> Result<Option<Homework>, String> {
     let path = Path::new(argument);
     if let Some(list) = argument.strip_prefix("levels=").filter(|_| !path.exists()) {
         return levels::homework(list).map(Some).map_err(|why| format!("{argument}: {why}"));
     }
-    let mut files = vec![argument.to_owned()];
-    if path.is_dir() {
-        let entries = path.read_dir().map_err(|error| format!("{argument}: {error}"))?;
-        files = entries.flatten().map(|entry| entry.path().to_string_lossy().into_owned()).collect();
-        files.sort();
+    if !path.is_dir() {
+        return Ok(None);
     }
-    let mut homework = Homework::default();
+    let entries = path.read_dir().map_err(|error| format!("{argument}: {error}"))?;
+    let mut files: Vec<_> = entries.flatten().map(|entry| entry.path().to_string_lossy().into_owned()).collect();
+    files.sort();
+    let mut found = Vec::new();
     for file in files {
-        let Some(text) = text_if(&file, is_level) else {
-            if path.is_dir() {
-                note(format!("{file} is skipped: it has no line \"level NAME\""));
-            }
-            continue;
-        };
-        let level = Level::read(&text).map_err(|mistake| format!("{file}:{mistake}"))?;
-        if homework.levels().iter().any(|(_, other)| other.name() == level.name()) {
-            return Err(format!("{file}: another file has the line \"level {}\": choose another name", level.name()));
+        // Opening a named pipe would block.
+        let text =
+            Path::new(&file).is_file().then(|| read_text(&file, 2 * MAX_BYTES).ok()).flatten().unwrap_or_default();
+        match OpenDocument::of_text(&file, &text) {
+            Ok(open) if open.document.kind() == DocumentKind::Level => found.push(open),
+            Err(mistakes) if is_level(&text) => return Err(mistakes),
+            _ => note(format!("{file} is skipped: it has no line \"level NAME\"")),
         }
-        homework.add(level.title().to_owned(), level.into());
     }
-    match homework.levels() {
-        [] if path.is_dir() => Err(format!("{argument}: no file of this folder has a line \"level NAME\"")),
-        [] => Ok(None),
-        _ => Ok(Some(homework)),
+    if found.is_empty() {
+        return Err(format!("{argument}: no file of this folder has a line \"level NAME\""));
     }
+    of(&found).map(Some)
+}
+
+/// Returns the homework with these levels.
+pub fn of(documents: &[OpenDocument]) -> Result<Homework, String> {
+    let mut homework = Homework::of_game(levels::NAMES);
+    for open in documents {
+        let level = open.game()?.level().clone();
+        if homework.levels().iter().any(|(_, other)| other.name() == level.name()) {
+            return Err(format!(
+                "{}: another file has the line \"level {}\": choose another name",
+                open.name,
+                level.name()
+            ));
+        }
+        homework.add(level.title().to_owned(), level);
+    }
+    Ok(homework)
 }

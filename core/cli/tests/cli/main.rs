@@ -3,6 +3,7 @@
 
 mod classes;
 mod command_lines;
+mod documents;
 mod exams;
 mod input_and_output;
 mod json;

@@ -34,7 +34,7 @@ pub(crate) enum Parse {
 
 impl Parse {
     /// The actions: a statement about a site is one for each server, and a setting on a link one for each direction.
-    pub(super) fn run(&self, line: &mut Line<'_>) -> Result<Vec<Action>> {
+    pub(crate) fn run(&self, line: &mut Line<'_>) -> Result<Vec<Action>> {
         let action = match self {
             Parse::Who(action) => action(line.who()?),
             Parse::Each(action) => return Ok(line.who_or_site()?.into_iter().map(action).collect()),

@@ -15,8 +15,10 @@ use super::super::lex::{CURSOR, Line, Roster};
 use super::super::rule;
 use super::super::settings::Setting;
 use super::super::units::named;
-use super::{ACTIONS, HEADER, PREDICATES, Parser, Statement, TRIGGERS, header, is_trigger, statements};
+use super::{ACTIONS, HEADER, PREDICATES, Parser, Statement, TRIGGERS, header, is_trigger, lines, statements};
 use crate::bugs;
+use crate::document::parse::{after_only, first_word};
+use crate::document::{DocumentKind, Extras, statements as further};
 use crate::property::SafetyProperty;
 
 /// The possible continuations at the cursor.
@@ -41,15 +43,26 @@ pub struct Offer {
 
 /// Returns the possible continuations at the cursor, `at` in bytes. Other lines may have errors.
 pub fn complete(text: &str, at: usize) -> Help {
+    complete_in(None, text, at)
+}
+
+/// Does the same for a document of a kind; `None` offers only what [`parse`](super::parse) accepts.
+pub(crate) fn complete_in(kind: Option<DocumentKind>, text: &str, at: usize) -> Help {
     let at = (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
     let from = text[..at].rfind('\n').map_or(0, |end| end + 1);
     let until = at + text[at..].find('\n').unwrap_or(text.len() - at);
+    let names = names_around(text, from, until);
+    let above = &text[..from];
+    // After `only 1`, a statement begins as on a new line.
+    let mut only = Line::new(&text[from..at], 1, &names);
+    let skipped = after_only(only).since(0).text.len();
+    let has_runs = kind == Some(DocumentKind::Lesson) && only.take_if("only") && only.take_number().is_some();
+    let from = if has_runs && from + skipped < at { from + skipped } else { from };
     let before = &text[from..at];
     let start = word_start(before);
     let typed = &before[start..];
     let word = from + start..at + text[at..until].find(ends_word).unwrap_or(until - at);
-    let names = names_around(text, from, until);
-    let place = CursorContext { above: &text[..from], before: &before[..start], names: &names };
+    let place = CursorContext { kind, above, before: &before[..start], names: &names };
     let hint = place.ask();
     let looked_for = names.looked_for.take();
     // With several possibilities, the offers show them.
@@ -96,6 +109,7 @@ fn word_start(before: &str) -> usize {
 
 /// The position of the cursor.
 struct CursorContext<'a> {
+    kind: Option<DocumentKind>,
     /// The lines above.
     above: &'a str,
     /// The line up to the word.
@@ -107,9 +121,10 @@ impl CursorContext<'_> {
     /// Parses the line with the cursor. Returns the expected kind of value.
     fn ask(&self) -> Option<String> {
         let first_words = || self.above.lines().filter_map(|line| line.split_whitespace().next());
-        let in_steps = first_words().any(is_trigger);
+        let in_steps = lines(self.above, self.names).any(|line| is_trigger(first_word(&after_only(line))));
         let probe = format!("{}{CURSOR}", self.before);
         let mut line = Line::new(&probe, 1, self.names);
+        let further = self.kind.and_then(|kind| further::find(line).filter(|(row, _)| row.parse.kinds.contains(&kind)));
         let first = line.take()?;
         if first.text == CURSOR {
             if !first_words().any(|first| !first.starts_with('#')) {
@@ -127,9 +142,12 @@ impl CursorContext<'_> {
                 line.looks_for(CURSOR, names(HEADER).filter(fits));
             }
             line.looks_for(CURSOR, names(TRIGGERS));
+            line.looks_for(CURSOR, self.kind.into_iter().flat_map(further::words));
             return None;
         }
-        let result = if let Some(trigger) = Statement::find(TRIGGERS, first.text) {
+        let result = if let Some((row, mut rest)) = further {
+            (row.parse.read)(&mut Extras::default(), &mut rest, in_steps.then_some(0))
+        } else if let Some(trigger) = Statement::find(TRIGGERS, first.text) {
             (trigger.parse)(&mut line).and_then(|_| match line.take() {
                 Some(word) if word.text == CURSOR => {
                     line.looks_for(CURSOR, actions());
@@ -182,7 +200,7 @@ impl CursorContext<'_> {
             (_, "is") => of_state(),
             (_, "violated" | "violation") => of_promise(),
             _ if self.before.split_whitespace().any(picks_messages) => of_kind(),
-            ("at" | "after", _) => of_action(),
+            ("at" | "after", _) | (_, "card" | "guide") => of_action(),
             ("when", _) => of_action().or_else(of_condition),
             ("goal", _) | (_, "expect" | "and" | "or" | "not") => of_condition(),
             ("ask", _) if self.before.ends_with(['{', '=']) => of_condition(),

@@ -267,8 +267,12 @@ fn read_already(_: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
 
 /// Checks the first line, and reads the lines that define servers and clients. Other lines may come before them.
 pub(crate) fn names(text: &str) -> Result<Roster> {
-    let nobody = Roster::default();
-    let statements = || lines(text, &nobody).filter_map(|mut line| Some((line.take()?, line)));
+    names_of(&lines(text, &Roster::default()).collect::<Vec<_>>())
+}
+
+/// Does the same as [`names`] for some lines of a text.
+pub(crate) fn names_of(lines: &[Line<'_>]) -> Result<Roster> {
+    let statements = || lines.iter().copied().filter_map(|mut line| Some((line.take()?, line)));
     let Some((word, mut line)) = statements().next() else { return Err(at_start(Problem::Opening)) };
     opening(word, &mut line)?;
     let header = || statements().take_while(|(word, _)| !is_trigger(word.text));

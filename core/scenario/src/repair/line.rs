@@ -69,9 +69,18 @@ impl TrackedLine {
 
     /// Returns the first word of the statement in lower case and without signs; empty for a blank line or a comment.
     pub(super) fn statement(&self) -> String {
-        let plain = self.plain();
-        let letters = plain.iter().skip_while(|c| !c.is_alphanumeric() && **c != '#');
-        letters.take_while(|c| c.is_alphanumeric() || **c == '-').map(char::to_ascii_lowercase).collect()
+        first_word(self.plain().into_iter())
+    }
+
+    /// Returns the same for the statement after the `only 1 2` of a lesson.
+    pub(super) fn statement_after_only(&self) -> String {
+        match self.statement() {
+            word if word == "only" => {
+                let from_runs = self.plain().into_iter().skip_while(|c| !c.is_ascii_digit());
+                first_word(from_runs.skip_while(|c| !c.is_alphabetic()))
+            }
+            word => word,
+        }
     }
 
     /// Replaces the first word of the statement.
@@ -202,6 +211,11 @@ impl TrackedLine {
         }
         false
     }
+}
+
+fn first_word(chars: impl Iterator<Item = char>) -> String {
+    let letters = chars.skip_while(|c| !c.is_alphanumeric() && *c != '#');
+    letters.take_while(|c| c.is_alphanumeric() || *c == '-').map(|c| c.to_ascii_lowercase()).collect()
 }
 
 /// Returns true if the syntax is correct, and the error concerns the meaning.

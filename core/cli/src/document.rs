@@ -1,0 +1,196 @@
+//! A scenario, a lesson or a level from a file, a picture, a link or standard input. No input is trusted.
+
+use std::path::Path;
+
+use raft_core::Time;
+use raft_library::{levels, scenarios};
+use raft_sim_classroom::game::Game;
+use raft_sim_classroom::lesson::{LessonScript, LessonStop};
+use raft_sim_classroom::level::Level;
+use raft_sim_classroom::mistake::LineMistake;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::{LinkError, MAX_LINK, View, only_link};
+use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
+use raft_sim_scenario::document::{Document, DocumentKind};
+use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError, format, parse};
+
+use crate::output::note;
+use crate::source::{extension, read_bytes, read_text};
+
+/// A document, with the moment that its link shows.
+pub struct OpenDocument {
+    /// The document.
+    pub document: Document,
+    /// The moment of a scenario.
+    pub view: View,
+    /// The start of its errors: the name of its file, or "link".
+    pub name: String,
+    stop: Option<String>,
+    moves: Option<String>,
+}
+
+/// Returns true if an argument is a link. An existing file is a file, whatever its name.
+pub fn is_link(argument: &str) -> bool {
+    Route::is_link(argument) && !Path::new(argument).exists()
+}
+
+impl OpenDocument {
+    /// Reads what an argument names. The error has a line for each mistake: its place, the text and a correction.
+    pub fn read(file: &str) -> Result<OpenDocument, String> {
+        let link = if is_link(file) {
+            file.to_owned()
+        } else if ["svg", "png"].contains(&&*extension(Path::new(file))) {
+            link_in(&read_bytes(file, MOST_PICTURE_BYTES)?).ok_or_else(|| {
+                format!("{file}: the picture contains no link: only a picture that the playground has saved does")
+            })?
+        } else {
+            let text = read_text(file, 2 * MAX_BYTES).map_err(|error| error + &shipped(file))?;
+            match only_link(&text) {
+                Some(link) => link,
+                None if text.split_whitespace().count() == 1 && Route::is_link(&text) => text,
+                None => return OpenDocument::of_text(file, &text),
+            }
+        };
+        OpenDocument::of_link(&link).map_err(|error| format!("link: {error}"))
+    }
+
+    /// Reads the text of a file.
+    pub fn of_text(file: &str, text: &str) -> Result<OpenDocument, String> {
+        let document = Document::read(text).map_err(|mistakes| listed(file, &mistakes))?;
+        Ok(OpenDocument { document, view: View::default(), name: file.into(), stop: None, moves: None })
+    }
+
+    fn of_link(link: &str) -> Result<OpenDocument, String> {
+        let Route { place, view, stop, moves, .. } = Route::parse(link).map_err(|error| error.to_string())?;
+        let mut document = Document::parse(&text_at(place)?)
+            .map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)).to_string())?;
+        if view.compare.is_some() {
+            note("the link compares two clusters: this is the run without `&compare`");
+        }
+        if let Some(parsed) = document.plain().filter(|_| view.seed.is_some() || view.servers.is_some()) {
+            let changed = view.apply(parsed.scenario).and_then(|scenario| parse(&format(&scenario)));
+            document = changed.map_err(|error| format!("with its `&servers`: {error}"))?.into();
+        }
+        Ok(OpenDocument { document, view, name: "link".into(), stop, moves })
+    }
+
+    /// Plays it as a lesson, whose claims may be false.
+    pub fn unchecked_lesson(&self) -> Result<LessonScript, String> {
+        let script = LessonScript::of(&self.document).map_err(|mistake| self.error(&mistake))?;
+        self.stop_in(&script)?;
+        Ok(script)
+    }
+
+    /// Plays it as a lesson. A false claim is an error, as in the page.
+    pub fn lesson(&self) -> Result<LessonScript, String> {
+        let script = self.unchecked_lesson()?;
+        match script.false_claims().first() {
+            Some((_, claim)) => Err(self.error(claim)),
+            None => Ok(script),
+        }
+    }
+
+    /// Returns the stop of a lesson that the link names, or else the last one.
+    pub fn stop_in<'a>(&self, script: &'a LessonScript) -> Result<&'a LessonStop, String> {
+        let count = script.stops().len();
+        let number = self.stop.as_ref().map_or(Some(count), |stop| stop.parse().ok());
+        number.and_then(|number| script.stops().get(number.checked_sub(1)?)).ok_or_else(|| {
+            format!(
+                "link: `&stop={}`: this lesson has the stops 1 to {count}",
+                self.stop.as_deref().unwrap_or_default()
+            )
+        })
+    }
+
+    /// Plays it as a level, with the moves of its link.
+    pub fn game(&self) -> Result<Game, String> {
+        let level = Level::of(&self.document).map_err(|mistake| self.error(&mistake))?;
+        Game::read(level.into(), self.moves.as_deref().unwrap_or_default()).map_err(|why| format!("link: {why}"))
+    }
+
+    /// Lets its link open at a time.
+    pub fn move_to(&mut self, at: Time) -> Result<(), String> {
+        if self.document.kind() != DocumentKind::Scenario {
+            return Err(format!("{}: a lesson or a level cannot open at {at}: leave out the time", self.name));
+        }
+        self.view = View { at: Some(at), event: None, digest: None, ..self.view };
+        Ok(())
+    }
+
+    /// Returns the fragment that opens it in the page, or the reason why the page would refuse it.
+    pub fn link(&self) -> Result<String, String> {
+        let text = self.document.format();
+        let too_long = |error: LinkError| format!("{}: no page could open its link: {error}", self.name);
+        // The canonical text can be longer than the written one.
+        Document::parse(&text).map_err(|mut mistakes| too_long(LinkError::Scenario(mistakes.swap_remove(0))))?;
+        let route = match self.document.kind() {
+            DocumentKind::Lesson => {
+                self.lesson()?;
+                Route { stop: self.stop.clone(), ..Place::Text(text).into() }
+            }
+            DocumentKind::Level => Route { moves: self.moves.clone(), ..self.place_of_level(text)?.into() },
+            _ => {
+                let plain = self.document.plain().map(|parsed| Place::Scenario(parsed.scenario.into()));
+                Route {
+                    view: View { seed: None, servers: None, ..self.view },
+                    ..plain.unwrap_or(Place::Text(text)).into()
+                }
+            }
+        };
+        Some(route.to_string()).filter(|link| link.len() <= MAX_LINK).ok_or_else(|| too_long(LinkError::TooLong))
+    }
+
+    fn place_of_level(&self, text: String) -> Result<Place, String> {
+        let name = self.game()?.level().name().to_owned();
+        match levels::source(&name).map(Document::parse) {
+            None => Ok(Place::Text(text)),
+            Some(Ok(shipped)) if shipped == self.document => Ok(Place::Level(name)),
+            Some(_) => Err(format!("{}: the game already has a \"level {name}\": choose another name", self.name)),
+        }
+    }
+
+    fn error(&self, mistake: &LineMistake) -> String {
+        format!("{}:{mistake}", self.name)
+    }
+}
+
+/// Returns the text of the document that a link contains or names.
+fn text_at(place: Place) -> Result<String, String> {
+    match place {
+        Place::Scenario(scenario) => Ok(format(&scenario)),
+        Place::Text(text) => Ok(text),
+        Place::Demo(name) => scenarios::find(&name)
+            .map(|shipped| shipped.text.into())
+            .ok_or_else(|| format!("no scenario has the name `{name}`: try `raftlab find`")),
+        Place::Level(name) => levels::source(&name).map(String::from).ok_or_else(|| {
+            format!(
+                "the game has no level `{name}`: write a number from 1 to {}, or use the level's file",
+                levels::NAMES.len()
+            )
+        }),
+        Place::Src(address) => Err(format!("it names a file elsewhere; download {address} first")),
+        Place::Lesson(_) => {
+            Err("only the page contains the course: its slides are under Teach, and its files are in the \
+                                 folder www/course/lessons of the source"
+                .into())
+        }
+        Place::Large(_) | Place::Recording(_) => Err("its run exists only in a browser tab: use its file".into()),
+        _ => Err("it opens a part of the page, and contains no scenario, lesson or level".into()),
+    }
+}
+
+fn listed(file: &str, mistakes: &[ParseError]) -> String {
+    let mut lines: Vec<_> = mistakes.iter().map(|mistake| format!("{file}:{mistake}")).collect();
+    if mistakes.len() == MAX_MISTAKES {
+        lines.push(format!("{file}: these are the first {MAX_MISTAKES} mistakes"));
+    }
+    lines.join("\n")
+}
+
+/// Returns advice if a name that is no file is the name of a scenario that comes with the page.
+fn shipped(name: &str) -> String {
+    match scenarios::find(name) {
+        Some(_) if !Path::new(name).exists() => format!("; to use the scenario of this name, write '#demo={name}'"),
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,67 @@
+//! Scenarios, lessons and levels, each from a file, from standard input and from a link.
+
+use super::raftlab;
+
+const LESSON: &str = "www/course/lessons/one-vote.raft";
+const LEVEL: &str = "raft 1\nlevel mine\nabout Save a write.\nservers 3\ngoal C1 got ok\ncard write x=1 by C1\n";
+const WIN: &str = "&moves=t1s12w11s12";
+
+#[track_caller]
+fn printed(arguments: &[&str], input: &str) -> String {
+    let answer = raftlab(arguments, input);
+    assert_eq!(answer.code, 0, "{arguments:?}: {}{}", answer.out, answer.err);
+    answer.out
+}
+
+#[test]
+fn each_kind_is_the_same_from_each_source() {
+    for file in ["core/library/scenarios/leader-crash.raft", LESSON, "core/library/levels/half.raft"] {
+        let [text, link] = ["format", "link"].map(|command| printed(&[command, file], ""));
+        let story = printed(&["export", file, "--as", "transcript"], "");
+        let url = format!("https://example.org/raft/{}", link.trim());
+        for (source, input) in [("-", &*text), ("-", &*url), (&*url, "")] {
+            assert!(printed(&["check", source], input).starts_with("ok "));
+            assert_eq!(printed(&["text", source], input), text);
+            assert_eq!(printed(&["link", source], input), link);
+            assert_eq!(printed(&["export", source, "--as", "transcript"], input), story);
+        }
+    }
+}
+
+#[test]
+fn a_link_keeps_its_stop_and_its_moves() {
+    let story = |link: &str| printed(&["export", link, "--as", "transcript"], "");
+    let level = printed(&["link", "-"], LEVEL).trim().to_owned();
+    assert_eq!(printed(&["text", &level], ""), LEVEL);
+    assert!(!story(&level).contains("x=1") && story(&(level.clone() + WIN)).contains("x=1"));
+    let lesson = printed(&["link", LESSON], "").trim().to_owned();
+    assert!(story(&lesson).contains("x=1") && !story(&(lesson.clone() + "&stop=2")).contains("x=1"));
+    for link in [level + WIN, lesson + "&stop=2"] {
+        assert_eq!(printed(&["link", &link], "").trim(), link);
+    }
+}
+
+#[test]
+fn grade_takes_a_level_from_standard_input_and_a_win_by_its_number() {
+    assert!(printed(&["grade", "-", &format!("#level=mine{WIN}")], LEVEL).contains("1 of 1 levels"));
+    assert!(printed(&["grade", "levels=1", &format!("#level=1{WIN}")], "").contains("1 of 1 levels"));
+    assert_eq!(raftlab(&["grade", "levels=1", &format!("#level=2{WIN}")], "").code, 1);
+}
+
+#[test]
+fn a_refusal_says_what_to_do() {
+    let no_write = LEVEL.replace("C1 got ok", "a saved write is lost").replace("write x=1", "read x");
+    for (arguments, input, code, says) in [
+        (&["check", "-"][..], &*no_write, 1, "needs a write: add \"card write x=1\""),
+        (&["link", "-"], &LEVEL.replace("mine", "half"), 2, "choose another name"),
+        (&["link", "-", "--at", "1s"], LEVEL, 2, "leave out the time"),
+        (&["text", "#lesson=one-vote"], "", 2, "under Teach"),
+        (&["text", "#level=99"], "", 2, "a number from 1 to"),
+        (&["check", "#level=1&moves=w11"], "", 2, "move 1 is not possible"),
+        (&["text", "#teach"], "", 2, "contains no scenario"),
+    ] {
+        let answer = raftlab(arguments, input);
+        let said = answer.out + &answer.err;
+        assert!(answer.code == code && said.contains(says), "{arguments:?}: {said}");
+    }
+}

@@ -1,0 +1,220 @@
+//! A document: a scenario, a lesson or a level. All three have one parser, with its comments, repairs and suggestions.
+//!
+//! [`Scenario`] is released and cannot grow, so each further statement of the language belongs here. The functions
+//! for plain scenarios, such as [`parse`](crate::parse()), refuse these statements. Nothing here plays a run: the
+//! crate of lessons and levels checks what only a run can show.
+//!
+//! - `statements`: the table of the further statements
+//! - `parse`: the lines of each run, and `only`
+//! - `format`: the canonical text
+//!
+//! ```
+//! use raft_sim_scenario::document::{Document, DocumentKind};
+//!
+//! let lesson = Document::read("> raft 1\n> Show logs # no roles yet\n> at 1000ms stop Look.").expect("a lesson");
+//! assert_eq!(lesson.kind(), DocumentKind::Lesson);
+//! assert_eq!(lesson.format(), "raft 1\nshow logs\nat 1s stop Look.\n");
+//! ```
+
+pub(crate) mod statements;
+pub(crate) mod parse;
+mod format;
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use self::statements::STATEMENTS;
+use crate::operation::{ClientId, Operation};
+use crate::parse::{Statement, complete_in};
+use crate::{Action, Help, Lines, ParseError, Parsed, Scenario, repair};
+
+/// The words for the parts of the picture that a lesson can show.
+#[rustfmt::skip]
+pub const PICTURE_PARTS: [&str; 11] = [
+    "disks", "copies", "roles", "logs", "timers", "counts", "majorities", "terms", "entry-terms", "commits", "names",
+];
+
+/// A scenario, a lesson or a level. Two documents are equal if they mean the same, whatever their texts look like.
+#[derive(Clone, Debug)]
+pub struct Document {
+    /// At least one. Only a lesson can have more.
+    runs: Vec<DocumentRun>,
+    /// The text to which the line numbers refer.
+    source: String,
+}
+
+/// A kind of document.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum DocumentKind {
+    /// A run, or an exercise.
+    Scenario,
+    /// Runs with stops and buttons.
+    Lesson,
+    /// A level of the game.
+    Level,
+}
+
+/// The statements that apply to one run.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct DocumentRun {
+    /// The scenario.
+    pub scenario: Scenario,
+    /// The line numbers of its steps.
+    pub lines: Lines,
+    /// The statements that a scenario has no place for.
+    pub extras: Extras,
+}
+
+/// The statements of a run beside its scenario.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Extras {
+    /// `show`: some of [`PICTURE_PARTS`]. `None` shows the whole picture.
+    pub shown_parts: Option<Vec<&'static str>>,
+    /// `press` and `switch`.
+    pub buttons: Vec<OnLine<StepButton>>,
+    /// `level`.
+    pub level_name: Option<OnLine<String>>,
+    /// `broken`.
+    pub broken_rule: Option<OnLine<String>>,
+    /// `card`.
+    pub cards: Vec<OnLine<(ClientId, Operation)>>,
+    /// `goal a saved write is lost`.
+    pub goal_is_lost_write: bool,
+    /// `best`.
+    pub fewest_moves: Option<usize>,
+    /// `give-up`.
+    pub can_give_up: bool,
+    /// `guide`: moves with their sentences.
+    pub guide: Vec<OnLine<(Action, String)>>,
+    /// `hint`.
+    pub hints: Vec<String>,
+    /// `won`.
+    pub won: Vec<String>,
+}
+
+/// The button of a step in a lesson.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct StepButton {
+    /// The index of the step.
+    pub step: usize,
+    /// The words on the button.
+    pub words: String,
+    /// True for `switch`, which begins the next run.
+    pub is_switch: bool,
+}
+
+/// A value with the line that gives it. Comparisons ignore the line.
+#[derive(Clone, Eq, Debug)]
+#[non_exhaustive]
+pub struct OnLine<T> {
+    /// The line, from 1.
+    pub line: u32,
+    /// The value.
+    pub value: T,
+}
+
+impl Document {
+    /// Parses a text without repairs. The error has the mistakes in the order of their lines, and at least one.
+    pub fn parse(text: &str) -> Result<Document, Vec<ParseError>> {
+        Ok(Document { runs: parse::runs(text, &|line| line)?, source: text.into() })
+    }
+
+    /// Reads a text as a person wrote or pasted it, see [`repair`]. Lines and columns refer to this text.
+    pub fn read(text: &str) -> Result<Document, Vec<ParseError>> {
+        Ok(Document { runs: repair::document(text)?.0, source: text.into() })
+    }
+
+    /// Returns the repaired text that [`Document::parse`] accepts, with its comments.
+    pub fn repaired(text: &str) -> Result<String, Vec<ParseError>> {
+        Ok(repair::document(text)?.1)
+    }
+
+    /// Returns the possible continuations at the cursor, `at` in bytes.
+    pub fn complete(text: &str, at: usize) -> Help {
+        complete_in(Some(DocumentKind::of(text)), text, at)
+    }
+
+    /// Returns the canonical text, for which [`Document::parse`] returns an equal document.
+    pub fn format(&self) -> String {
+        format::format(&self.runs)
+    }
+
+    /// Returns its kind.
+    pub fn kind(&self) -> DocumentKind {
+        match &self.first_run().extras {
+            Extras { level_name: Some(_), .. } => DocumentKind::Level,
+            Extras { shown_parts: None, buttons, .. } if buttons.is_empty() => DocumentKind::Scenario,
+            _ => DocumentKind::Lesson,
+        }
+    }
+
+    /// Returns its runs: the first one, and one for each `switch`.
+    pub fn runs(&self) -> &[DocumentRun] {
+        &self.runs
+    }
+
+    /// Returns the first run of a lesson, or the only run of another document.
+    pub fn first_run(&self) -> &DocumentRun {
+        &self.runs[0]
+    }
+
+    /// Returns its scenario; `None` if the document says more than a scenario can.
+    pub fn plain(&self) -> Option<Parsed> {
+        let DocumentRun { scenario, lines, extras } = self.first_run();
+        (*extras == Extras::default()).then(|| Parsed { scenario: scenario.clone(), lines: lines.clone() })
+    }
+
+    /// Returns the text that it was read from; empty if it was made from a scenario.
+    pub fn source(&self) -> &str {
+        &self.source
+    }
+}
+
+impl From<Parsed> for Document {
+    fn from(Parsed { scenario, lines }: Parsed) -> Document {
+        Document {
+            runs: Vec::from([DocumentRun { scenario, lines, extras: Extras::default() }]),
+            source: String::new(),
+        }
+    }
+}
+
+impl DocumentKind {
+    /// Returns the kind of a text from the first words of its lines. The text may have mistakes.
+    pub fn of(text: &str) -> DocumentKind {
+        let first_words = || text.lines().filter_map(|line| line.split_whitespace().next());
+        let is_of_lesson =
+            |word| Statement::find(STATEMENTS, word).is_some_and(|row| row.parse.kinds == [DocumentKind::Lesson]);
+        // Without a stop, a line such as `show logs` is more likely a guess at an action.
+        let has_stop = || text.split_whitespace().any(|word| matches!(word, "stop" | "ask" | "note"));
+        if first_words().any(|word| word == "level") {
+            DocumentKind::Level
+        } else if first_words().any(is_of_lesson) && has_stop() {
+            DocumentKind::Lesson
+        } else {
+            DocumentKind::Scenario
+        }
+    }
+}
+
+impl PartialEq for Document {
+    fn eq(&self, other: &Document) -> bool {
+        self.runs == other.runs
+    }
+}
+
+impl PartialEq for DocumentRun {
+    fn eq(&self, other: &DocumentRun) -> bool {
+        self.scenario == other.scenario && self.extras == other.extras
+    }
+}
+
+impl<T: PartialEq> PartialEq for OnLine<T> {
+    fn eq(&self, other: &OnLine<T>) -> bool {
+        self.value == other.value
+    }
+}

@@ -1,0 +1,121 @@
+//! The canonical text of a document. Each run is formatted alone. Lines that runs have in common are then written
+//! once, and the others get an `only`.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::statements::{LOST_WRITE, STATEMENTS};
+use super::{DocumentRun, Extras, OnLine};
+use crate::format::{header, trigger};
+use crate::{Action, format_action, sites};
+
+/// A line with the runs that have it. A trigger has the lines of its step below it.
+struct SharedLine {
+    text: String,
+    runs: Vec<usize>,
+    below: Vec<SharedLine>,
+}
+
+pub(super) fn format(runs: &[DocumentRun]) -> String {
+    let (mut head, mut steps) = (Vec::new(), Vec::new());
+    for (run, number) in runs.iter().zip(1..) {
+        let line = |text: String| SharedLine { text, runs: Vec::from([number]), below: Vec::new() };
+        merge(&mut head, header_lines(run).into_iter().map(line).collect());
+        let own = run.scenario.steps.iter().enumerate().map(|(index, step)| SharedLine {
+            below: step_lines(run, index).into_iter().map(line).collect(),
+            ..line(trigger(&step.trigger))
+        });
+        merge(&mut steps, own.collect());
+    }
+    let mut out = String::from("raft 1\n");
+    for line in head.iter().chain(&steps) {
+        out += &line.written(runs.len());
+        match &line.below[..] {
+            [action] if action.runs == line.runs && !action.is_extra() => out.extend([" ", &action.text]),
+            below => below.iter().for_each(|action| out.extend(["\n  ", &action.written(line.runs.len())])),
+        }
+        out.push('\n');
+    }
+    out
+}
+
+fn header_lines(run: &DocumentRun) -> Vec<String> {
+    // Without `..`, a new field does not compile until it is written.
+    let Extras {
+        shown_parts,
+        buttons: _,
+        level_name,
+        broken_rule,
+        cards,
+        goal_is_lost_write,
+        fewest_moves,
+        can_give_up,
+        guide,
+        hints,
+        won,
+    } = &run.extras;
+    let mut of_scenario = String::new();
+    header(&run.scenario, &mut of_scenario);
+    let mut lines: Vec<String> = level_name.iter().map(|name| format!("level {}", name.value)).collect();
+    lines.extend(of_scenario.lines().map(String::from));
+    lines.extend(shown_parts.iter().map(|parts| [&["show"], &parts[..]].concat().join(" ")));
+    lines.extend(broken_rule.iter().map(|sentence| format!("broken {}", sentence.value)));
+    for OnLine { value: (client, operation), .. } in cards {
+        let request = Action::Request { operation: operation.clone(), to: None, by: Some(*client) };
+        lines.push(format!("card {}", format_action(&request)));
+    }
+    lines.extend(goal_is_lost_write.then(|| format!("goal {LOST_WRITE}")));
+    lines.extend(fewest_moves.map(|moves| format!("best {moves}")));
+    lines.extend(can_give_up.then(|| "give-up".into()));
+    for OnLine { value: (action, sentence), .. } in guide {
+        lines.push(format!("guide {}: {sentence}", format_action(action)));
+    }
+    lines.extend(hints.iter().map(|hint| format!("hint {hint}")));
+    lines.extend(won.iter().map(|sentence| format!("won {sentence}")));
+    lines
+}
+
+fn step_lines(run: &DocumentRun, step: usize) -> Vec<String> {
+    let mut lines = sites::actions(&run.scenario.steps[step].actions, &run.scenario.sites);
+    for button in run.extras.buttons.iter().map(|button| &button.value).filter(|button| button.step == step) {
+        lines.push(format!("{} {}", if button.is_switch { "switch" } else { "press" }, button.words));
+    }
+    lines
+}
+
+/// Adds the lines of one more run. Each run keeps the order of its lines.
+fn merge(shared: &mut Vec<SharedLine>, own: Vec<SharedLine>) {
+    let mut earlier = core::mem::take(shared).into_iter();
+    let mut unmatched = Vec::new();
+    for line in own {
+        // The number of `switch` lines gives the number of runs, so none is shared.
+        let is_same = |other: &SharedLine| other.text == line.text && !line.text.starts_with("switch ");
+        let Some(skipped) = earlier.as_slice().iter().position(is_same) else {
+            unmatched.push(line);
+            continue;
+        };
+        shared.extend(earlier.by_ref().take(skipped));
+        shared.append(&mut unmatched);
+        let mut same = earlier.next().expect("it was found above");
+        same.runs.extend(line.runs);
+        merge(&mut same.below, line.below);
+        shared.push(same);
+    }
+    shared.extend(earlier.chain(unmatched));
+}
+
+impl SharedLine {
+    /// Returns its text, after `only` if it is in fewer runs than the step or the document around it.
+    fn written(&self, runs_around: usize) -> String {
+        if self.runs.len() == runs_around {
+            return self.text.clone();
+        }
+        self.runs.iter().fold(String::from("only "), |text, run| format!("{text}{run} ")) + &self.text
+    }
+
+    /// Returns true for a statement that is no action, and so cannot stand on the line of a trigger.
+    fn is_extra(&self) -> bool {
+        STATEMENTS.iter().any(|row| self.text.split(' ').next() == Some(row.word))
+    }
+}

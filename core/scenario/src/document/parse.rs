@@ -1,0 +1,183 @@
+//! The parser of a document. It selects the lines of each run, and gives them to the parser of scenarios together with
+//! the table of further statements.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_core::compact;
+
+use super::{DocumentKind, DocumentRun, Extras, PICTURE_PARTS, statements};
+use crate::lex::{Line, Result, Roster};
+use crate::parse::{self, at_start, is_trigger};
+use crate::{Action, MAX_BYTES, MAX_MISTAKES, ParseError, Parsed, Problem, spelling};
+
+/// The maximum number of runs of a lesson.
+const MAX_RUNS: usize = 9;
+
+/// Parses the runs of a text. `number` turns the number of a line into the one that the user knows.
+pub(crate) fn runs(text: &str, number: &dyn Fn(u32) -> u32) -> core::result::Result<Vec<DocumentRun>, Vec<ParseError>> {
+    if text.len() > MAX_BYTES {
+        return Err(Vec::from([at_start(Problem::TooBig)]));
+    }
+    let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
+    let kind = DocumentKind::of(text);
+    let nobody = Roster::default();
+    let lines: Vec<Line<'_>> = text.lines().zip(1..).map(|(text, at)| Line::new(text, number(at), &nobody)).collect();
+    lines.iter().try_for_each(|line| check_characters(*line)).map_err(|mistake| [mistake])?;
+    let is_switch = |line: &Line<'_>| kind == DocumentKind::Lesson && first_word(line) == "switch";
+    let switches: Vec<Line<'_>> = lines.iter().map(|line| after_only(*line)).filter(is_switch).collect();
+    if let Some(line) = switches.get(MAX_RUNS - 1) {
+        return Err(Vec::from([line.error_here(Problem::TooMany("runs", MAX_RUNS))]));
+    }
+    let count = switches.len() + 1;
+    let (mut runs, mut mistakes) = (Vec::new(), Vec::new());
+    for run in 1..=count {
+        let parsed = match kind {
+            DocumentKind::Lesson => parse_run(&lines_of_run(&lines, run, count, &mut mistakes), kind),
+            _ => parse_run(&lines, kind),
+        };
+        match parsed {
+            Ok(run) => runs.push(run),
+            Err(more) => mistakes.extend(more),
+        }
+    }
+    if mistakes.is_empty() {
+        if kind == DocumentKind::Lesson {
+            finish_lesson(&mut runs, &switches).map_err(|mistake| [mistake])?;
+        }
+        return Ok(runs);
+    }
+    // A line that several runs share has its mistake in each of them.
+    compact::sort_by_key(&mut mistakes, |mistake| mistake.line);
+    mistakes.dedup_by_key(|mistake| mistake.line);
+    mistakes.truncate(MAX_MISTAKES);
+    Err(mistakes)
+}
+
+/// Checks one line alone, for a document of any kind.
+pub(crate) fn check_statement(mut line: Line<'_>, in_steps: bool) -> Result<()> {
+    take_only(&mut line, MAX_RUNS)?;
+    let Some((row, mut rest)) = statements::find(line) else { return parse::check_statement(line, in_steps) };
+    (row.parse.read)(&mut Extras::default(), &mut rest, in_steps.then_some(0))?;
+    rest.end()
+}
+
+/// Returns a line after `only 1 2`, whatever these numbers are.
+pub(crate) fn after_only(mut line: Line<'_>) -> Line<'_> {
+    if first_word(&line) == "only" {
+        line.take();
+        while line.take_number().is_some() {}
+    }
+    line
+}
+
+/// Returns the next word of a line; empty if it has none.
+pub(crate) fn first_word<'a>(line: &Line<'a>) -> &'a str {
+    line.peek().map_or("", |word| word.text)
+}
+
+/// Refuses control characters, except in the texts that [`statements`] cleans.
+fn check_characters(line: Line<'_>) -> Result<()> {
+    match statements::find(after_only(line)) {
+        Some((row, _)) if row.takes == "TEXT" => Ok(()),
+        Some((row, mut rest)) if row.takes.ends_with(": TEXT") => rest.take_until(':').check_characters(),
+        _ => line.check_characters(),
+    }
+}
+
+/// Takes `only 1 2` if it is next, and returns these runs.
+fn take_only(line: &mut Line<'_>, count: usize) -> Result<Option<Vec<usize>>> {
+    if !line.take_if("only") {
+        return Ok(None);
+    }
+    let mut runs = Vec::new();
+    while let Some(word) = line.take_number() {
+        let run = line.number_of(word, word.text, "the number of a run (each \"switch\" adds one)", 1, count as u64)?;
+        runs.push(run as usize);
+    }
+    if runs.is_empty() || line.here().is_none() {
+        return Err(line.error_here(Problem::Expected("a run with a statement such as \"only 1 bug double-vote\"")));
+    }
+    Ok(Some(runs))
+}
+
+/// Returns the lines of a run, each after its `only`. The `only` of a trigger applies to the whole step.
+fn lines_of_run<'a>(lines: &[Line<'a>], run: usize, count: usize, mistakes: &mut Vec<ParseError>) -> Vec<Line<'a>> {
+    let mut own = Vec::new();
+    let mut has_step = true;
+    for mut line in lines.iter().copied() {
+        let starts_step = is_trigger(first_word(&after_only(line)));
+        let only = take_only(&mut line, count).map_err(|mistake| mistakes.push(mistake));
+        let has_line = only.is_ok_and(|only| only.is_none_or(|runs| runs.contains(&run)));
+        if starts_step {
+            has_step = has_line;
+        }
+        if has_line && has_step {
+            own.push(line);
+        }
+    }
+    own
+}
+
+fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<DocumentRun, Vec<ParseError>> {
+    let is_own = |line: &Line<'_>| statements::find(*line).is_some_and(|(row, _)| row.parse.kinds.contains(&kind));
+    // The further statements can stand anywhere, even above `raft 1`.
+    let opening = lines.iter().position(|line| line.peek().is_some() && !is_own(line)).unwrap_or(0);
+    let names = parse::names_of(&lines[opening..]).map_err(|mistake| [mistake])?;
+    let mut extras = Extras::default();
+    let parsed = parse::parse_lines(lines, &names, &mut |line, step| {
+        let (row, mut rest) = statements::find(line)?;
+        if row.parse.kinds.contains(&kind) {
+            return Some((row.parse.read)(&mut extras, &mut rest, step).and_then(|()| rest.end()));
+        }
+        let needs_level = Problem::Expected("the line \"level NAME\" above a statement of a level");
+        (row.parse.kinds == [DocumentKind::Level]).then(|| Err(line.error_here(needs_level)))
+    });
+    match parsed {
+        Ok(Parsed { scenario, lines }) => Ok(DocumentRun { scenario, lines, extras }),
+        Err(mistakes) => Err(mistakes.into_iter().map(|mistake| with_suggestion(mistake, kind)).collect()),
+    }
+}
+
+/// Compares an unknown word with the further statements, too.
+fn with_suggestion(mistake: ParseError, kind: DocumentKind) -> ParseError {
+    if !matches!(mistake.problem, Problem::Unknown("statement" | "action")) {
+        return mistake;
+    }
+    match spelling::nearest(&mistake.found, statements::words(kind)).map(String::from) {
+        Some(word) if word == mistake.found => {
+            ParseError { problem: Problem::NextLine(word), nearest: None, ..mistake }
+        }
+        nearest => ParseError { nearest: mistake.nearest.or(nearest), ..mistake },
+    }
+}
+
+/// Checks what concerns all runs of a lesson, so that its canonical text is a lesson again.
+fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> {
+    let mut actions = runs.iter().flat_map(|run| &run.scenario.steps).flat_map(|step| &step.actions);
+    if !actions.any(|action| matches!(action, Action::Stop(_) | Action::Note(_) | Action::Ask(_))) {
+        return Err(at_start(Problem::Expected("a \"stop\" of the lesson")));
+    }
+    check_switches(runs, switches)?;
+    // A needless `only 1` makes a lesson, too, and leaves no other trace.
+    if runs[0].extras == Extras::default() {
+        runs[0].extras.shown_parts = Some(PICTURE_PARTS.into());
+    }
+    Ok(())
+}
+
+/// Checks that each `switch` ends a run of its own, which is not the last one.
+fn check_switches(runs: &[DocumentRun], switches: &[Line<'_>]) -> Result<()> {
+    let mut ended = Vec::from([runs.len() - 1]);
+    for switch in switches {
+        let has_it = |run: &usize| runs[*run].extras.buttons.iter().any(|button| button.line == switch.number);
+        match (0..runs.len()).filter(has_it).collect::<Vec<_>>()[..] {
+            [run] if !ended.contains(&run) => ended.push(run),
+            _ => {
+                let what = "a step of the one run that this button ends (start its step with \"only\" and this run)";
+                return Err(switch.error_here(Problem::Expected(what)));
+            }
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,220 @@
+//! The statements that a document has beyond those of a scenario. The parser, the repairs, the completion, the
+//! highlighting and the reference all read this table.
+
+use alloc::string::String;
+
+use super::{DocumentKind, Extras, OnLine, PICTURE_PARTS, StepButton};
+use crate::lex::{Line, Result};
+use crate::operation::ClientId;
+use crate::parse::{ACTIONS, Statement};
+use crate::{Action, MAX_TEXT, Problem, clean_text};
+
+/// Reads the rest of a line. The last argument is the index of the current step; `None` in the header.
+type Read = fn(&mut Extras, &mut Line<'_>, Option<usize>) -> Result<()>;
+
+/// The kinds of documents that have a statement, and its parser.
+pub(crate) struct ParseExtra {
+    pub(crate) kinds: &'static [DocumentKind],
+    pub(crate) read: Read,
+}
+
+const fn of_lesson(read: Read) -> ParseExtra {
+    ParseExtra { kinds: &[DocumentKind::Lesson], read }
+}
+
+const fn of_level(read: Read) -> ParseExtra {
+    ParseExtra { kinds: &[DocumentKind::Level], read }
+}
+
+/// The goal that only a level has.
+pub(crate) const LOST_WRITE: &str = "a saved write is lost";
+
+/// All statements in the order of the reference.
+pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
+    Statement {
+        word: "show",
+        takes: "PART …",
+        does: "The parts of the picture that a lesson shows.",
+        example: "show roles logs",
+        parse: of_lesson(show),
+    },
+    Statement {
+        word: "press",
+        takes: "TEXT",
+        does: "The words on the button of this stop.",
+        example: "press Crash S1",
+        parse: of_lesson(|extras, line, step| button(extras, line, step, false)),
+    },
+    Statement {
+        word: "switch",
+        takes: "TEXT",
+        does: "The button that ends this run of a lesson, and begins the next one.",
+        example: "switch Ask a majority",
+        parse: of_lesson(|extras, line, step| button(extras, line, step, true)),
+    },
+    Statement {
+        word: "only",
+        takes: "RUN … STATEMENT",
+        does: "A line, or a whole step, that only these runs of a lesson have.",
+        example: "only 1 bug double-vote",
+        // The parser has already taken the first `only` of the line.
+        parse: of_lesson(|_, line, _| Err(line.error_at_start(Problem::Twice("the word")))),
+    },
+    Statement {
+        word: "level",
+        takes: "NAME",
+        does: "Makes the text a level of the game, with this name in links.",
+        example: "level two-votes",
+        parse: of_level(level),
+    },
+    Statement {
+        word: "broken",
+        takes: "TEXT",
+        does: "The broken rule of a level in words.",
+        example: "broken A server votes [once in a term|for everybody].",
+        parse: of_level(|extras, line, _| {
+            let sentence = OnLine { line: line.number, value: sentence(line)? };
+            once(line, extras.broken_rule.replace(sentence).is_some())
+        }),
+    },
+    Statement {
+        word: "card",
+        takes: "REQUEST",
+        does: "A request that the player can give to a leader, once.",
+        example: "card write x=1 by C1",
+        parse: of_level(card),
+    },
+    Statement {
+        word: "goal",
+        takes: LOST_WRITE,
+        does: "The player must lose a write that was saved.",
+        example: "goal a saved write is lost",
+        parse: of_level(|extras, line, _| {
+            LOST_WRITE.split(' ').try_for_each(|word| line.want_word(word, "\"goal a saved write is lost\""))?;
+            once(line, core::mem::replace(&mut extras.goal_is_lost_write, true))
+        }),
+    },
+    Statement {
+        word: "best",
+        takes: "N",
+        does: "The least known number of moves that win the level.",
+        example: "best 4",
+        parse: of_level(|extras, line, _| {
+            let moves = line.number("a number of moves such as \"best 4\"", 1, u32::MAX.into())?;
+            once(line, extras.fewest_moves.replace(moves as usize).is_some())
+        }),
+    },
+    Statement {
+        word: "give-up",
+        takes: "",
+        does: "Giving up ends the level, and counts as a win.",
+        example: "give-up",
+        parse: of_level(|extras, line, _| match line.peek() {
+            Some(word) => Err(line.error(word, Problem::Expected("the end of the line (write a text after \"won\")"))),
+            None => once(line, core::mem::replace(&mut extras.can_give_up, true)),
+        }),
+    },
+    Statement {
+        word: "guide",
+        takes: "ACTION: TEXT",
+        does: "The next move that the level suggests, with its sentence.",
+        example: "guide timeout S1: Fire the timer of S1.",
+        parse: of_level(guide),
+    },
+    Statement {
+        word: "hint",
+        takes: "TEXT",
+        does: "A hint for the player. The weakest one comes first.",
+        example: "hint Only a leader takes a write.",
+        parse: of_level(|extras, line, _| sentence(line).map(|hint| extras.hints.push(hint))),
+    },
+    Statement {
+        word: "won",
+        takes: "TEXT",
+        does: "A sentence that the player reads after a win.",
+        example: "won Two leaders share a term.",
+        parse: of_level(|extras, line, _| sentence(line).map(|sentence| extras.won.push(sentence))),
+    },
+];
+
+/// Returns the row for a line, and the line after its first word; `None` for a line of a plain scenario.
+pub(crate) fn find(mut line: Line<'_>) -> Option<(&'static Statement<ParseExtra>, Line<'_>)> {
+    let row = Statement::find(STATEMENTS, line.take()?.text)?;
+    let mut ahead = line;
+    // `a` alone can be a key: `goal a = 1`.
+    (row.word != "goal" || ahead.take()?.text == "a" && ahead.take_if("saved")).then_some((row, line))
+}
+
+/// Returns the first words of the statements that a kind of document has.
+pub(crate) fn words(kind: DocumentKind) -> impl Iterator<Item = &'static str> {
+    STATEMENTS.iter().filter(move |row| row.parse.kinds.contains(&kind)).map(|row| row.word)
+}
+
+fn once(line: &Line<'_>, was_given: bool) -> Result<()> {
+    if was_given { Err(line.error_at_start(Problem::Twice("the line"))) } else { Ok(()) }
+}
+
+fn sentence(line: &mut Line<'_>) -> Result<String> {
+    text(line, "a text")
+}
+
+/// Takes the rest of the line. Stored lessons and levels can have control characters here, which count as spaces.
+fn text(line: &mut Line<'_>, what: &'static str) -> Result<String> {
+    let text = clean_text(&line.take_text(true, MAX_TEXT)?, MAX_TEXT);
+    if text.is_empty() { Err(line.error_here(Problem::Expected(what))) } else { Ok(text) }
+}
+
+fn show(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+    let parts = extras.shown_parts.get_or_insert_default();
+    while let Some(word) = line.take() {
+        let part = PICTURE_PARTS.into_iter().find(|part| *part == word.text);
+        parts.push(part.ok_or_else(|| line.unknown(word, Problem::OneOf(PICTURE_PARTS.into()), PICTURE_PARTS))?);
+    }
+    Ok(())
+}
+
+fn button(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>, is_switch: bool) -> Result<()> {
+    let step = step.ok_or_else(|| line.error_at_start(Problem::Expected("a step with a \"stop\" above a button")))?;
+    let words = text(line, "the text of a button such as \"press Crash S1\"")?;
+    extras.buttons.push(OnLine { line: line.number, value: StepButton { step, words, is_switch } });
+    Ok(())
+}
+
+fn level(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+    const WHAT: &str = "a name of small letters, digits and hyphens such as \"level two-votes\"";
+    let name = line.want(WHAT)?;
+    let fits = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    // A link calls shipped levels by their numbers, too, and ends with "end".
+    let is_free = name.text.starts_with(|first: char| first.is_ascii_lowercase()) && name.text != "end";
+    if !is_free || name.text.len() > 40 || !name.text.bytes().all(fits) {
+        return Err(line.error(name, Problem::Expected(WHAT)));
+    }
+    once(line, extras.level_name.replace(OnLine { line: line.number, value: name.text.into() }).is_some())
+}
+
+fn card(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+    const WHAT: &str = "a request without a server such as \"card write x=1 by C1\"";
+    let start = line.peek().ok_or_else(|| line.error_here(Problem::Expected(WHAT)))?;
+    let Action::Request { operation, to: None, by } = action(line, WHAT)? else {
+        return Err(line.error_from(start, Problem::Expected(WHAT)));
+    };
+    extras.cards.push(OnLine { line: line.number, value: (by.unwrap_or(ClientId(1)), operation) });
+    Ok(())
+}
+
+fn guide(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
+    const WHAT: &str = "a move with its sentence such as \"guide timeout S1: Fire the timer of S1.\"";
+    let mut before_colon = line.take_until(':');
+    let action = action(&mut before_colon, WHAT)?;
+    before_colon.end().map_err(|_| before_colon.error_here(Problem::Expected(WHAT)))?;
+    extras.guide.push(OnLine { line: line.number, value: (action, text(line, WHAT)?) });
+    Ok(())
+}
+
+/// Takes a single action.
+fn action(line: &mut Line<'_>, what: &'static str) -> Result<Action> {
+    let word = line.want(what)?;
+    let unknown = || line.unknown(word, Problem::Expected(what), ACTIONS.iter().map(|row| row.word));
+    let mut actions = Statement::find(ACTIONS, word.text).ok_or_else(unknown)?.parse.run(line)?;
+    actions.pop().filter(|_| actions.is_empty()).ok_or_else(|| line.error_from(word, Problem::Expected(what)))
+}

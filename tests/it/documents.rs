@@ -1,0 +1,161 @@
+//! Scenarios, lessons and levels have one parser, one formatter, and the same help for their authors.
+
+use raft_sim::scenario::document::{Document, DocumentKind, PICTURE_PARTS};
+use raft_sim::scenario::{self, Class, tokens};
+
+use crate::language::{Chance, any_scenario, any_text, mangled};
+use crate::tidy::files;
+
+const LESSON: &str = "raft 1\nservers 3\nonly 1 bug double-vote\nshow roles logs\nat 5ms\n  stop Look.\n  only 1 switch Vote once\nonly 2 at 1.5s crash S1\n";
+const LEVEL: &str = "raft 1\nlevel mine\ncard write x=1 by C1\ngoal a saved write is lost\nbest 4\ngive-up\nguide timeout S1: Go: #1.\nwon Done.\n";
+
+fn any_lesson(chance: &mut Chance) -> String {
+    let runs = 1 + chance.below(4);
+    let mut text = String::new();
+    let only = |chance: &mut Chance| match chance.below(4) {
+        0 => format!("only {} ", 1 + chance.below(runs)),
+        1 => format!("only {} {} ", 1 + chance.below(runs), 1 + chance.below(runs)),
+        _ => String::new(),
+    };
+    for line in any_scenario(chance).lines() {
+        let is_needed = ["raft", "servers", "clients", "  ask"].iter().any(|word| line.starts_with(word));
+        text += &format!("{}{line}\n", if is_needed { String::new() } else { only(chance) });
+        if line.starts_with("  ") && chance.one_in(4) {
+            text += &format!("{}press {}\n", only(chance), any_text(chance));
+        }
+        if chance.one_in(20) {
+            text += &format!("{}show {} # why\n", only(chance), chance.pick(&PICTURE_PARTS));
+        }
+    }
+    text += "after 1ms stop The end.\nonly 1 expect safe\n";
+    text.extend((1..runs).rev().map(|run| format!("only {run} switch {}\n", any_text(chance))));
+    text
+}
+
+fn any_level(chance: &mut Chance) -> String {
+    let mut lines: Vec<String> = any_scenario(chance).lines().map(String::from).collect();
+    let fixed = ["card read x by C2", "card write y=2", "goal a saved write is lost", "best 7", "give-up"];
+    let texts = ["hint", "hint", "won", "broken", "guide timeout S1:", "guide drop C1->S1 #2 :"];
+    let texts = texts.map(|start| format!("{start} {}", any_text(chance)));
+    for line in fixed.map(String::from).into_iter().chain(texts) {
+        if chance.one_in(2) {
+            lines.insert(chance.below(lines.len()), line);
+        }
+    }
+    lines.join("\n") + "\nlevel mine"
+}
+
+#[track_caller]
+fn check_reads_back(text: &str) -> Document {
+    let read = |text: &str| Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0]));
+    let document = read(text);
+    let canonical = document.format();
+    assert!(read(&canonical) == document, "{text}\n{canonical}");
+    document
+}
+
+#[test]
+fn any_document_reads_back() {
+    for seed in 0..300 {
+        let chance = &mut Chance::new(seed);
+        let text = any_scenario(chance);
+        let (document, parsed) = (check_reads_back(&text), scenario::parse(&text).unwrap());
+        assert_eq!((document.format(), document.plain()), (scenario::format(&parsed.scenario), Some(parsed)));
+        for (text, kind) in [(any_lesson(chance), DocumentKind::Lesson), (any_level(chance), DocumentKind::Level)] {
+            let document = check_reads_back(&text);
+            assert_eq!((document.kind(), document.plain()), (kind, None), "{text}");
+            assert!(scenario::parse(&text).is_err(), "a plain scenario drops no statement:\n{text}");
+        }
+    }
+}
+
+#[test]
+fn shipped_lessons_and_levels_read_back_and_survive_a_mail() {
+    for (path, text) in ["www/course", "core/library/levels"].iter().flat_map(|folder| files(folder, &[".raft"])) {
+        let quoted: String = text.lines().map(|line| format!("> {line}\r\n")).collect();
+        assert!(Document::read(&quoted) == Ok(check_reads_back(&text)), "{path}");
+    }
+}
+
+#[test]
+fn a_damaged_document_is_refused_or_reads_back() {
+    let mut accepted = 0;
+    for seed in 0..2_000 {
+        let chance = &mut Chance::new(seed);
+        let text = mangled(chance, [LESSON, LEVEL][seed as usize % 2]);
+        assert!(text.get(Document::complete(&text, chance.below(text.len())).word).is_some());
+        assert!(text.lines().all(|line| tokens(line).into_iter().all(|token| line.get(token.at).is_some())));
+        match Document::repaired(&text) {
+            Ok(repaired) => {
+                check_reads_back(&repaired);
+                accepted += 1;
+            }
+            Err(mistakes) => assert!(!mistakes.is_empty()),
+        }
+    }
+    assert!((100..1_900).contains(&accepted), "{accepted}");
+}
+
+#[test]
+fn comments_and_repairs_apply_to_every_statement() {
+    for (text, right, written) in [
+        (LESSON, "show roles logs", "show roles logs # for now"),
+        (LESSON, "show roles logs", "Show roles, logs;"),
+        (LESSON, "only 2 at 1.5s crash S1", "Only 2 at 1,5 s Crash s1"),
+        (LESSON, "only 1 switch", "only\u{a0}1\u{a0}switch"),
+        (LEVEL, "level mine", "Level mine # in links"),
+        (LEVEL, "lost\nbest 4\ngive-up", "lost # a\nbest 4 # b\ngive-up # c"),
+        (LEVEL, "by C1", "by c1"),
+        (LEVEL, "timeout S1", "Timeout s1"),
+        (LEVEL, "won Done.", "won\u{a0}Done.\u{200E}"),
+    ] {
+        assert_eq!(Document::read(&text.replace(right, written)).expect(written).format(), text);
+    }
+}
+
+#[test]
+fn a_sentence_that_a_mail_has_broken_is_no_statement_of_a_level() {
+    let start = "at 0ms note After a long time without any leader at all, the server S1";
+    let document = Document::read(&format!("> raft 1\n> {start}\n> won the election.\n")).unwrap();
+    assert_eq!(document.format(), format!("raft 1\n{start} won the election.\n"));
+}
+
+#[test]
+fn each_mistake_is_reported_once_at_its_written_place() {
+    for (text, right, written, says) in [
+        (LESSON, "show", "shw", "5:1: unknown statement \"shw\"; did you mean \"show\"?"),
+        (LESSON, "crash", "crsh", "9:16: unknown action \"crsh\"; did you mean \"crash\"?"),
+        (LESSON, "crash S1", "press Go", "9:16: \"press\" is unexpected here: write \"press\" on the next line"),
+        (LESSON, "show roles logs", "hint Go.", "5:1: expected the line \"level NAME\""),
+        (LEVEL, "guide", "giude", "8:1: unknown statement \"giude\"; did you mean \"guide\"?"),
+        (LEVEL, "timeout S1", "timeout S9", "8:15: there is no server \"S9\""),
+    ] {
+        let mistakes = Document::read(&format!("```\n{}```", text.replace(right, written))).expect_err(written);
+        assert!(mistakes.len() == 1 && mistakes[0].to_string().starts_with(says), "{mistakes:?}");
+    }
+}
+
+#[test]
+fn the_editor_completes_and_colours_every_statement() {
+    for (text, typed, offers) in [
+        (LESSON, "sw", &["switch"][..]),
+        (LESSON, "show t", &["timers", "terms"]),
+        (LESSON, "only 1 2 cr", &["crash"]),
+        (LEVEL, "hi", &["hint"]),
+        (LEVEL, "card wr", &["write"]),
+        (LEVEL, "guide timeout l", &["leader"]),
+        ("raft 1\n", "hi", &[]),
+    ] {
+        let help = Document::complete(&[text, typed].concat(), usize::MAX);
+        assert_eq!(help.offers.iter().map(|offer| &*offer.word).collect::<Vec<_>>(), offers, "{typed}");
+    }
+    use Class::{Comment, Name, Number, Server, Sign, Statement, Text};
+    for (line, classes) in [
+        ("only 1 at 5ms stop No # here", &[Statement, Number, Statement, Number, Statement, Text][..]),
+        ("show logs # why", &[Statement, Name, Comment]),
+        ("hint Drop #2", &[Statement, Text]),
+        ("guide crash S1: Crash #1.", &[Statement, Statement, Server, Sign, Text]),
+    ] {
+        assert_eq!(tokens(line).iter().map(|token| token.class).collect::<Vec<_>>(), classes, "{line}");
+    }
+}
