@@ -22,6 +22,8 @@ const PROBLEMS: &[(&str, &[&str])] = &[
 ];
 const CLUES: &[(&str, &[&str])] = &[("clue", &["clues"]), ("clue", SYSTEMS)];
 
+const SUBJECTS: &[&str] = &["writer", "peer", "either", "named", "client", "cluster"];
+const GUIDES: &[&str] = &["any", "etcd", "k3s", "consul", "nomad", "vault", "nats"];
 const KINDS: &[&str] = &["outside", "trouble", "routine", "harmless"];
 const SIGNS: &[&str] = &[
     "stops",
@@ -102,19 +104,29 @@ impl Table {
         for (key, value) in fields {
             code += &format!("{}: {}, ", key.get_ref().replace('-', "_"), self.field(file, key.get_ref(), value)?);
         }
+        // A harmless row without an answer only keeps its lines from matching later rows.
+        let is_harmless = fields.get("kind").and_then(|kind| kind.get_ref().as_str()) == Some("harmless");
+        let needs_answer = fields.contains_key("proves") || !(is_clue || is_harmless);
+        if needs_answer
+            && let Some(key) = ["proves", "about", "checks"].into_iter().find(|key| !fields.contains_key(*key))
+        {
+            return Err(file.error(row, &format!("the row {name:?} needs the field {key:?}")));
+        }
         Ok(format!("    Problem {{ {code}..DEFAULTS }},\n"))
     }
 
     fn field(&mut self, file: &File, key: &str, value: &Value<'_>) -> Outcome<String> {
         Ok(match key {
-            "name" | "means" | "advice" => format!("{:?}", file.string(value)?),
-            "answer" => format!("Some({:?})", file.string(value)?),
-            "last-resort" => {
-                format!("Some(LastResort::{})", file.variant(value, file.string(value)?, &["replace", "recover"])?)
+            "name" | "proves" => format!("{:?}", file.string(value)?),
+            "about" => format!("Subject::{}", file.variant(value, file.string(value)?, SUBJECTS)?),
+            "causes" | "checks" => {
+                format!("&[{}]", file.join(value, ", ", |text| Ok(format!("{:?}", file.string(text)?)))?)
             }
+            "scenario" => format!("Some({:?})", file.string(value)?),
+            "recovery-guide" => format!("Some({:?})", file.variant(value, file.string(value)?, GUIDES)?.to_lowercase()),
             "kind" => format!("Kind::{}", file.variant(value, file.string(value)?, KINDS)?),
             "sign" => format!("Sign::{}", file.variant(value, file.string(value)?, SIGNS)?),
-            "overrides" => format!("Some({:?})", self.reference(file, value)?),
+            "overrides" | "same-as" => format!("Some({:?})", self.reference(file, value)?),
             "phrases" => format!("{:?}", file.join(value, "|", |phrase| file.phrase(phrase))?),
             "anchor" => format!("{:?}", self.references(file, value)?),
             "context" | "minor-if" => format!("&[{}]", file.join(value, ", ", |item| self.condition(file, item))?),

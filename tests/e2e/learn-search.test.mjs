@@ -47,7 +47,7 @@ test("the arrow keys choose another answer", async (t) => {
 test("a line of a log opens its run, with the fix and the reader's own numbers beside it", async (t) => {
   const page = await openPage(t);
   const answers = await ask(page, LINE);
-  assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused/);
+  assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused.*Possible causes.*Read-only checks.*See the mechanism/s);
   await page.keyboard.press("Enter");
   await button(page, "Compare with the fix").click();
   const dialog = page.getByRole("dialog", { name: "Compare two runs" });
@@ -97,6 +97,10 @@ test("a pasted log is found by the line that says most, and can be checked", asy
   assert.deepEqual(await answers.locator("code").allInnerTexts(), [LINE], "the line behind the answer");
   await answers.getByRole("option", { name: "Check this log for violations" }).click();
   await page.getByRole("dialog", { name: "Check your own Raft's log" }).waitFor();
+  await page.getByRole("dialog").getByText("Read-only checks").waitFor();
+  await axe(page);
+  await button(page, "See the mechanism").click();
+  await page.getByRole("banner").getByText(/^The new member is added before/).waitFor();
 });
 
 test("an answer stands beside its run without all tools, and leads back to the lesson where it was", async (t) => {

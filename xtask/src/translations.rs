@@ -143,7 +143,7 @@ fn texts(name: &str, source: &str) -> BTreeSet<String> {
         Some("rs") => BEFORE.iter().any(|code| before.ends_with(code)) || sentences && text.contains(' '),
         Some("toml") => {
             let field = before.lines().rev().find_map(|line| line.split_once(" =").filter(|_| !line.starts_with(' ')));
-            field.is_some_and(|(key, _)| ["means", "advice"].contains(&key))
+            field.is_some_and(|(key, _)| ["proves", "causes", "checks"].contains(&key))
         }
         // A question and its answers.
         ending => {
@@ -221,6 +221,8 @@ mod tests {
         let scenario =
             "title Two leaders\nat 5ms crash S1\nafter 9ms note The leader is S2.\nask \"Who votes?\" S1 (\"Not one\")";
         check("a.raft", scenario, &["Not one", "The leader is S2.", "Two leaders", "Who votes?"]);
+        let row = "proves = \"a disk is full\"\nchecks = [\n    \"Look at it.\",\n]\nphrases = [\"no space\"]";
+        check("machine.toml", row, &["Look at it.", "a disk is full"]);
         check("www/course/first.txt", "# A course\nlesson What is a term?", &["What is a term?"]);
     }
 

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::arguments::count;
 use crate::convert::{LOCAL, base};
+use crate::log_advice;
 use crate::log_file::read_log;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
@@ -66,27 +67,27 @@ impl Find {
             writeln!(out, "Related scenarios:\n")?;
         }
         let text = |hit: &Hit<'_>| {
-            problem(hit, &question) + &hit.found.map(|found| as_text(&found, address.as_deref())).unwrap_or_default()
+            problem(hit, &question)
+                + &hit.found.map(|found| as_text(&found, hit, address.as_deref())).unwrap_or_default()
         };
         out.write_all(hits.iter().map(text).collect::<Vec<_>>().join("\n").as_bytes())?;
         Ok(verdict(!hits.is_empty()))
     }
 }
 
-/// Returns the meaning of a known line of a log, and what to do.
+/// Returns what a known line of a log proves, with its possible causes and checks.
 fn problem(hit: &Hit<'_>, log: &str) -> String {
-    let Some(LogDiagnosis { problem, line: number, meaning, .. }) = &hit.diagnosis else { return String::new() };
-    let advice = Some(problem.advice()).filter(|advice| !advice.is_empty());
-    let advice = advice.map(|advice| format!("  {advice}\n")).unwrap_or_default();
+    let Some(LogDiagnosis { line: number, meaning, advice, .. }) = &hit.diagnosis else { return String::new() };
     let line = hit.quoted_line(log).map(|line| format!("  line {number}: {line}\n"));
-    format!("The log says: {meaning}.\n{advice}{}", line.unwrap_or_default())
+    format!("The log says: {meaning}.\n{}{}", line.unwrap_or_default(), log_advice::as_text(advice, "  "))
 }
 
-fn as_text(found: &Found<'_>, address: Option<&str>) -> String {
+fn as_text(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> String {
     let entry = found.entry;
     let name = entry.shipped.name;
     let head = match found.answer {
         Some(answer) => format!("{}\n  {}\n", answer.question, answer.text),
+        None if hit.diagnosis.is_some() => format!("  See the mechanism: {}\n", entry.title),
         None => format!("{}\n  {}\n", entry.title, entry.about),
     };
     let until = found.answer.map(|answer| format!(" --until {}", answer.moment.at)).unwrap_or_default();
@@ -112,9 +113,7 @@ fn as_json(found: &Found<'_>, hit: &Hit<'_>, address: Option<&str>) -> Value {
             "page": address.and_then(|address| answer_page(address, answer.name)),
         })
     });
-    let problem = hit
-        .diagnosis.as_ref()
-        .map(|LogDiagnosis { problem, meaning, .. }| json!({"name": problem.name, "text": meaning.as_str(), "advice": problem.advice().as_str()}));
+    let problem = hit.diagnosis.as_ref().map(|found| log_advice::as_json(found.problem, &found.meaning, &found.advice));
     json!({
         "name": name,
         "title": entry.title,

@@ -13,6 +13,7 @@ use raft_sim_traces::{
 };
 use serde_json::{Value, json};
 
+use crate::log_advice;
 use crate::log_file::read_logs;
 use crate::outcome::{Outcome, verdict};
 use crate::output::Output;
@@ -170,9 +171,11 @@ fn print_causes(report: &Report, out: &mut impl Write) -> io::Result<()> {
 fn print_sightings(sightings: &[Sighting], files: &[String], out: &mut impl Write) -> io::Result<()> {
     for (nth, sighting) in sightings.iter().enumerate() {
         writeln!(out, "{}: {}", first_line(sighting, files), sighting.sentence())?;
-        let advice = sighting.problem.advice();
-        if nth == 0 && !advice.is_empty() {
-            writeln!(out, "    {advice}")?;
+        if nth == 0 {
+            write!(out, "{}", log_advice::as_text(&sighting.advice, "    "))?;
+            if let Some(scenario) = sighting.advice.scenario {
+                writeln!(out, "    See the mechanism: raftlab run '#demo={scenario}'")?;
+            }
         }
     }
     Ok(())
@@ -245,15 +248,12 @@ fn to_json(report: &Report, sightings: &[Sighting]) -> Value {
         })
     };
     let sighting = |sighting: &Sighting| {
-        json!({
-            "name": sighting.problem.name,
-            "text": sighting.problem.means,
-            "advice": sighting.problem.advice().as_str(),
-            "count": sighting.count,
-            "line": first_line(sighting, &report.files),
-            "peers": sighting.peers,
-            "hasEnded": sighting.has_ended,
-        })
+        let mut problem = log_advice::as_json(sighting.problem, sighting.problem.proves, &sighting.advice);
+        problem["count"] = json!(sighting.count);
+        problem["line"] = json!(first_line(sighting, &report.files));
+        problem["peers"] = json!(sighting.peers);
+        problem["hasEnded"] = json!(sighting.has_ended);
+        problem
     };
     let failure = report.failure.as_ref();
     json!({

@@ -103,7 +103,7 @@ impl Library {
             return self.by_words(text.trim());
         }
         let hit = |diagnosis: LogDiagnosis| Hit {
-            found: self.answer_to(diagnosis.problem),
+            found: self.mechanism(diagnosis.problem),
             diagnosis: Some(diagnosis),
             fits: true,
         };
@@ -131,8 +131,10 @@ impl Library {
         hits
     }
 
-    fn answer_to(&self, problem: &Problem) -> Option<Found<'_>> {
-        self.answer(problem.answer?)
+    /// Returns the scenario of a problem. It comes without an answer, because an answer assumes a known cause.
+    fn mechanism(&self, problem: &Problem) -> Option<Found<'_>> {
+        let entry = self.entries.iter().find(|entry| Some(entry.shipped.name) == problem.scenario)?;
+        Some(Found { entry, answer: None })
     }
 
     fn answer(&self, name: &str) -> Option<Found<'_>> {

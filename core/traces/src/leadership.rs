@@ -173,7 +173,7 @@ impl Leadership {
 
 impl Odd {
     pub(crate) fn of(signal: &Signal) -> Odd {
-        Odd { at: signal.at, line: signal.line, meaning: signal.problem.means.into() }
+        Odd { at: signal.at, line: signal.line, meaning: signal.problem.proves.into() }
     }
 }
 

@@ -1,37 +1,37 @@
 //! The known problems of real servers, and the exact phrases by which a line of a log names one. The check of a log and
 //! the search of the library use this table.
 //!
-//! The phrases are those of etcd, k3s, hashicorp/raft (Consul, Nomad, Vault) and NATS. The order of the modules and of
-//! their rows matters: a cause stands before its effects. A meaning claims no more than its phrases show, and advice
-//! names the usual causes, the most frequent one first.
-//!
-//! Some causes stand in no single line. Their rows have an anchor and a context, which `evidence` looks for. Lines that
-//! are near each other may have different causes, so such a row marks its cause as a guess and has no last resort.
+//! The rows are TOML files in the folder `problems` of this crate, whose README describes their fields.
 //!
 //! The order of the table gives way to the order of the lines: a problem that has ended, only follows another one, or
 //! concerns no server of the cluster comes last.
 
+mod advice;
 mod clues;
 mod evidence;
 mod phrases;
 mod recovery;
 mod renames;
+mod repeats;
 mod stack_traces;
 
-use raft_sim_scenario::text::Text;
-
+pub use advice::{Advice, RecoveryGuide};
 pub(crate) use evidence::LogEvidence;
 pub use phrases::{LogDiagnosis, Phrases};
+pub(crate) use repeats::Explained;
 
 // `build.rs` writes `PROBLEMS` and `CLUES` from the TOML files.
 include!(concat!(env!("OUT_DIR"), "/problems.rs"));
 
 const DEFAULTS: Problem = Problem {
     name: "",
-    means: "",
-    answer: None,
-    advice: "",
-    last_resort: None,
+    proves: "",
+    about: Subject::Writer,
+    causes: &[],
+    checks: &[],
+    scenario: None,
+    recovery_guide: None,
+    same_as: None,
     kind: Kind::Trouble,
     sign: Sign::None,
     overrides: None,
@@ -46,13 +46,17 @@ const DEFAULTS: Problem = Problem {
 pub struct Problem {
     /// Its name in JSON.
     pub name: &'static str,
-    /// The meaning of its lines, as a clause.
-    pub means: &'static str,
-    /// The name of the answer in the library that says more, if there is one.
-    pub answer: Option<&'static str>,
-    /// The advice. It is empty if the answer says this.
-    advice: &'static str,
-    last_resort: Option<LastResort>,
+    /// The fact that each of its lines proves, as a clause.
+    pub proves: &'static str,
+    about: Subject,
+    causes: &'static [&'static str],
+    checks: &'static [&'static str],
+    /// The name of the scenario in the library that shows its mechanism.
+    pub scenario: Option<&'static str>,
+    /// The system whose recovery guide applies, or `any`, if a repair can lose data.
+    recovery_guide: Option<&'static str>,
+    /// The general row of the same problem.
+    same_as: Option<&'static str>,
     pub(crate) kind: Kind,
     pub(crate) sign: Sign,
     /// An earlier problem whose phrase means less in a line that also has one of these phrases.
@@ -104,13 +108,17 @@ fn has_name(names: &str, name: &str) -> bool {
     names.split('|').any(|other| other == name)
 }
 
-/// Advice that can destroy data. Its text has the condition and a warning.
+/// The side that a line is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum LastResort {
-    /// Add the server again, without its data.
-    Replace,
-    /// Force a new list of members.
-    Recover,
+enum Subject {
+    Writer,
+    Peer,
+    /// The writer or the other end of its connection.
+    Either,
+    /// The server in the line, which a supervisor or another member may have written.
+    Named,
+    Client,
+    Cluster,
 }
 
 /// The weight of a line as an explanation.
@@ -168,30 +176,9 @@ fn all_with_clues() -> impl Iterator<Item = &'static Problem> {
 }
 
 impl Problem {
-    /// Returns what to do, and says so if Raft is not at fault. It is empty if only the answer has advice.
-    pub fn advice(&self) -> Text {
-        let outside = (self.kind == Kind::Outside).then(|| text!("This is no fault of Raft."));
-        Text::sentences([self.advice.into()].into_iter().chain(outside).chain(self.last_resort.map(LastResort::text)))
-    }
-
     /// Returns true if a healthy cluster does not write its lines.
     pub(crate) fn is_trouble(&self) -> bool {
         matches!(self.kind, Kind::Outside | Kind::Trouble)
-    }
-}
-
-impl LastResort {
-    fn text(self) -> Text {
-        match self {
-            LastResort::Replace => text!(
-                "Only if the other servers have a leader and you need none of this server's data: copy its files, \
-                remove it from the cluster, and add it again with an empty data directory. This deletes its data."
-            ),
-            LastResort::Recover => text!(
-                "Only if a majority is lost for good: make a backup, and force a new list of members as the manual of \
-                your system says. This can lose committed writes."
-            ),
-        }
     }
 }
 

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::text::Text;
 
 use super::LogReader;
-use super::problems::Problem;
+use super::problems::{Advice, Explained, Problem};
 use super::signals::Signal;
 
 /// The maximum number of named peers.
@@ -28,6 +28,8 @@ pub struct Sighting {
     pub peers: Vec<String>,
     /// True if later lines show that the trouble of all its lines is over.
     pub has_ended: bool,
+    /// The explanation of its first line.
+    pub advice: Advice,
     meaning: Text,
 }
 
@@ -48,34 +50,37 @@ impl Sighting {
 
 /// Returns the problems of a log whose files are not merged yet, the one that explains most first.
 pub(crate) fn all(reader: &LogReader) -> Vec<Sighting> {
+    let evidence = &reader.server_log.evidence;
+    let name = |id: &str| reader.names.known(id).map_or(id, |server| reader.names.name(server)).to_string();
     let sighting = |problem: &'static Problem| {
         let lines = || reader.server_log.signals.iter().filter(|signal| signal.problem.name == problem.name);
-        let anchors = reader.server_log.evidence.anchors(problem);
+        let anchors = evidence.anchors(problem);
         let is_anchor = |signal: &&Signal| anchors.binary_search(&(signal.source, signal.line)).is_ok();
         let count = anchors.len() + lines().filter(|signal| !is_anchor(signal)).count();
-        let is_over = |signal: &Signal| reader.server_log.evidence.has_ended((signal.source, signal.line));
-        let first =
-            lines().min_by_key(|signal| (is_over(signal), signal.at)).map(|signal| (signal.source, signal.line));
-        let (file, line) = first.or(anchors.first().copied())?;
-        let (has_ended, meaning) = (
-            reader.server_log.evidence.has_ended((file, line)),
-            reader.server_log.evidence.meaning(problem, (file, line)),
-        );
+        let is_over = |signal: &Signal| evidence.has_ended((signal.source, signal.line));
+        let first = lines()
+            .min_by_key(|signal| (evidence.staleness((signal.source, signal.line)), signal.at))
+            .map(|signal| (signal.source, signal.line));
+        let (file, line) = first.or(anchors.iter().copied().min_by_key(|line| evidence.staleness(*line)))?;
+        let (has_ended, meaning) = (evidence.has_ended((file, line)), evidence.meaning(problem, (file, line)));
         let mut peers: Vec<String> = Vec::new();
         let telling = lines()
             .filter(|signal| is_over(signal) == has_ended)
             .chain(reader.server_log.signals.iter().filter(is_anchor));
         for peer in telling.filter_map(|signal| signal.peer.as_deref()) {
-            let name = reader.names.known(peer).map_or(peer, |id| reader.names.name(id));
-            if peers.len() < PEERS && peers.iter().all(|other| other != name) {
-                peers.push(name.to_string());
+            let peer = name(peer);
+            if peers.len() < PEERS && !peers.contains(&peer) {
+                peers.push(peer);
             }
         }
+        let advice = evidence.advice(problem, (file, line), |id| Text::verbatim(name(id)));
         let line = line - reader.sources.get(file).map_or(0, |file| file.before);
-        Some(Sighting { problem, count, file, line, peers, has_ended, meaning })
+        Some(Sighting { problem, count, file, line, peers, has_ended, advice, meaning })
     };
     let mut all: Vec<Sighting> =
-        reader.server_log.evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();
+        evidence.ranking().filter(|problem| problem.is_trouble()).filter_map(sighting).collect();
     all.sort_by_key(|sighting| sighting.has_ended);
+    let mut explained = Explained::default();
+    all.retain(|sighting| explained.insert(sighting.problem, evidence));
     all
 }

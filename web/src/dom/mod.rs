@@ -16,6 +16,7 @@ pub(crate) mod take_away;
 pub(crate) mod dropped;
 pub(crate) mod lazy_script;
 pub(crate) mod loading;
+pub(crate) mod log_advice;
 pub(crate) mod resize;
 pub(crate) mod storage;
 pub(crate) mod storage_text;

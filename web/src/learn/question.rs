@@ -5,6 +5,7 @@ use raft_library::search::Library;
 use raft_sim_engine::share_link::{self, LinkError};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
+use raft_sim_traces::problems::Advice;
 
 use super::question_text as words;
 
@@ -32,6 +33,8 @@ pub struct Offer {
     pub text: Text,
     /// The line of the reader's log on which the answer rests.
     pub line: Option<String>,
+    /// The causes and checks for that line.
+    pub advice: Option<Advice>,
     /// The thing that it opens.
     pub opens: Opens,
 }
@@ -60,8 +63,13 @@ pub enum Opens {
 /// Returns the rows for a text, the best first. No row means that nothing was found.
 pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
     let text = text.trim();
-    let of_reader =
-        |title: &'static str, opens: Opens| Offer { title: title.into(), text: Text::default(), line: None, opens };
+    let of_reader = |title: &'static str, opens: Opens| Offer {
+        title: title.into(),
+        text: Text::default(),
+        line: None,
+        advice: None,
+        opens,
+    };
     let is_link =
         !matches!(share_link::decode(text), Err(LinkError::Unknown(_) | LinkError::Empty | LinkError::TooLong));
     if is_link || scenario::has_opening(text) {
@@ -70,13 +78,14 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
     let mut offers: Vec<Offer> = Vec::new();
     for hit in library.search(text).into_iter().take(MOST) {
         let is_first = offers.is_empty();
-        if let Some(diagnosis) = hit.diagnosis.as_ref().filter(|found| !found.problem.advice().is_empty()) {
-            let problem = diagnosis.problem;
-            let advice = if is_first { problem.advice() } else { Text::default() };
-            // The run of its answer, or the log with the lines about it.
-            let opens = problem.answer.map_or_else(|| Opens::Log(text.into()), Opens::Answer);
-            let line = hit.quoted_line(text).filter(|_| is_first);
-            offers.push(Offer { title: diagnosis.meaning.clone().capital(), text: advice, line, opens });
+        if let Some(diagnosis) = &hit.diagnosis {
+            offers.push(Offer {
+                title: diagnosis.meaning.clone().capital(),
+                text: hit.found.map(|found| words::mechanism(&found.entry.title)).unwrap_or_default(),
+                line: hit.quoted_line(text),
+                advice: Some(diagnosis.advice.clone()),
+                opens: diagnosis.advice.scenario.map_or_else(|| Opens::Log(text.into()), Opens::Scenario),
+            });
             continue;
         }
         let Some(found) = hit.found else { continue };
@@ -93,7 +102,7 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
             Some(answer) => Opens::Answer(answer.name),
             None => Opens::Scenario(found.entry.shipped.name),
         };
-        offers.push(Offer { title: title.to_owned().into(), text, line: None, opens });
+        offers.push(Offer { title: title.to_owned().into(), text, line: None, advice: None, opens });
     }
     if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
         offers.insert(0, of_reader(words::OWN_RAFT, Opens::Program));
@@ -143,7 +152,7 @@ mod tests {
             (row.title.as_str(), &row.opens),
             ("A TLS certificate has expired, or is not yet valid", &Opens::Log(line.into()))
         );
-        assert!(row.text.ends_with("This is no fault of Raft."), "{row:?}");
+        assert!(row.advice.as_ref().is_some_and(|advice| advice.about.ends_with("no fault of Raft.")), "{row:?}");
     }
 
     #[test]
@@ -152,7 +161,7 @@ mod tests {
         let log =
             "raft: S1 starts\netcdserver: re-configuration failed due to not enough started members\nraft: S1 stops";
         let rows = offers(&library, log);
-        assert_eq!(rows[0].opens, Opens::Answer("add-or-remove-first"));
+        assert_eq!(rows[0].opens, Opens::Scenario("add-before-remove"));
         assert_eq!(rows.last().map(|row| &row.opens), Some(&Opens::Log(log.into())));
     }
 }

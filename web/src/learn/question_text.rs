@@ -1,5 +1,8 @@
 //! The texts of the search field.
 
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
 /// The label of the field.
 pub const FIELD: &str = "Ask a question, or paste a line of your log";
 /// The text in the small field of the header, until it has the focus.
@@ -18,3 +21,8 @@ pub const NEAR: &str = "A related scenario.";
 pub const NOTHING: &str = "Nothing fits. Try fewer words, a name such as nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log.";
 /// The message after a scenario has taken the place of a lesson.
 pub const WAITS: &str = "Your lesson waits where you left it.";
+
+/// Returns the line that names the scenario of a problem in a log.
+pub fn mechanism(title: &str) -> Text {
+    text!("See the mechanism: {title}", title = title.to_owned())
+}

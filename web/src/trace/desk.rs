@@ -8,6 +8,7 @@ use raft_core::Time;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::recording;
+use raft_sim_traces::problems::Advice;
 use raft_sim_traces::{MOST_BYTES, Reading, Sighting};
 
 use super::{Walk, quote, text as says};
@@ -43,7 +44,7 @@ pub struct TraceDesk {
     /// The error for a log that cannot be read.
     pub wrong: RwSignal<String>,
     /// The known problems of the log, each with its advice. A log that cannot be checked can have some, too.
-    pub problems: RwSignal<Vec<(Text, Text)>>,
+    pub problems: RwSignal<Vec<(Text, Advice)>>,
     /// True while a recording plays.
     pub plays: RwSignal<bool>,
 }
@@ -133,7 +134,7 @@ impl TraceDesk {
         };
         self.reading.set(None);
         let (names, texts): (Vec<String>, Vec<Rc<str>>) = files.into_iter().unzip();
-        let problem = |sighting: &Sighting| (says::sighting(sighting, &names), sighting.problem.advice());
+        let problem = |sighting: &Sighting| (says::sighting(sighting, &names), sighting.advice.clone());
         self.problems.set(reading.sightings().iter().map(problem).collect());
         match error.map_or_else(|| reading.end(), Err) {
             Ok((report, replay)) => {

@@ -3,10 +3,14 @@
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
+use raft_sim_traces::problems::Advice;
 use raft_sim_traces::{Finding, Gap, LeaderInterval};
 
 use super::desk::TraceDesk;
 use super::text as says;
+use crate::dom::log_advice::LogAdvice;
+use crate::state::app_state::use_page;
+use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The maximum number of listed findings.
@@ -25,23 +29,25 @@ pub fn TitledSection(title: &'static str, children: Children) -> impl IntoView {
     }
 }
 
-/// The known problems, with the advice for the one that explains most.
+/// The known problems with their advice. The one that explains most is expanded.
 #[component]
-pub fn KnownProblems(problems: Vec<(Text, Text)>) -> impl IntoView {
-    let item = |(nth, (problem, advice)): (usize, (Text, Text))| {
-        let advice = (nth == 0 && !advice.is_empty()).then(|| {
-            view! {
-                <p>
-                    <small>{t(advice)}</small>
-                </p>
-            }
+pub fn KnownProblems(problems: Vec<(Text, Advice)>) -> impl IntoView {
+    let page = use_page();
+    let item = move |(nth, (problem, advice)): (usize, (Text, Advice))| {
+        let mechanism = advice.scenario.map(|name| {
+            let open = move |_| page.leave_dialog(move || _ = page.dispatch(Task::OpenLink(format!("#demo={name}"))));
+            view! { <button on:click=open>{t("See the mechanism")}</button> }
         });
-        view! { <li>{t(problem)} {advice}</li> }
+        view! {
+            <details class="log-problem" open=nth == 0>
+                <summary>{t(problem)}</summary>
+                <LogAdvice advice has_links=true />
+                {mechanism}
+            </details>
+        }
     };
     view! {
-        <TitledSection title=says::PROBLEMS>
-            <ul>{problems.into_iter().enumerate().map(item).collect_view()}</ul>
-        </TitledSection>
+        <TitledSection title=says::PROBLEMS>{problems.into_iter().enumerate().map(item).collect_view()}</TitledSection>
     }
 }
 

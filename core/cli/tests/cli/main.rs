@@ -635,14 +635,29 @@ fn find_names_the_cause_that_two_lines_show_and_quotes_the_first() {
     let log = "starting\nVotes needed: 3\x07!\nfailed to make requestVote RPC: no route to host";
     let out = raftlab(&["find", "--limit", "1", log], "").out;
     assert!(out.starts_with("The log says: a candidate has four or five voters in its list"), "{out}");
-    assert!(out.ends_with("with theirs.\n  line 2: Votes needed: 3 !\n"), "{out}");
+    assert!(out.contains("a voter.\n  line 2: Votes needed: 3 !\n"), "{out}");
+}
+
+#[test]
+fn find_and_trace_give_the_same_separate_parts_of_an_answer() {
+    let log = "a1 became follower at term 2\netcdmain: member a1 has already been bootstrapped\n";
+    let parts = ["that wrote the line", "Possible causes:", "Read-only checks:", "https://etcd.io", "#demo=wiped-disk"];
+    for (command, pointer) in [("find", "/0/problem"), ("trace", "/knownProblems/0")] {
+        let out = raftlab(&[command, "-"], log).out;
+        assert!(parts.map(|part| out.find(part).expect(&out)).is_sorted(), "{out}");
+        let json: serde_json::Value = serde_json::from_str(&raftlab(&[command, "--json", "-"], log).out).expect("JSON");
+        for field in ["text", "about", "causes/0", "checks/0", "scenario", "recoveryGuides/0"] {
+            let part = json.pointer(&format!("{pointer}/{field}")).and_then(|part| part.as_str()).expect(field);
+            assert!(out.contains(part), "{part}");
+        }
+    }
 }
 
 #[test]
 fn find_quotes_the_innermost_error_of_a_long_line() {
     let log = format!("starting\nlevel=fatal {}the moon is full", "ä step failed: ".repeat(60));
     let out = raftlab(&["find", &log], "").out;
-    assert!(out.contains("line 2: level=fatal ä") && out.contains('…') && out.ends_with("the moon is full\n"), "{out}");
+    assert!(out.contains("line 2: level=fatal ä") && out.contains('…') && out.contains("the moon is full\n"), "{out}");
 }
 
 #[test]

@@ -4,6 +4,8 @@
 //! A busy machine or a split vote can add a second fault, or spoil the measurement. Such a fault is repeated. The test
 //! decides this before `raftlab` runs, so a wrong answer never gets a second try.
 
+mod healthy;
+
 use std::fs::{self, File};
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -38,7 +40,7 @@ const DISTURBANCES: [&str; 5] =
 
 struct Cluster {
     folder: PathBuf,
-    options: &'static [&'static str],
+    options: Vec<&'static str>,
     /// The ports for clients, then those for peers.
     ports: [u16; 6],
     /// The port before them, which keeps other tests away while a server restarts.
@@ -61,7 +63,8 @@ impl Cluster {
         let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("{name}-{}", ports[0]));
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder).expect("a folder");
-        let mut cluster = Cluster { folder, options, ports, _reservation, servers: [None, None, None] };
+        let mut cluster =
+            Cluster { folder, options: options.to_vec(), ports, _reservation, servers: [None, None, None] };
         (0..3).for_each(|server| cluster.start(server));
         cluster
     }
@@ -71,7 +74,7 @@ impl Cluster {
         let members = [0, 1, 2].map(|member| format!("m{member}={}", url(3 + member))).join(",");
         let log = File::options().create(true).append(true).open(self.folder.join(format!("m{server}.log")));
         let mut etcd = Command::new("etcd");
-        etcd.current_dir(&self.folder).args(self.options).stderr(log.expect("a log"));
+        etcd.current_dir(&self.folder).args(&self.options).stderr(log.expect("a log"));
         etcd.args(["--name", &format!("m{server}"), "--initial-cluster", &members]);
         etcd.args(["--listen-client-urls", &url(server), "--advertise-client-urls", &url(server)]);
         etcd.args(["--listen-peer-urls", &url(3 + server), "--initial-advertise-peer-urls", &url(3 + server)]);
@@ -89,17 +92,17 @@ impl Cluster {
         self.start(server);
     }
 
-    fn post(&self, server: usize, path: &str, body: &str) -> Option<TcpStream> {
+    fn post(&self, server: usize, path: &str, headers: &str, body: &str) -> Option<TcpStream> {
         let mut stream = TcpStream::connect(("127.0.0.1", self.ports[server])).ok()?;
         stream.set_read_timeout(Some(Duration::from_secs(1))).ok()?;
-        let request = format!("POST /v3/maintenance/{path} HTTP/1.0\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+        let request = format!("POST /v3/{path} HTTP/1.0\r\n{headers}Content-Length: {}\r\n\r\n{body}", body.len());
         stream.write_all(request.as_bytes()).ok().map(|()| stream)
     }
 
     /// Returns the id of a server, the id of its leader, and its term.
     fn status(&self, server: usize) -> Option<[u64; 3]> {
         let mut reply = String::new();
-        self.post(server, "status", "{}")?.read_to_string(&mut reply).ok()?;
+        self.post(server, "maintenance/status", "", "{}")?.read_to_string(&mut reply).ok()?;
         let status: Value = serde_json::from_str(reply.split_once("\r\n\r\n")?.1).ok()?;
         let number = |value: &Value| value.as_str()?.parse().ok();
         Some([number(&status["header"]["member_id"])?, number(&status["leader"])?, number(&status["raftTerm"])?])
@@ -175,7 +178,7 @@ impl Cluster {
     fn transfer(&mut self) -> Option<Vec<Outage>> {
         let (leader, term) = self.settle();
         let body = format!("{{\"targetID\":\"{}\"}}", wait_for(|| self.status((leader + 1) % 3))[0]);
-        let measured = self.measure(leader, || self.post(leader, "transfer-leadership", &body));
+        let measured = self.measure(leader, || self.post(leader, "maintenance/transfer-leadership", "", &body));
         Some(vec![Outage { term, reason: "transfer", measured: measured.filter(is_prompt)? }])
     }
 

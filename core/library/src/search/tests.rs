@@ -163,11 +163,10 @@ fn each_answer_is_the_first_result_for_its_own_question() {
 }
 
 #[test]
-fn each_known_problem_has_advice_or_an_answer_of_the_library() {
+fn the_scenario_of_each_known_problem_is_in_the_library() {
     let library = Library::new();
-    for problem in raft_sim_traces::problems::all().filter(|problem| !problem.means.is_empty()) {
-        assert_eq!(library.answer_to(problem).is_some(), problem.answer.is_some(), "{}", problem.name);
-        assert!(problem.answer.is_some() || !problem.advice().is_empty(), "{}", problem.name);
+    for problem in raft_sim_traces::problems::all() {
+        assert_eq!(library.mechanism(problem).is_some(), problem.scenario.is_some(), "{}", problem.name);
     }
 }
 

@@ -1,6 +1,6 @@
 //! The problems that several lines of a log show together.
 
-use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -9,8 +9,9 @@ use raft_sim_scenario::text::Text;
 
 use super::LineContext::{After, Anywhere, Leaderless, Near, NotInLine, SameLine, Then, Without};
 use super::clues::{self, ClueReader};
-use super::recovery::OpenTrouble;
-use super::{Kind, LineContext, Phrases, Problem, all, has_name, stack_traces};
+use super::recovery::{LaterNews, NewsByLine, OpenTrouble};
+use super::{Advice, Kind, LineContext, Phrases, Problem, RecoveryGuide, all, has_name, stack_traces};
+use crate::peer_names;
 
 /// The greatest distance between lines that belong together. A long log has many incidents.
 pub(super) const NEAR: u64 = 100;
@@ -22,13 +23,26 @@ pub(super) const CRASHES: &str =
 /// The file of a line, from 0, and its number.
 pub(crate) type LinePlace = (usize, u64);
 
+/// The servers in a line that has a problem or a clue.
+pub(super) struct LineDetails {
+    /// The name of the first row that matches.
+    row: &'static str,
+    pub writer: Option<String>,
+    /// The names of the other server, the best first.
+    pub peers: Vec<String>,
+    /// True if the line can quote the error of another server.
+    pub is_relayed: bool,
+}
+
 /// The problems and clues in the lines of a log.
 #[derive(Default)]
 pub(crate) struct LogEvidence {
     /// The lines of each problem and clue, in their order.
     lines: Vec<(&'static str, Vec<LinePlace>)>,
-    /// The lines whose trouble has ended. They are no evidence for anything.
-    ended: BTreeSet<LinePlace>,
+    details: BTreeMap<LinePlace, LineDetails>,
+    news: NewsByLine,
+    /// The guides of the systems that the lines name.
+    systems: Vec<&'static RecoveryGuide>,
     /// The first crash, and the function that its stack trace starts with.
     crash: Option<(LinePlace, Option<String>)>,
     /// True within the stack trace of a goroutine that has not crashed.
@@ -61,7 +75,15 @@ impl LogEvidence {
         let mut found = phrases.of_line(line);
         self.read_crash(&found, line, place);
         let first = *found.first()?;
-        self.open.entry(writer.map(String::from)).or_default().read(&found, line, place, &mut self.ended);
+        self.open.entry(writer.map(String::from)).or_default().read(&found, line, place, &mut self.news);
+        let details = LineDetails {
+            row: first.name,
+            writer: writer.or_else(|| peer_names::writer(line)).map(shown),
+            peers: peer_names::all(line).map(shown).collect(),
+            is_relayed: ["rpc error", "remote error", "{Voter ", "peer="].iter().any(|words| line.contains(words)),
+        };
+        self.details.insert(place, details);
+        self.systems.extend(RecoveryGuide::of_line(line).filter(|guide| !self.systems.contains(guide)));
         found.retain(|row| {
             let is_explained = first.kind != Kind::Clue && clues::UNKNOWN_ERRORS.contains(&row.name);
             first.kind != Kind::Harmless && first.overrides != Some(row.name) && !is_explained
@@ -88,9 +110,30 @@ impl LogEvidence {
         }
     }
 
-    /// Returns true if a later line shows that the trouble of a line is over.
+    /// Returns true if a later line shows that the trouble of a line is over. Such a line is no evidence for anything.
     pub(crate) fn has_ended(&self, line: LinePlace) -> bool {
-        self.ended.contains(&line)
+        matches!(self.news.get(&line), Some(LaterNews::Ended | LaterNews::PeerRemoved))
+    }
+
+    /// Returns a key that sorts lines with open trouble first, and lines whose trouble has ended last.
+    pub(crate) fn staleness(&self, line: LinePlace) -> (bool, bool) {
+        (self.has_ended(line), self.news.contains_key(&line))
+    }
+
+    pub(super) fn details(&self, line: LinePlace) -> &LineDetails {
+        &self.details[&line]
+    }
+
+    /// Returns the lines that name a problem before any other, and then its anchors.
+    pub(super) fn lines_showing(&self, problem: &Problem) -> Vec<LinePlace> {
+        let named = self.details.iter().filter(|(_, details)| details.row == problem.name);
+        named.map(|(line, _)| *line).chain(self.anchors(problem)).collect()
+    }
+
+    /// Returns the explanation of a problem at one of its lines. `name` turns the ID of a server into the name to show.
+    pub(crate) fn advice(&self, problem: &Problem, line: LinePlace, name: impl Fn(&str) -> Text) -> Advice {
+        let about = problem.about.sentence(self.details(line), name);
+        Advice::new(problem, about, self.news.get(&line).copied(), &self.systems)
     }
 
     /// Returns true if servers reject each other as members of another cluster.
@@ -100,10 +143,12 @@ impl LogEvidence {
 
     /// Returns the meaning of a problem, with what the lines after its line add to it.
     pub(crate) fn meaning(&self, problem: &Problem, line: LinePlace) -> Text {
-        let what = Text::from(problem.means);
-        match &self.crash {
-            _ if self.has_ended(line) => text!("{what}, but later lines suggest that this has ended", what),
-            Some((start, Some(function))) if *start == line && has_name(CRASHES, problem.name) => {
+        let what = Text::from(problem.proves);
+        match (self.news.get(&line), &self.crash) {
+            (Some(LaterNews::Ended), _) => text!("{what}, but later lines suggest that this has ended", what),
+            (Some(LaterNews::PeerRemoved), _) => text!("{what}, but the log shows that this peer was removed", what),
+            (Some(LaterNews::PeerIsBack), _) => text!("{what}, but later lines show that this peer is back", what),
+            (None, Some((start, Some(function)))) if *start == line && has_name(CRASHES, problem.name) => {
                 text!("{what}, in {function}", what, function = Text::verbatim(function))
             }
             _ => what,

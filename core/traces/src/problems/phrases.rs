@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::text::Text;
 
-use super::{Kind, LogEvidence, Problem, all, all_with_clues};
+use super::{Advice, Explained, Kind, LogEvidence, Problem, all, all_with_clues};
 
 /// The number of bytes of a line that are read.
 const LONGEST: usize = 4_000;
@@ -19,6 +19,8 @@ pub struct LogDiagnosis {
     pub line: u64,
     /// Its meaning in this log, as a clause.
     pub meaning: Text,
+    /// The other parts of the answer.
+    pub advice: Advice,
 }
 
 /// All phrases, sorted by their first bytes and then by their ranks.
@@ -81,22 +83,25 @@ impl Phrases {
         }
         // "This is normal" must not hide what the other lines say.
         let is_calm = !has_unknown_error && unknown <= 2 * named.len();
-        named.extend(all().filter_map(|problem| Some((problem, evidence.anchors(problem).first()?.1))));
+        let anchor = |problem| evidence.anchors(problem).into_iter().min_by_key(|line| evidence.staleness(*line));
+        named.extend(all().filter_map(|problem| Some((problem, anchor(problem)?.1))));
         let has = |is: fn(&Problem) -> bool| named.iter().any(|(problem, _)| is(problem));
         let (has_trouble, has_routine) = (has(Problem::is_trouble), has(|problem| problem.kind == Kind::Routine));
         let counts = |problem: &&Problem| match problem.kind {
             Kind::Outside | Kind::Trouble => true,
             Kind::Routine => !has_trouble,
-            Kind::Harmless | Kind::Clue => !has_trouble && !has_routine && is_calm && !problem.means.is_empty(),
+            Kind::Harmless | Kind::Clue => !has_trouble && !has_routine && is_calm && !problem.proves.is_empty(),
         };
-        let has_ended = |line: &u64| evidence.has_ended((0, *line));
         let diagnosis = |problem: &'static Problem| {
             let lines = named.iter().filter(|(other, _)| other.name == problem.name);
-            let line = lines.map(|(_, line)| *line).min_by_key(has_ended)?;
-            Some(LogDiagnosis { problem, line, meaning: evidence.meaning(problem, (0, line)) })
+            let line = lines.map(|(_, line)| *line).min_by_key(|line| evidence.staleness((0, *line)))?;
+            let advice = evidence.advice(problem, (0, line), |id| Text::verbatim(id));
+            Some(LogDiagnosis { problem, line, meaning: evidence.meaning(problem, (0, line)), advice })
         };
         let mut all: Vec<LogDiagnosis> = evidence.ranking().filter(counts).filter_map(diagnosis).collect();
-        all.sort_by_key(|diagnosis| has_ended(&diagnosis.line));
+        all.sort_by_key(|diagnosis| evidence.has_ended((0, diagnosis.line)));
+        let mut explained = Explained::default();
+        all.retain(|diagnosis| explained.insert(diagnosis.problem, &evidence));
         all
     }
 }

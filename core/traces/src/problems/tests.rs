@@ -8,11 +8,7 @@ use super::*;
 fn each_phrase_names_its_own_problem() {
     let phrases = Phrases::default();
     let mut wrong = Vec::new();
-    for row in all_with_clues() {
-        assert_eq!(all_with_clues().filter(|other| other.name == row.name).count(), 1, "{}", row.name);
-    }
     for problem in all() {
-        assert!(problem.overrides.is_none_or(|name| all().any(|other| other.name == name)), "{}", problem.name);
         for phrase in problem.phrases.split_terminator('|') {
             let line = alloc::format!("[WARN] {} x", phrase.replace('*', " 7 ").to_uppercase()).replace("$ x", "");
             let found = phrases.of_line(&line).first().map(|found| found.name);
@@ -41,7 +37,7 @@ fn the_line_that_explains_most_comes_first() {
         ),
         ("no TLS config found for ALPN\ndial tcp 192.0.2.7:8201: no route to host", &["no-connection", "cluster-port"]),
         ("failed to create fsm: open /data/vault.db: permission denied", &["permissions"]),
-        ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["follower-gone", "no-connection"]),
+        ("failed to heartbeat to: dial tcp 192.0.2.7:8300: i/o timeout", &["follower-gone"]),
         ("failed to heartbeat to: read tcp 192.0.2.7:8300: i/o timeout", &["no-reply"]),
         ("error removing server with duplicate ID 1a: need at least one voter", &["only-voter-moved"]),
         ("Name conflict for 's1'\nConflicting address for s1", &["changed-address", "same-name"]),
@@ -50,7 +46,7 @@ fn the_line_that_explains_most_comes_first() {
             &["starts-empty"],
         ),
         ("Failed to re-join any previously known node\nNo cluster leader", &["no-leader", "no-rejoin"]),
-        ("panic: runtime error\nbbolt.(*DB).loadFreelist(0x1)", &["damaged-files", "crash-in-store", "crashed"]),
+        ("panic: runtime error\nbbolt.(*DB).loadFreelist(0x1)", &["damaged-files"]),
         ("failed to load any existing snapshots\nunrecognized msg type 9", &["version", "unreadable-snapshot"]),
         ("https://s1:6443/v1-k3s/server-bootstrap: 401 Unauthorized", &["no-etcd"]),
         ("health check for peer a1 could not connect: Forbidden", &["proxy"]),
@@ -103,33 +99,113 @@ fn a_line_of_a_healthy_server_or_of_another_program_names_no_problem() {
     }
 }
 
-#[test]
-fn advice_that_destroys_data_is_a_last_resort_with_its_condition_and_a_warning() {
-    for Problem { advice, .. } in all() {
-        let advice = advice.to_lowercase();
-        let destroys = ["add it again", "delete the", "delete its", "wipe", "force", "peers.json"];
-        assert!(!destroys.iter().any(|words| advice.contains(words)), "{advice}");
-    }
-    for (last_resort, warning) in
-        [(LastResort::Replace, "deletes its data."), (LastResort::Recover, "lose committed writes.")]
-    {
-        let advice = Problem { advice: "Look.", last_resort: Some(last_resort), ..DEFAULTS }.advice();
-        assert!(advice.starts_with("Look. Only if") && advice.ends_with(warning), "{advice}");
-    }
+/// Returns true if a sentence tells its reader to remove a member or delete data, or names a command that does.
+fn is_destructive(sentence: &str) -> bool {
+    let words = "remove|delete|wipe|erase|drop it|rm|evict|reinstall|force|prune|member rm|empty the|empty its|\
+        clear the|clear its|purge the|purge it|reset the|reset it|cluster reset|replace the|replace it|move the|\
+        add it again|let it leave|snapshot restore|peers json";
+    let plain = alloc::format!(" {} ", sentence.to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), " "));
+    words.split('|').any(|word| plain.contains(&alloc::format!(" {word} ")))
 }
 
 #[test]
-fn advice_does_not_claim_that_its_list_of_causes_is_complete() {
+fn no_row_gives_instructions_to_remove_a_member_or_delete_data() {
+    for sentence in ["Use raft remove-peer.", "Run kubectl delete node.", "Wipe it.", "Try --force-new-cluster."] {
+        assert!(is_destructive(sentence), "{sentence}");
+    }
+    let sentences = all().flat_map(|problem| problem.causes.iter().chain(problem.checks).copied());
+    assert_eq!(sentences.filter(|sentence| is_destructive(sentence)).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn a_row_states_facts_without_a_guess_and_its_checks_only_read() {
+    let reading = "Check |Compare |Count |Fetch |Find |List |Look |Read |Search |Test the port |Run lsof |\
+        Run bbolt check on a copy |Run etcdctl alarm list|Run etcdctl endpoint status |Run vault status |\
+        Run vault operator raft autopilot state |Run nats server report |Run nats stream info|Run nats account info |\
+        Run consul acl token read |Run consul catalog services |Run nomad eval status |\
+        Run k3s secrets-encrypt status |Run the snapshot inspect ";
     for problem in all() {
-        assert!(!problem.advice.starts_with("Either"), "{}", problem.name);
+        assert!(!["seem", "probably", "perhaps"].iter().any(|word| problem.proves.contains(word)), "{}", problem.name);
+        for check in problem.checks {
+            assert!(reading.split('|').any(|start| check.starts_with(start)), "{}: {check}", problem.name);
+        }
+    }
+}
+
+fn diagnose(lines: &[&str]) -> Vec<LogDiagnosis> {
+    Phrases::default().of_lines(lines.iter().copied())
+}
+
+#[test]
+fn an_answer_blames_only_the_side_that_its_line_is_about() {
+    let rejects = r#""rejected stream from remote peer because it was removed","remote-peer-id-from":"b2""#;
+    for (line, name, about) in [
+        (rejects, "peer-removed", "the peer b2"),
+        (r#""local-member-id":"a1","error":"permanently removed from the cluster""#, "removed", "a1, which wrote"),
+        ("request cluster ID mismatch", "other-cluster", "not show which side"),
+        ("failed to apply request: mvcc: required revision is a future revision", "future-revision", "a client"),
+        ("etcdserver: member not found", "no-such-peer", "a client"),
+        ("RAFT [a - b] Corrupt WAL, will truncate", "wal-truncated", "the server that wrote"),
+        ("tls: server selected unsupported protocol version 301", "tls-versions", "not show which side"),
+        ("failed to get log: index=7 error=\"log not found\"", "entry-not-found", "the server that wrote"),
+        ("rpc error: no space left on device", "disk-full", "not show which side"),
+    ] {
+        let [found] = &*diagnose(&[line]) else { panic!("one result for {line}") };
+        assert!(found.problem.name == name && found.advice.about.contains(about), "{line}: {found:?}");
+    }
+    assert!(diagnose(&["panic: the moon is full"])[0].advice.causes.is_empty(), "the cause is unknown");
+}
+
+#[test]
+fn a_risky_repair_is_left_to_the_guide_of_the_system_in_the_log() {
+    for (lines, expected) in [
+        (&["cluster ID mismatch"][..], Some(&["etcd"][..])),
+        (&["Starting k3s", "cluster ID mismatch"], Some(&["k3s"])),
+        (&["nomad.raft: failed to load any existing snapshots"], Some(&["Nomad"])),
+        (&["failed to load any existing snapshots"], Some(&[])),
+        (&["etcd: slow fdatasync"], None),
+    ] {
+        let guides = diagnose(lines).remove(0).advice.guides;
+        let systems: Option<Vec<&str>> = guides.map(|all| all.iter().map(|guide| guide.system).collect());
+        assert_eq!(systems.as_deref(), expected, "{lines:?}");
     }
 }
 
 #[test]
-fn a_conclusion_or_a_line_that_can_be_normal_has_no_last_resort() {
-    for problem in all().filter(|problem| problem.last_resort.is_some()) {
-        assert!(problem.anchor.is_empty() && !problem.advice.contains("is normal"), "{}", problem.name);
+fn a_removal_or_a_return_cancels_the_guesses_about_that_peer_only() {
+    let silent = "failed to heartbeat to: peer=b:8300 error=dial tcp 192.0.2.2:8300: i/o timeout";
+    let back = "[INFO] pipelining replication: peer=\"{Voter 2 b:8300}\"";
+    let without_b = "[INFO] updating configuration: command=RemoveServer [{Suffrage:Voter ID:1 Address:a:8300}]";
+    let with_b = without_b.replace("a:8300", "b:8300");
+    let inactive = "peer b2 became inactive";
+    for (lines, ending, guesses_old_member) in [
+        (&[silent, without_b, silent][..], "was removed", false),
+        (&[silent, &with_b], "of a member", true),
+        (&[silent, without_b.trim_end_matches("}]")], "of a member", true),
+        (&[silent, without_b, &with_b.replace("RemoveServer", "AddVoter"), silent], "of a member", true),
+        (&[silent, back], "is back", false),
+        (&[silent, back, silent], "of a member", true),
+        (&[inactive, "[INFO] rafthttp: removed peer b2"], "was removed", false),
+        (&[inactive, "[INFO] rafthttp: removed peer c3"], "be reached", true),
+    ] {
+        assert!(first_meaning(lines).1.ends_with(ending), "{lines:?}");
+        let causes = diagnose(lines).remove(0).advice.causes;
+        assert_eq!(causes.iter().any(|cause| cause.contains("no longer exists")), guesses_old_member, "{lines:?}");
     }
+}
+
+#[test]
+fn one_unreachable_peer_takes_one_result() {
+    let mut log = Vec::from([
+        "lost the TCP streaming connection with peer b2",
+        "peer b2 became inactive",
+        "health check for peer b2 could not connect: connection refused",
+        "etcdserver: request timed out",
+    ]);
+    let names = |log: &[&str]| diagnose(log).iter().map(|found| found.problem.name).collect::<Vec<_>>();
+    assert_eq!(names(&log), ["refused", "timed-out"]);
+    log.push("health check for peer c3 could not connect: no route to host");
+    assert_eq!(names(&log), ["refused", "no-connection", "timed-out"]);
 }
 
 /// Returns the logs of the text files, each with the name of its first problem.
