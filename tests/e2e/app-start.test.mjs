@@ -18,7 +18,7 @@ test("boots under a strict policy, with nothing on the console and nothing from 
   const response = await fetch(openPage.server.url());
   assert.equal(response.headers.get("content-security-policy"), STRICT_POLICY);
   const page = await openPage(t);
-  assert.equal(await page.title(), "Raft Playground");
+  assert.match(await page.title(), /Raft Playground$/);
   assert.equal(await page.locator("#boot").count(), 0, "the picture of the start is gone");
   assert.notEqual(await page.locator("#app").innerText(), "");
 });

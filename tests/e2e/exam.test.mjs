@@ -32,7 +32,7 @@ async function grade(page) {
 
 test("an instructor saves the same files as the command line writes, and plays a proof", async (t) => {
   const page = await openPage(t, { layout: "start" });
-  await button(page, /^Teach/).click();
+  await page.getByRole("link", { name: /^Teach/ }).click();
   await button(page, "Make exam questions …").click();
   await type(page, "Questions", "500");
   await page.getByText("Questions: “500” is not a whole number from 1 to 100.").waitFor();

@@ -27,8 +27,7 @@ const otherControls = (page) =>
 
 test("the mouse wins all levels in the best known number of moves, from the start to the end", { timeout: 600_000 }, async (t) => {
   const page = await openPage(t, STILL);
-  await page.getByRole("navigation").getByRole("button", { name: /^Play/ }).click();
-  await button(page, "Start the game").click();
+  await page.getByRole("navigation").getByRole("link", { name: /^Play/ }).click();
   for (const [place, moves] of [...BEST.values()].entries()) {
     await level(page, place + 1);
     assert.ok((await otherControls(page)) <= 8);
@@ -194,7 +193,7 @@ test("one link has all solutions: the page and raftlab give a column for each le
   const page = await openPage(t, STILL);
   const wrapped = `https://example.org/${BEST_SOLUTIONS}`.replace(/.{70}/g, "$&\n");
   const list = `Ada ${wrapped}\nBen #solved=half.t1w11s12t3s34.two-votes.t1.end\nEve #solved=half.w11s\n`;
-  await button(page, /^Teach/).click();
+  await page.getByRole("link", { name: /^Teach/ }).click();
   await button(page, "Check the solutions of a class …").click();
   await page.getByRole("combobox", { name: "Exercise" }).selectOption("Levels of the game");
   await page.getByRole("textbox", { name: "Numbers of the levels" }).fill("3-4, 7");

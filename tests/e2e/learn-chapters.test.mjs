@@ -36,7 +36,7 @@ const SUMMARY = "#lesson=still-lost&stop=14";
 
 test("the mouse plays all chapters from the start, and the rules collect", LONG, async (t) => {
   const page = await openPage(t, { ...STILL, layout: "start" });
-  await button(page, /^Learn/).click();
+  await page.getByRole("link", { name: /^Learn/ }).click();
   await strip(page, "Chapter 1 of 12 · One server").waitFor();
   const counts = [];
   const count = async () => {

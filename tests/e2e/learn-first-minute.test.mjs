@@ -82,13 +82,13 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
   await command(page, "pause");
   await axe(page);
   const { t: moment } = await until(page, "it pauses", ({ playing }) => !playing);
-  await button(page, /^All tools/).click();
+  await page.getByRole("link", { name: /^All tools/ }).click();
   await page.getByRole("tab", { name: "Story" }).last().waitFor();
   assert.equal((await state(page)).t, moment, "the run is the same");
   await page.reload();
   await page.getByRole("tab", { name: "Story" }).last().waitFor();
   await button(page, "Fewer tools").click();
-  await button(page, /^Learn/).waitFor();
+  await page.getByRole("link", { name: /^Learn/ }).waitFor();
 });
 
 test("a reader who wants less motion starts the run with the same button", async (t) => {
@@ -97,14 +97,15 @@ test("a reader who wants less motion starts the run with the same button", async
   await until(page, "a leader", leader, 60_000);
 });
 
-test("Play shows the levels and then the exercises, and Teach the tools for a class", async (t) => {
+test("Play leads to the levels and the exercises, and Teach the tools for a class", async (t) => {
   const page = await openPage(t, { layout: "start" });
   const exercise = page.getByRole("dialog").getByRole("button", { name: /^Exercise:/ }).first();
-  await button(page, /^Teach/).click();
+  await page.getByRole("link", { name: /^Teach/ }).click();
   await button(page, /^Make exam questions/).waitFor();
   assert.equal(await exercise.isVisible(), false);
   await page.keyboard.press("Escape");
-  await page.getByRole("navigation").getByRole("button", { name: /^Play/ }).click();
+  await page.getByRole("navigation").getByRole("link", { name: /^Play/ }).click();
+  await button(page, /^Level 1/).click();
   await button(page, "Start the game").waitFor();
   await page.getByRole("region", { name: "Exercises with a clock" }).locator("summary").first().click();
   await exercise.click();

@@ -10,6 +10,7 @@ import { pages } from "./lib/browser.mjs";
 import { drop } from "./lib/logs.mjs";
 import { NO_EMPTY_ENTRY, changed } from "./lib/mistakes.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
+import { settled } from "./lib/place.mjs";
 import { button, command, openLink, raftlabPath, state, until } from "./lib/play.mjs";
 import { copyProgram, expectEntries, openShipped, run, servePlay, write } from "./lib/program.mjs";
 
@@ -104,9 +105,9 @@ describe("raftlab play", () => {
     const page = await openPage(t, { url: served.address });
     await titled(page, "raft.mjs");
     await expectProgram(page, "the start");
+    await settled(page);
     await page.reload();
     await titled(page, "raft.mjs");
-    await button(page.locator(".offer"), "Continue").click();
     await until(page, "the moment of the last run", ({ t }) => t === 1_000_000, 60_000);
     await expectProgram(page, "the last run");
     assert.equal(await page.getByText("The program is missing.").count(), 0);

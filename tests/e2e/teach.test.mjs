@@ -20,7 +20,7 @@ const task = (page, name) => page.getByRole("region", { name, exact: true });
 
 async function teach(t, options = {}) {
   const page = await openPage(t, { layout: "start", ...options });
-  await button(page, /^Teach/).click();
+  await page.getByRole("link", { name: /^Teach/ }).click();
   await task(page, "Slides").waitFor();
   return page;
 }

@@ -83,6 +83,7 @@ export async function startRelease(host, page) {
     code: (name, then) => waiting.add("code", () => loadChunk(name), then),
     codeToOpen: (name, then) => waiting.add("scenario", () => loadChunk(name), then),
     scenario: (name, then) => waiting.add("scenario", () => loadScenario(name), then),
+    afterCode: (then) => waiting.after("code", then),
     afterScenarios: (then) => waiting.after("scenario", then),
     text: (name) => scenarioTexts.get(name),
   };

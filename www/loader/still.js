@@ -88,7 +88,8 @@ function show(template) {
       repeatInput();
     };
     // The page draws its servers once it has measured their room.
-    const whenDrawn = () => (document.querySelector(".picture .server") ? handOver() : requestAnimationFrame(whenDrawn));
+    const whenDrawn = () =>
+      document.querySelector(".picture .server") ? handOver() : requestAnimationFrame(whenDrawn);
     setTimeout(whenDrawn);
   });
 }

@@ -45,6 +45,9 @@ export const leader = (state) =>
 /** A button by its name. */
 export const button = (page, name) => page.getByRole("button", { name }).first();
 
+/** A link by its name. */
+export const link = (page, name) => page.getByRole("link", { name }).first();
+
 /** Pastes a text with several lines into the field that has the focus. */
 export const paste = (page, text) =>
   page.evaluate((text) => {

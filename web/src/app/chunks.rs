@@ -2,16 +2,18 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File};
-use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_engine::timeline::compare::Contrast;
+use raft_sim_scenario::Scenario;
 
 use super::bars::OpenCard;
-use super::dialogs::OpenDialog;
+use super::dialogs::{self, OpenDialog};
 use super::{commands, dropped_file, own_program, play, side_panel, talk, tasks, url};
 use crate::dom::loading::split_points;
 use crate::learn::chunks::{LearnCourse, LearnTools};
-use crate::learn::{course_view, found_rules_view, lesson_view};
+use crate::learn::{answer_view, course_view, found_rules_view, lesson_view};
 use crate::scene::spacetime::Frame;
+use crate::state::activity::ShownAnswer;
 use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::keymap::Command;
 use crate::state::lens::LensNotes;
@@ -31,7 +33,8 @@ split_points! {
         answer_strip: fn() -> AnyView = talk::answer_strip;
         task: fn(Page, Task) -> bool = tasks::tool_task;
         command: fn(Page, Command) = commands::tool_command;
-        open_dialog_link: fn(Page, &str) -> Option<bool> = url::open_dialog_link;
+        open_overlay: fn(Page, &Overlay, bool) -> bool = dialogs::open_overlay;
+        find_answer: fn(&str, Option<&'static str>) -> Option<ShownAnswer> = answer_view::find;
         compare_protocols: fn(Page, Option<Contrast>) = compare::view::protocols;
         open_files: fn(Page, Vec<File>) = dropped_file::open;
         grade_drop: fn(Page, &Event) = grade::view::take_drop;
@@ -44,7 +47,7 @@ split_points! {
 split_points! {
     /// The views and keys of a lesson.
     pub(super) static COURSE: Course in Course {
-        open_text: fn(Page, &str) -> bool = course_view::open_text;
+        open: fn(Page, &Route) -> bool = course_view::open;
         command: fn(Page, Command) -> Option<bool> = course_view::command;
         head: fn() -> AnyView = || lesson_view::LessonHead().into_any();
         strip: fn() -> AnyView = || lesson_view::LessonStrip().into_any();
@@ -55,8 +58,7 @@ split_points! {
 split_points! {
     /// The views and keys of a level.
     pub(super) static GAME: Game in Game {
-        open_shipped: fn(Page, &str, &str) -> bool = game::table::open_shipped;
-        open_text: fn(Page, &str, &str) -> bool = game::table::open_text;
+        open: fn(Page, &Route) -> bool = game::table::open;
         command: fn(Page, Command) -> Option<bool> = game::table::command;
         parts: fn() -> AnyView = || play::LevelParts().into_any();
     }
@@ -66,7 +68,7 @@ split_points! {
     /// The Details panel, and the repairs of a text.
     pub(super) static DETAILS: Details in Details {
         panel: fn() -> AnyView = inspector::view::PANEL.view;
-        open_repaired: fn(Page, &str, View) -> bool = url::open_repaired;
+        read_repaired: fn(Page, &str) -> Option<Scenario> = url::read_repaired;
     }
 }
 

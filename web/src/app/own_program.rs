@@ -72,7 +72,7 @@ pub fn start(page: Page) {
     own(page).key.replace(key);
     own(page).has_program.set(true);
     // A link in the address has priority, also after a reload.
-    if browser::window().location().hash().is_ok_and(|hash| hash.len() <= 1) {
+    if browser::fragment().is_empty() {
         open_first(page);
     }
     watch(page, String::new());
@@ -81,7 +81,6 @@ pub fn start(page: Page) {
 /// Lets the program of `raftlab play` play the scenario of the command line.
 fn open_first(page: Page) {
     let link = browser::find("script[data-play]").and_then(|script| script.get_attribute("data-scenario"));
-    page.show_tools();
     url::open(page, &link.unwrap_or_default());
     hand_over(page);
 }
@@ -94,7 +93,7 @@ pub fn follow(page: Page) {
 }
 
 fn setting(page: Page) -> Setting {
-    let (study, is_staged) = (page.study.get_untracked(), page.has_lesson() || page.has_level());
+    let (study, is_staged) = (page.library_scenario.get_untracked(), page.has_lesson() || page.has_level());
     Setting {
         is_played: !is_here(page),
         is_recording: page.read(|playback| playback.is_recording),

@@ -13,7 +13,6 @@ use crate::learn::exercise_text;
 use crate::learn::exercise_view::ExerciseCard;
 use crate::stage::tools::DrawWallButton;
 use crate::state::app_state::use_page;
-use crate::state::layout::Layout;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -59,7 +58,7 @@ pub fn ExerciseParts() -> impl IntoView {
                 </When>
                 <small>{t(exercise_text::HOW)}</small>
                 <span class="space" />
-                <button class="small quiet" on:click=move |_| page.choose_layout(Layout::Tools)>
+                <button class="small quiet" on:click=move |_| page.choose_all_tools()>
                     {t("All tools")}
                 </button>
             </div>

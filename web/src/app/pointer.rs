@@ -13,8 +13,8 @@ use crate::scene::painter::{fact_of, point_in};
 use crate::spacetime;
 use crate::stage::view::NEAR_MESSAGE;
 use crate::stage::{log_keys, wall_gesture};
+use crate::state::activity::Layout;
 use crate::state::app_state::{Chosen, Model, Page};
-use crate::state::layout::Layout;
 
 /// The greatest distance between a click and its link. The target is 24 px wide.
 const NEAR_LINK: f64 = 12.0;

@@ -12,11 +12,11 @@ use raft_sim_engine::world::World;
 use wasm_bindgen_futures::JsFuture;
 
 use super::text as says;
-use crate::dom::signal::SetIfNew as _;
+use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
+use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
-use crate::state::layout::Layout;
 use crate::text::language::t;
 use crate::timeline::go_to::{Find, look_for};
 use crate::timeline::text as going_says;
@@ -24,9 +24,9 @@ use crate::timeline::text as going_says;
 /// The simulated time in which the next section must start.
 const FAR: Time = Time::seconds(600);
 
-/// The theme and the layout before the presentation.
+/// The theme to which the page returns after the presentation.
 #[derive(Default)]
-struct BeforePresentation(RefCell<Option<(Option<String>, Layout)>>);
+struct ThemeAfterwards(RefCell<Option<String>>);
 
 /// Goes to the next or previous section and pauses there. Before the first section is the start.
 pub fn section(page: Page, forward: bool) {
@@ -43,35 +43,32 @@ pub fn section(page: Page, forward: bool) {
 
 /// Starts or ends presentation mode.
 pub fn toggle(page: Page) {
-    let (root, BeforePresentation(before)) = (browser::root(), page.state());
-    let theme = match before.take() {
-        Some((theme, layout)) => {
-            let _ = root.remove_attribute("data-present");
-            if is_full() {
-                leave_full();
-            }
-            page.layout.set_if_new(layout);
-            theme
+    page.present(page.layout.get_untracked() != Layout::Present);
+}
+
+/// Gives the layout of a presentation the whole screen and the theme for projectors.
+pub fn follow(page: Page) {
+    react(move || {
+        let root = browser::root();
+        let starts = page.layout.get() == Layout::Present;
+        if starts == root.has_attribute("data-present") {
+            return;
         }
-        None => {
-            before.replace(Some((root.get_attribute("data-theme"), page.layout.get_untracked())));
-            page.layout.set_if_new(Layout::Present);
-            browser::set(&root, "data-present", "");
-            if !is_full() {
-                enter_full(None);
-            }
-            Some("projector".into())
+        let afterwards = page.state::<ThemeAfterwards>().0.replace(root.get_attribute("data-theme"));
+        browser::set_or_remove(&root, "data-present", starts.then_some(""));
+        browser::set_or_remove(&root, "data-theme", if starts { Some("projector") } else { afterwards.as_deref() });
+        match (starts, is_full()) {
+            (true, false) => enter_full(None),
+            (false, true) => leave_full(),
+            _ => {}
         }
-    };
-    browser::set_or_remove(&root, "data-theme", theme.as_deref());
-    scheduler::soon(move || page.repaint());
+        scheduler::soon(move || page.repaint());
+    });
 }
 
 /// Keeps the theme that was chosen during the presentation.
-pub fn forget(page: Page) {
-    if page.state::<BeforePresentation>().0.take().is_some() {
-        let _ = browser::root().remove_attribute("data-present");
-    }
+pub fn keep_theme(page: Page) {
+    page.state::<ThemeAfterwards>().0.replace(browser::root().get_attribute("data-theme"));
 }
 
 /// Switches between full screen and the window.

@@ -3,15 +3,16 @@
 //! The time line appears after the reader's first action. Its room is kept free, so the picture does not move.
 
 use leptos::prelude::*;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::stage::PictureArea;
 use super::text as says;
 use crate::dom::flow::When;
-use crate::learn::library::Door;
+use crate::game;
+use crate::learn::course_view;
 use crate::learn::next_step_view::{self, DeedButton, HintSentence};
-use crate::learn::{course_view, library_view};
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::layout::Layout;
+use crate::state::app_state::{Page, use_page};
+use crate::state::place_link::PlaceLink;
 use crate::text::language::t;
 use crate::timeline::scrubber::ScrubBar;
 use crate::timeline::transport::{BackButton, ForwardButton, PlayButton};
@@ -68,25 +69,26 @@ fn Demonstration() -> impl IntoView {
 fn WaysOn() -> impl IntoView {
     view! {
         <nav class="ways-on" aria-label=t(says::WAYS_ON)>
-            <WayOn words=says::LEARN open=course_view::resume />
-            <WayOn words=says::PLAY open=|page| library_view::enter(page, Door::Play) />
-            <WayOn words=says::TEACH open=|page| page.dialog.set(Some(Dialog::Teach)) />
-            <WayOn words=says::PROBLEM open=|page| library_view::enter(page, Door::Problems) />
-            <WayOn words=says::TOOLS open=|page| page.choose_layout(Layout::Tools) />
+            <WayOn words=says::LEARN route=course_view::next_lesson() />
+            <WayOn words=says::PLAY route=game::link::entrance() />
+            <WayOn words=says::TEACH route=Overlay::Teach.into() />
+            <WayOn words=says::PROBLEM route=Overlay::Problems.into() />
+            <WayOn words=says::TOOLS route=Place::FreePlay.into() open=Page::choose_all_tools />
         </nav>
     }
 }
 
 /// A way on, with its name and where it leads.
 #[component]
-fn WayOn(words: &'static str, open: fn(Page)) -> impl IntoView {
+fn WayOn(words: &'static str, route: Route, #[prop(optional)] open: Option<fn(&Page)>) -> impl IntoView {
     // Both parts are one text, because "Play" alone has the translation of the button that starts the run.
-    let (page, words) = (use_page(), t(words));
+    let words = t(words);
     let (name, about) = words.split_once([':', '：']).unwrap_or((&words, ""));
+    let (name, about) = (name.to_owned(), about.to_owned());
     view! {
-        <button class="way-on" on:click=move |_| open(page)>
-            <b>{name.to_owned()}</b>
-            <span>{about.to_owned()}</span>
-        </button>
+        <PlaceLink route open class="way-on">
+            <b>{name}</b>
+            <span>{about}</span>
+        </PlaceLink>
     }
 }

@@ -100,7 +100,7 @@ fn ThemeChoice() -> impl IntoView {
         let name = event_target_value(&event);
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
         browser::store("theme", &name);
-        presentation::forget(page);
+        presentation::keep_theme(page);
         scheduler::soon(move || page.repaint());
     };
     view! {

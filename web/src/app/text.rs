@@ -24,6 +24,10 @@ pub const PROBLEM: &str = "My cluster has a problem: Find its cause";
 pub const TOOLS: &str = "All tools: Faults, rules, code";
 /// The way back from all tools to the calm start.
 pub const FEWER: &str = "Fewer tools";
+/// The message in the check of server logs after its URL was opened.
+pub const NO_SERVER_LOGS: &str = "A link never contains server logs. Paste or open them here.";
+/// The same for the grading of a class.
+pub const NO_CLASS_LIST: &str = "A link never contains a class list. Paste or open it here.";
 
 /// The button that starts presentation mode.
 pub const PRESENT: &str = "Present";

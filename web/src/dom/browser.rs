@@ -1,6 +1,6 @@
 //! Small functions for the browser. In a sandboxed frame, a refused operation has no effect.
 
-use leptos::wasm_bindgen::{JsCast, JsValue};
+use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Window};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
@@ -176,22 +176,22 @@ pub fn width() -> f64 {
     window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default()
 }
 
-/// Changes the fragment of the address, and adds no step to the browser's history. A sandboxed frame may refuse that.
-pub fn write_address(fragment: &str) {
-    let href = window().location().href().unwrap_or_default();
-    let address = [href.split('#').next().unwrap_or_default(), fragment].concat();
-    js::call(&js::get(&window(), "history"), "replaceState", &[JsValue::NULL, "".into(), address.into()]);
+/// Returns the fragment of the URL with its `#`, or an empty text.
+pub fn fragment() -> String {
+    window().location().hash().unwrap_or_default()
 }
 
-/// Goes to a fragment, so that the browser's back button returns to the present one. Returns false if the address does
-/// not change.
-pub fn go_to_address(fragment: &str) -> bool {
-    let location = window().location();
-    location.hash().is_ok_and(|hash| hash != fragment) && location.set_hash(fragment).is_ok()
+/// Returns true after a panic.
+pub fn has_stopped() -> bool {
+    root().get_attribute("data-boot").as_deref() == Some("stopped")
+}
+
+/// Returns false in an iframe.
+pub fn is_top() -> bool {
+    js_sys::Object::is(&js::get(&window(), "parent"), &window())
 }
 
 /// Returns false in a figure or another frame without the focus. The page around it would scroll to it.
 pub fn may_take_focus(is_figure: bool) -> bool {
-    let is_top = js_sys::Object::is(&js::get(&window(), "parent"), &window());
-    is_top && !is_figure || document().has_focus().unwrap_or(false)
+    is_top() && !is_figure || document().has_focus().unwrap_or(false)
 }

@@ -134,6 +134,11 @@ pub fn after_scenarios(then: impl FnOnce(bool) + 'static) {
     if cfg!(feature = "split") { _ = ask("afterScenarios", &[callback(Box::new(then))]) } else { then(true) }
 }
 
+/// Calls a function when no download of [`Lazy::with`] is left: with false if the reader has given up.
+pub fn after_code(then: impl FnOnce(bool) + 'static) {
+    ask("afterCode", &[callback(Box::new(then))]);
+}
+
 fn ask(method: &str, with: &[JsValue]) -> JsValue {
     js::call(&js::get(&browser::window(), "raftLoader"), method, with)
 }

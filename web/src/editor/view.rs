@@ -14,7 +14,7 @@ use super::text as says;
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, scheduler};
 use crate::editor::{Draft, has_comments, line_now, step_of_line, time_of_step};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
@@ -64,16 +64,6 @@ fn texts(page: Page) -> &'static EditorTexts {
 /// Records that a run is opened from a text.
 pub fn came_as(page: Page, text: &str) {
     texts(page).came.replace(Some(text.to_owned()));
-}
-
-/// Records that a run is opened from a link. Some links contain a text with comments.
-pub fn came_by(page: Page, link: &str) {
-    let text = link.split_once("#text=").and_then(|(_, rest)| rest.split('&').next());
-    if let Some(text) =
-        text.and_then(|text| js::call(&browser::window(), "decodeURIComponent", &[text.into()]).as_string())
-    {
-        came_as(page, &text);
-    }
 }
 
 /// Returns true if the run has comments that a link omits.

@@ -41,7 +41,6 @@ fn QuestionWithKey(place: usize, question: SheetQuestion) -> impl IntoView {
         let link = proved.link();
         page.leave_dialog(move || {
             // The calm start has no logs.
-            page.show_tools();
             page.dispatch(Task::OpenLink(link));
         });
     };

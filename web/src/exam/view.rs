@@ -2,7 +2,8 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::exam_files;
-use raft_sim_classroom::possible_logs::exam::{AnswerSheet, EXAM_LINK, ExamPlan, MOST_STUDENTS, SHEET_LINK};
+use raft_sim_classroom::possible_logs::exam::{AnswerSheet, ExamPlan, MOST_STUDENTS};
+use raft_sim_engine::share_link::route::Overlay;
 
 use super::key_view::ExamKey;
 use super::settings_view::ExamNumber;
@@ -10,6 +11,7 @@ pub use super::settings_view::ExamSettings;
 use super::{sheet_view, text as says};
 use crate::dom::browser;
 use crate::dom::flow::Anew;
+use crate::dom::signal::react;
 use crate::dom::take_away::{CopyField, save_file};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
@@ -17,22 +19,18 @@ use crate::state::modal::{DialogButton, Modal};
 use crate::text::common;
 use crate::text::language::t;
 
-/// Opens the link of an exam or of a sheet, and returns true if it is valid. Returns `None` for other links.
-pub fn open_link(page: Page, link: &str) -> Option<bool> {
-    let opened = match &link[link.find('#')?..] {
-        link if link.starts_with(EXAM_LINK) => {
-            ExamPlan::read(link).map(|exam| page.state::<ChosenExam>().open(exam)).map(|()| Dialog::Exam)
-        }
-        link if link.starts_with(SHEET_LINK) => {
-            AnswerSheet::read(link).map(|sheet| sheet_view::take(page, sheet)).map(|()| Dialog::Sheet)
-        }
-        _ => return None,
-    };
-    match &opened {
-        Ok(dialog) => page.dialog.set(Some(*dialog)),
-        Err(why) => page.tell("This link could not be opened.", common::error(why.into()), ""),
-    }
-    Some(opened.is_ok())
+/// Takes the exam of a link. Returns false if the link has an error.
+pub fn take_exam(page: Page, link: &str) -> bool {
+    is_taken(page, ExamPlan::read(link).map(|exam| page.state::<ChosenExam>().open(exam)))
+}
+
+/// Takes the sheet of a link. Returns false if the link has an error.
+pub fn take_sheet(page: Page, link: &str) -> bool {
+    is_taken(page, AnswerSheet::read(link).map(|sheet| sheet_view::take(page, sheet)))
+}
+
+fn is_taken(page: Page, result: Result<(), String>) -> bool {
+    result.map_err(|why| page.tell("This link could not be opened.", common::error(why.into()), "")).is_ok()
 }
 
 /// The dialog with the fields, the files and the key of an exam.
@@ -43,6 +41,7 @@ pub fn ExamDialog() -> impl IntoView {
     let chosen = page.state::<ChosenExam>();
     // A new random seed is stored, too.
     chosen.choose(untrack(|| chosen.get()));
+    react(move || page.dialog_content.set(Some(Overlay::Exam(chosen.get().link()))));
     let students = RwSignal::new(30u32);
     let save = move |name: &'static str, file: fn(&ExamPlan, u32, &str) -> String| {
         move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &browser::published()))

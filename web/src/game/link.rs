@@ -1,54 +1,25 @@
-//! The addresses of the game. Each reader runs this code, so it needs nothing else of the game.
+//! The routes of the game. The home page runs this code, so it needs nothing else of the game.
 
 use raft_library::levels;
-use raft_sim_classroom::game::{LEVEL_LINK, Move, Solutions};
-use raft_sim_engine::share_link::SOLVED_LINK;
+use raft_sim_classroom::game::Move;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
-/// The address of the map.
-pub const MAP: &str = "#play";
+use crate::dom::storage;
 
-/// The part of an address with the moves.
-const MOVES: &str = "&moves=";
+/// The name under which the browser stores the link with the player's solutions.
+pub(super) const STORED: &str = "levels";
 
-/// Returns the name or number after `#level=`.
-pub fn level(link: &str) -> Option<&str> {
-    Solutions::part(link, LEVEL_LINK)
+/// Returns the first level for a newcomer, and the map for a player with a win.
+pub fn entrance() -> Route {
+    if storage::read(STORED).text.is_empty() { shipped(levels::NAMES[0]).into() } else { Overlay::Map.into() }
 }
 
-/// Returns the name of the shipped level in a link.
-pub fn shipped(link: &str) -> Option<&'static str> {
-    Some(levels::NAMES[levels::number(level(link)?)? - 1])
+/// Returns the place of a shipped level.
+pub(super) fn shipped(name: &str) -> Place {
+    Place::Level(name.into())
 }
 
-/// Returns the letters of the moves in a link.
-pub fn moves(link: &str) -> &str {
-    Solutions::part(link, MOVES).unwrap_or_default()
-}
-
-/// Returns true for the address of the map, and for the link with a player's solutions.
-pub fn is_map(link: &str) -> bool {
-    link.ends_with(MAP) || link.contains(SOLVED_LINK)
-}
-
-/// Returns the address of a shipped level after some moves.
-pub fn address(name: &str, moves: &[Move]) -> String {
-    with_moves(&[LEVEL_LINK, name].concat(), moves)
-}
-
-/// Returns the link to a level with some moves.
-pub fn with_moves(level: &str, moves: &[Move]) -> String {
-    if moves.is_empty() { level.into() } else { [level, MOVES, &Move::write_all(moves)].concat() }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_address_has_its_level_by_name_or_number_and_its_moves() {
-        let link = address("two-votes", &Move::read_all("t1s12").expect("moves"));
-        assert_eq!((shipped(&link), moves(&link)), (Some("two-votes"), "t1s12"));
-        assert_eq!(shipped("https://example.org/#level=4)."), Some("two-votes"));
-        assert_eq!((shipped("#level=17"), level("#level=17")), (None, Some("17")));
-    }
+/// Returns the route to a level after some moves.
+pub(super) fn with_moves(level: Place, moves: &[Move]) -> Route {
+    Route { moves: (!moves.is_empty()).then(|| Move::write_all(moves)), ..level.into() }
 }

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use raft_library::levels;
 use raft_sim_classroom::game::{Game, Solutions};
 use raft_sim_classroom::level::Level;
-use raft_sim_engine::share_link::SOLVED_LINK;
+use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_scenario::text;
 
 use super::share_view::SolutionsField;
@@ -21,10 +21,10 @@ use crate::text::language::t;
 #[derive(Default)]
 struct LinkedSolutions(Cell<Option<Solutions>>);
 
-/// Lets the next map show the solutions in a link, if it has some. Returns false if the link has an error.
+/// Lets the next map show the solutions in a link. Returns false if the link has an error.
 pub fn take_link(page: Page, link: &str) -> bool {
-    match link.contains(SOLVED_LINK).then(|| Solutions::read(link)).transpose() {
-        Ok(solutions) => page.state::<LinkedSolutions>().0.set(solutions),
+    match Solutions::read(link) {
+        Ok(solutions) => page.state::<LinkedSolutions>().0.set(Some(solutions)),
         Err(why) => {
             page.tell(words::NO_LINK, common::error(why), "");
             return false;
@@ -36,7 +36,8 @@ pub fn take_link(page: Page, link: &str) -> bool {
 /// The map.
 #[component]
 pub fn LevelMap() -> impl IntoView {
-    let linked = RwSignal::new(use_page().state::<LinkedSolutions>().0.take());
+    let page = use_page();
+    let linked = RwSignal::new(page.state::<LinkedSolutions>().0.take());
     let map = move || {
         let (is_linked, solutions) = linked.get().map_or_else(|| (false, table::solutions()), |linked| (true, linked));
         let with_win = |level: Arc<Level>| (solutions.game(&level).and_then(Result::ok), level);
@@ -44,7 +45,8 @@ pub fn LevelMap() -> impl IntoView {
         let wins: Vec<Game> = all.iter().filter_map(|(win, _)| win.clone()).collect();
         let (won, next) = (wins.len(), all.iter().position(|(win, _)| win.is_none()));
         let keep = move |_| {
-            wins.iter().cloned().for_each(table::keep);
+            wins.iter().cloned().for_each(|win| table::keep(page, win));
+            page.dialog_content.set(Some(Overlay::Map));
             linked.set(None);
         };
         let first = match (is_linked, next) {
@@ -83,8 +85,8 @@ pub fn LevelMap() -> impl IntoView {
     }
 }
 
-fn open(page: Page, address: String) {
-    page.leave_dialog(move || table::go(page, &address));
+fn open(page: Page, route: Route) {
+    page.leave_dialog(move || _ = page.go(route));
 }
 
 /// The button that opens the first level without a win.
@@ -92,7 +94,7 @@ fn open(page: Page, address: String) {
 fn GoOnButton(place: usize, is_new: bool) -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="primary" on:click=move |_| open(page, link::address(levels::NAMES[place], &[]))>
+        <button class="primary first" on:click=move |_| open(page, link::shipped(levels::NAMES[place]).into())>
             {t(if is_new { words::START.into() } else { words::go_on_with(place + 1) })}
         </button>
     }
@@ -102,7 +104,8 @@ fn GoOnButton(place: usize, is_new: bool) -> impl IntoView {
 #[component]
 fn LevelTile(level: Arc<Level>, number: usize, win: Option<Game>, is_linked: bool) -> impl IntoView {
     let (page, made) = (use_page(), win.map(|game| game.made()));
-    let address = link::address(level.name(), made.as_deref().filter(|_| is_linked).unwrap_or_default());
+    let route =
+        link::with_moves(link::shipped(level.name()), made.as_deref().filter(|_| is_linked).unwrap_or_default());
     let count = made.map(|made| made.len());
     let score = match (count, level.best()) {
         (Some(count), Some(best)) if count > best => format!("✓ {} · {}", t(words::moves(count)), t(words::best(best))),
@@ -112,7 +115,7 @@ fn LevelTile(level: Arc<Level>, number: usize, win: Option<Game>, is_linked: boo
     };
     view! {
         <li>
-            <button class="level-tile" data-won=count.is_some() on:click=move |_| open(page, address.clone())>
+            <button class="level-tile" data-won=count.is_some() on:click=move |_| open(page, route.clone())>
                 <i>{number.to_string()}</i>
                 " "
                 <b>{t(level.title().to_owned())}</b>

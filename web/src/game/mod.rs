@@ -2,8 +2,9 @@
 //!
 //! The rules of the game are in `raft_sim_classroom::game`. A release loads this code only for a level.
 
-pub mod link;
 pub mod text;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod link;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod table;
 #[cfg(target_arch = "wasm32")]

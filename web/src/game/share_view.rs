@@ -1,11 +1,10 @@
 //! The links of the game: to a level, to its moves, and to all solutions of the player.
 
 use leptos::prelude::*;
-use raft_library::levels;
-use raft_sim_engine::share_link;
+use raft_sim_engine::share_link::route::Route;
 
-use super::table::{solutions, table};
-use super::{link, text as words};
+use super::table::solutions;
+use super::text as words;
 use crate::dom::browser;
 use crate::dom::take_away::CopyField;
 use crate::state::app_state::use_page;
@@ -15,14 +14,11 @@ use crate::text::language::t;
 /// The share dialog of a level. `embed` creates the field with the embed code from a fragment and a title.
 #[component]
 pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
-    let open = table(use_page()).open.get_untracked()?;
+    let open = use_page().game.get_untracked()?;
     let (level, made, source) = (open.game.level(), open.game.made(), open.source.clone());
-    let fragment = match levels::number(level.name()) {
-        Some(_) => link::address(level.name(), &[]),
-        None => share_link::deflated(&source),
-    };
+    let fragment = Route::from(open.route.place.clone()).to_string();
     let whole = [browser::published(), fragment.clone()].concat();
-    let with_moves = (!made.is_empty()).then(|| link::with_moves(&whole, &made));
+    let with_moves = (!made.is_empty()).then(|| browser::published() + &open.route.to_string());
     let title = level.title().to_owned();
     Some(view! {
         <Modal title=words::SHARE has_fields=true>

@@ -90,6 +90,10 @@ pub const KEEP: &str = "Keep these solutions in this browser";
 pub const SHARE: &str = "Share this level";
 /// The name of the link to the level.
 pub const LEVEL_LINK: &str = "Link to the level";
+/// The warning after a win that the browser does not store.
+pub const NOT_STORED: &str = "This browser could not store your win.";
+/// The advice after it, before the link with all wins.
+pub const COPY_NOW: &str = "Copy the link now to keep your solutions:";
 /// The name of the link with the moves so far.
 pub const MOVES_LINK: &str = "Link with your moves";
 /// The name of the text of the level.

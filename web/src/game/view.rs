@@ -4,33 +4,38 @@ use leptos::prelude::*;
 use raft_library::levels;
 use raft_sim_classroom::game::{Game, Move};
 use raft_sim_classroom::level::rule_parts;
+use raft_sim_engine::share_link::route::{Overlay, Place};
 use raft_sim_scenario::text::Text;
 
-use super::table::{self, GameScene, table, with_game};
+use super::table::{self, table, with_game};
 use super::{link, text as words};
+use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
-use crate::dom::signal::{WithSome as _, react};
+use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::layout::Layout;
+use crate::state::open_game::GameScene;
 use crate::state::sentence::Sentence;
-use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The parts of the header in a level: its name, which opens the map, and the ways out.
 #[component]
 pub fn LevelHead() -> impl IntoView {
     let page = use_page();
-    let name = move || with_game(page, |game| words::title(number(game), game.level().title()));
+    let name = move || page.game.with_some(|open| open.title.clone());
     view! {
         <div class="talk-head">
             <button class="chooser" aria-haspopup="dialog" on:click=move |_| open_map(page)>
                 <span id="level-name">{move || t(name())}</span>
                 <DownIcon />
             </button>
-            <CloseButton name=words::LEAVE close=move || table::leave(page) />
+            <CloseButton
+                name=words::LEAVE
+                close=move || {
+                    page.go(Place::Start);
+                }
+            />
         </div>
         <span class="space" />
         <ShareButton />
@@ -53,19 +58,13 @@ fn number(game: &Game) -> Option<usize> {
 }
 
 fn open_map(page: Page) {
-    page.dispatch(Task::OpenLink(link::MAP.into()));
+    page.go(Overlay::Map);
 }
 
 /// The goal of the level, and its broken rule.
 #[component]
 pub fn LevelTask() -> impl IntoView {
     let page = use_page();
-    // An embedding page can seek or play. The run is then an ordinary one.
-    react(move || {
-        if page.watch(|playback| playback.level().is_none()) {
-            scheduler::soon(move || end(page));
-        }
-    });
     let about = Memo::new(move |_| with_game(page, |game| game.level().about().to_vec()));
     let more = move || about.with(|about| Text::sentences(about.iter().skip(1).cloned().map(Text::from)));
     view! {
@@ -80,18 +79,12 @@ pub fn LevelTask() -> impl IntoView {
     }
 }
 
-fn end(page: Page) {
-    if page.layout.get_untracked() == Layout::Level && !page.has_level() {
-        page.show_tools();
-    }
-}
-
 /// The rule in one line. The paper's words are struck out, except in the replay.
 #[component]
 fn RuleOfLevel() -> impl IntoView {
     let page = use_page();
     let rule = Memo::new(move |_| {
-        let is_kept = table(page).open.with_some(|it| matches!(it.scene, GameScene::Replay { has_rule: true, .. }));
+        let is_kept = page.game.with_some(|it| matches!(it.scene, GameScene::Replay { has_rule: true, .. }));
         with_game(page, |game| game.level().broken_rule()).map(|rule| (t(rule.sentence), is_kept))
     });
     let line = move || {
@@ -205,7 +198,7 @@ pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl In
     let next = move || with_game(page, |game| levels::NAMES.get(number(game)?));
     let go_on = move |_| match untrack(next) {
         Some(name) => {
-            table::go(page, &link::address(name, &[]));
+            page.go(link::shipped(name));
             browser::focus_soon("board-row-1");
         }
         None => open_map(page),

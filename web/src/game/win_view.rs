@@ -6,13 +6,14 @@ use leptos::prelude::*;
 use raft_sim_classroom::game::Game;
 use raft_sim_scenario::text::Text;
 
-use super::table::{GameScene, OpenGame, go_to, table};
+use super::table::go_to;
 use super::text as words;
 use super::view::WayOnButton;
 use crate::dom::flow::When;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
+use crate::state::open_game::{GameScene, OpenGame};
 use crate::state::sentence::Sentence;
 use crate::text::language::t;
 
@@ -68,7 +69,7 @@ fn replay(game: &Game) -> Option<(Text, GameScene)> {
 #[component]
 pub(super) fn WinCard() -> impl IntoView {
     let page = use_page();
-    let open = table(page).open;
+    let open = page.game;
     let says = Memo::new(move |_| open.with_some(|open| scene(open).0));
     let is_last = Memo::new(move |_| says.with(|says| says.is_last));
     react(move || {

@@ -7,6 +7,7 @@ use raft_library::levels;
 use raft_sim_classroom::class_list::LevelMark;
 use raft_sim_classroom::game::Move;
 use raft_sim_classroom::level::Level;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::text::Text;
 
 use super::results_view::{SaveResults, identity_cells, identity_heads};
@@ -14,7 +15,6 @@ use super::view::with_class;
 use super::{Assignment, text as says};
 use crate::dom::charts::NamedTable;
 use crate::state::app_state::use_page;
-use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The table; nothing if the class has no levels.
@@ -62,10 +62,10 @@ fn LevelCell(mark: Option<LevelMark>, level: Option<usize>, name: Text) -> impl 
     let page = use_page();
     let content = match (mark, level) {
         (Some(LevelMark::Won(moves)), Some(level)) => {
-            let link = format!("#level={level}&moves={}", Move::write_all(&moves));
+            let route = Route { moves: Some(Move::write_all(&moves)), ..Place::Level(level.to_string()).into() };
             let open = move |_| {
-                let link = link.clone();
-                page.leave_dialog(move || _ = page.dispatch(Task::OpenLink(link)));
+                let route = route.clone();
+                page.leave_dialog(move || _ = page.go(route));
             };
             view! {
                 <button class="small" title=t(name) on:click=open>

@@ -2,64 +2,72 @@
 //! tools.
 
 use leptos::prelude::*;
+use raft_core::Time;
 use raft_library::answers::{Answer, answers};
-use raft_library::scenarios::{EXERCISES, Shipped};
+use raft_library::scenarios::{self, EXERCISES, Shipped};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
 
 use super::course::Course;
 use super::quiz_view::QuizCard;
-use super::{course_view, lesson_text, library_text, question_text};
+use super::{course_view, lesson_text, library_text};
 use crate::dom::flow::Anew;
-use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::CloseButton;
-use crate::state::app_state::{Page, Told, use_page};
-use crate::state::layout::Layout;
+use crate::state::activity::{Layout, ShownAnswer};
+use crate::state::app_state::{Page, use_page};
+use crate::state::layout::prefers_tools;
 use crate::state::sentence::PointingSentence;
-use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 
+/// The name of the answer that is the description of the open scenario.
+const ABOUT: &str = "about";
+
+/// The end of the name of an answer that refutes what many people think.
+const WHY_NOT: &str = ".why-not";
+
+/// Returns the answer that a URL names.
+pub fn find(name: &str, library_scenario: Option<&'static str>) -> Option<ShownAnswer> {
+    let (question, text, scenario) = if name == ABOUT {
+        let shipped = scenarios::find(library_scenario?)?;
+        let said = |word| shipped.text.lines().find_map(|line| line.strip_prefix(word)).unwrap_or_default();
+        (said("title "), said("about "), shipped.name)
+    } else {
+        let refuted = name.strip_suffix(WHY_NOT);
+        let answer = answers().into_iter().find(|answer| answer.name == refuted.unwrap_or(name))?;
+        (answer.question, if refuted.is_some() { answer.correction } else { answer.text }, answer.moment.scenario)
+    };
+    Some(ShownAnswer { name: name.into(), question, text, lesson: Course::first().number(scenario) })
+}
+
+/// Returns the route to a moment of a scenario. If the library has a run with its fix, the user can compare the two.
+pub fn moment_route(scenario: &str, at: Time) -> Route {
+    let library_scenario = scenarios::fix_name(scenario).map(|_| scenario.into());
+    Route { view: View { at: Some(at), ..View::default() }, library_scenario, ..Place::Demo(scenario.into()).into() }
+}
+
 /// Opens the run of an answer at the moment that shows it. The answer stays until the reader closes it.
 pub fn open(page: Page, answer: &Answer) {
-    let told = told(page, answer.question, answer.text, answer.moment.scenario);
-    page.dispatch(Task::OpenMoment(answer.moment.scenario, answer.moment.at));
-    show(page, told);
+    show(page, answer.name, moment_route(answer.moment.scenario, answer.moment.at));
 }
 
 /// Opens a run of the library. Without all tools, its description stands beside it.
 pub fn open_scenario(page: Page, shipped: &'static Shipped) {
-    let said = |word| shipped.text.lines().find_map(|line| line.strip_prefix(word)).unwrap_or_default();
-    let told = told(page, said("title "), said("about "), shipped.name);
-    let is_exercise = EXERCISES.iter().any(|exercise| exercise.name == shipped.name);
-    page.dispatch(Task::OpenShipped(shipped));
-    if !is_exercise && Layout::after_lesson() != Layout::Tools {
-        show(page, told);
-    } else if told.lesson.is_some() {
-        page.answer.set(Some(Told { question: question_text::WAITS, text: "", ..told }));
+    let place = Place::Demo(shipped.name.into());
+    if prefers_tools() || EXERCISES.iter().any(|exercise| exercise.name == shipped.name) {
+        page.go(place);
+    } else {
+        show(page, ABOUT, place.into());
     }
 }
 
 /// Opens the run that refutes what many people think.
 fn refute(page: Page, answer: &Answer) {
-    let told = told(page, answer.question, answer.correction, answer.moment.scenario);
-    page.dispatch(Task::OpenMoment(answer.refuted.scenario, answer.refuted.at));
-    show(page, told);
+    show(page, &[answer.name, WHY_NOT].concat(), moment_route(answer.refuted.scenario, answer.refuted.at));
 }
 
-fn told(page: Page, question: &'static str, text: &'static str, scenario: &str) -> Told {
-    Told { question, text, lesson: left(page), taught: Course::first().number(scenario) }
-}
-
-fn show(page: Page, told: Told) {
-    page.answer.set(Some(told));
-    if Layout::after_lesson() != Layout::Tools {
-        page.layout.set_if_new(Layout::Answer);
-    }
-}
-
-/// Returns the lesson that the reader is about to leave, or has left for another answer, and the place of its stop.
-fn left(page: Page) -> Option<(usize, usize)> {
-    let open = page.lesson.get_untracked().and_then(|lesson| Some((lesson.number?, lesson.place)));
-    open.or_else(|| page.answer.with_untracked(|told| told.as_ref()?.lesson))
+fn show(page: Page, name: &str, run: Route) {
+    page.go(Route { answer: Some(name.into()), frame: (!prefers_tools()).then_some(Frame::Answer), ..run });
 }
 
 /// The strip under the picture, with the answer or with a question of the run. Its children are the buttons for time.
@@ -82,10 +90,7 @@ pub fn AnswerStrip(children: Children) -> impl IntoView {
         })
     };
     let to_lesson = move || page.answer.get().map(|told| view! { <ToLessonButton told /> });
-    let close = move || {
-        page.layout.set_if_new(Layout::after_lesson());
-        page.load_first();
-    };
+    let close = move || _ = page.go(Place::Start);
     view! {
         <section class="talk" id="answer" aria-label=t(library_text::ANSWER)>
             <div class="talk-body">
@@ -138,20 +143,13 @@ fn CommonBelief(answer: &'static str) -> impl IntoView {
     })
 }
 
-/// The button that leads back to the lesson, or to the lesson that explains the answer.
+/// The button that leads to the lesson that explains the answer.
 #[component]
-fn ToLessonButton(told: Told) -> impl IntoView {
+fn ToLessonButton(told: ShownAnswer) -> impl IntoView {
     let page = use_page();
-    let lesson = told.lesson.map(|left| left.0).or(told.taught)?;
-    let words = if told.lesson.is_some() {
-        t(lesson_text::BACK)
-    } else {
-        t(lesson_text::open(lesson, Course::first().chapters()))
-    };
-    let go = move |_| match told.lesson {
-        Some((_, place)) => _ = course_view::open(page, lesson, Some((place + 1).to_string())),
-        None => course_view::go(page, lesson),
-    };
+    let lesson = told.lesson?;
+    let words = t(lesson_text::open(lesson, Course::first().chapters()));
+    let go = move |_| course_view::go(page, lesson);
     Some(view! {
         <button class="primary" on:click=go>
             {words}
@@ -168,7 +166,7 @@ pub fn AnswerNotice() -> impl IntoView {
         Some(view! {
             <div class="notice calm" role="status">
                 <b>{t(told.question)}</b>
-                <CloseButton name="Dismiss" close=move || page.answer.set(None) />
+                <CloseButton name="Dismiss" close=move || page.change_sandbox(|sandbox| sandbox.answer = None) />
                 <AnswerText words=told.text />
                 <ToLessonButton told />
             </div>

@@ -7,15 +7,14 @@ use raft_sim_scenario::rule::EditedRule;
 use super::counterfactual::{self, RunSearch};
 use super::question::{Offer, Opens};
 use super::question_view::{self, Inquiry, SearchResults};
-use super::{course_view, exercise_view, own_cluster_view, rule_course_view};
+use super::{exercise_view, own_cluster_view, rule_course_view};
 use crate::dom::loading::split_points;
 use crate::state::app_state::Page;
 use crate::state::quiz::Counterfactual;
 
 split_points! {
-    /// Lessons, and the cards of exercises.
+    /// The cards of exercises.
     pub(super) static COURSE: LearnCourse in Course {
-        open_lesson: fn(Page, usize, Option<String>) -> bool = course_view::open_loaded;
         rule_step: fn() -> AnyView = || rule_course_view::RuleStep().into_any();
         attempt: fn() -> AnyView = || exercise_view::AttemptCard().into_any();
     }

@@ -1,10 +1,10 @@
 //! The rules that the reader has found: a list beside the picture, and at the end a table with the paper's names.
 
 use leptos::prelude::*;
+use raft_sim_engine::share_link::route::Overlay;
 
 use super::course::Course;
-use super::library::Door;
-use super::{course_view, lesson_text as words, library_view, rule_course_view};
+use super::{course_view, lesson_text as words, rule_course_view};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::use_page;
@@ -59,7 +59,9 @@ fn CourseSummary() -> impl IntoView {
     });
     let tools = move || {
         view! {
-            <button on:click=move |_| library_view::enter(page, Door::Play)>{t(words::PLAY)}</button>
+            <button on:click=move |_| {
+                page.go(Overlay::Map);
+            }>{t(words::PLAY)}</button>
             <button on:click=move |_| rule_course_view::go(page, 1)>{t(words::WRITE)}</button>
         }
     };

@@ -6,8 +6,6 @@ use raft_sim_scenario::{Answer, text};
 
 /// The button that goes to the next stop at once.
 pub const SKIP: &str = "Skip the motion";
-/// The button that leads back from an answer.
-pub const BACK: &str = "Back to the lesson";
 /// The button that starts a lesson again.
 pub const AGAIN: &str = "Watch again";
 /// The button after the last extra, and in the summary.

@@ -2,18 +2,19 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::{Button, LessonStop, heading_and_rest};
+use raft_sim_engine::share_link::route::{Overlay, Place};
 use raft_sim_scenario::text::Text;
 
 use super::course::Course;
-use super::course_view::{go_back, go_on, leave};
+use super::course_view::{go_back, go_on};
 use super::{lesson_text as words, library_text};
 use crate::dom::flow::{Anew, Repeat, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::layout::Layout;
+use crate::state::activity::Layout;
+use crate::state::app_state::{Page, use_page};
 use crate::state::open_lesson::OpenLesson;
 use crate::state::sentence::{Words, lead_while};
 use crate::text::common;
@@ -62,11 +63,9 @@ pub fn LessonStrip() -> impl IntoView {
 #[component]
 pub fn LessonHead() -> impl IntoView {
     let page = use_page();
-    let number = Memo::new(move |_| page.lesson.with_some(|lesson| lesson.number));
     let name = move || {
-        let course = Course::first();
-        let named = |number| Some(words::title(number, course.chapters(), &course.lesson(number)?.title));
-        t(number.get().and_then(named).unwrap_or_else(|| page.title_or(common::UNTITLED).into()))
+        let of_course = page.lesson.with_some(|lesson| lesson.number.map(|_| lesson.title.clone()));
+        t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED).into()))
     };
     if page.embed {
         return view! {
@@ -82,16 +81,23 @@ pub fn LessonHead() -> impl IntoView {
                 <button
                     class="chooser"
                     aria-haspopup="dialog"
-                    on:click=move |_| page.dialog.set(Some(Dialog::Scenarios))
+                    on:click=move |_| {
+                        page.go(Overlay::Library);
+                    }
                 >
                     <span id="lesson-name">{name}</span>
                     <DownIcon />
                 </button>
             </h2>
-            <button class="small quiet with-tools" on:click=move |_| page.show_tools()>
+            <button class="small quiet with-tools" on:click=move |_| page.experiment()>
                 {t(words::WITH_TOOLS)}
             </button>
-            <CloseButton name=library_text::LEAVE close=move || leave(page) />
+            <CloseButton
+                name=library_text::LEAVE
+                close=move || {
+                    page.go(Place::Start);
+                }
+            />
         </div>
     }
     .into_any()

@@ -1,6 +1,7 @@
 //! The doors of the library, and what is behind each. Plain data; `library_view` shows it.
 
 use raft_library::catalogue::{ABOUT, Entry, Kind};
+use raft_sim_engine::share_link::route::Overlay;
 
 use super::library_text as words;
 
@@ -35,6 +36,24 @@ impl Door {
     /// Returns the door of the questions about a scenario: those of operators are problems of real clusters.
     pub fn of_questions(entry: &Entry) -> Door {
         if entry.topic == PROBLEMS[0] { Door::Problems } else { Door::Learn }
+    }
+
+    /// Returns the door that a route opens.
+    pub fn of_overlay(overlay: &Overlay) -> Door {
+        match overlay {
+            Overlay::Map | Overlay::Solved(_) => Door::Play,
+            Overlay::Problems => Door::Problems,
+            _ => Door::Learn,
+        }
+    }
+
+    /// Returns its part of a route.
+    pub fn overlay(self) -> Overlay {
+        match self {
+            Door::Learn => Overlay::Library,
+            Door::Play => Overlay::Map,
+            Door::Problems => Overlay::Problems,
+        }
     }
 
     /// Returns its name and what is behind it.

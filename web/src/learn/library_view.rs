@@ -1,11 +1,10 @@
 //! The dialog with the library: a search field, and four doors instead of one long list.
 
-use std::cell::Cell;
-
 use leptos::prelude::*;
 use raft_library::answers::{Answer, answers};
 use raft_library::catalogue::{Entry, Kind};
 use raft_library::search::Library;
+use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 
 use super::course::Course;
@@ -15,31 +14,17 @@ use super::question_view::SearchField;
 use super::{answer_view, course_view};
 use super::{library_text as words, question_text, rule_course_text, rule_course_view};
 use crate::dom::flow::Anew;
-use crate::dom::signal::SetIfNew as _;
+use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::modal::Modal;
 use crate::state::progress;
-use crate::state::tasks::Task;
 use crate::text::common::{ONE_RULE_OFF, REACH_THE_GOAL, UNTITLED};
 use crate::text::language::{self, t};
 
-/// The way in which the dialog opens the next time.
-#[derive(Default)]
-struct LibraryEntrance {
-    /// The door that is open.
-    door: Cell<Door>,
-}
-
 /// The id of the search field.
 const SEARCH: &str = "library-words";
-
-/// Opens the dialog at a door.
-pub fn enter(page: Page, door: Door) {
-    page.state::<LibraryEntrance>().door.set(door);
-    page.dialog.set(Some(Dialog::Scenarios));
-}
 
 /// The dialog with the search field and the doors. Its children stand below them.
 #[component]
@@ -52,7 +37,8 @@ pub fn LibraryDialog(
     log_button: ViewFn,
     children: Children,
 ) -> impl IntoView {
-    let open = RwSignal::new(use_page().state::<LibraryEntrance>().door.take());
+    let page = use_page();
+    let open = Memo::new(move |_| page.dialog_content.with_some(Door::of_overlay));
     let behind = move || match open.get() {
         Door::Learn => view! { <LearningShelf /> }.into_any(),
         Door::Play => view! { <PlayShelf levels=levels.clone() /> }.into_any(),
@@ -66,8 +52,10 @@ pub fn LibraryDialog(
         }
         .into_any(),
     };
-    // On a phone, a focused field opens the keyboard. In a frame from another site, the browser refuses `autofocus`.
-    if !browser::coarse() {
+    if open.get_untracked() == Door::Play || page.has_lesson() {
+        browser::enter("#library");
+    } else if !browser::coarse() {
+        // On a phone, a focused field opens the keyboard. In a frame from another site, the browser refuses `autofocus`.
         browser::focus_soon(SEARCH);
     }
     view! {
@@ -86,10 +74,14 @@ pub fn LibraryDialog(
 
 /// The button that opens a door.
 #[component]
-fn DoorButton(door: Door, open: RwSignal<Door>) -> impl IntoView {
+fn DoorButton(door: Door, open: Memo<Door>) -> impl IntoView {
+    let page = use_page();
     let (name, about) = door.words();
     view! {
-        <button aria-pressed=move || (open.get() == door).to_string() on:click=move |_| open.set_if_new(door)>
+        <button
+            aria-pressed=move || (open.get() == door).to_string()
+            on:click=move |_| page.dialog_content.set(Some(door.overlay()))
+        >
             <b>{t(name)}</b>
             " "
             <small>{t(about)}</small>
@@ -122,7 +114,7 @@ fn LearningShelf() -> impl IntoView {
             <CourseCard course=Course::rules() of=&RULES />
             <QuestionGroup door=Door::Learn />
             <TopicGroups door=Door::Learn />
-            <button class="row" on:click=move |_| page.leave_dialog(move || page.load_first())>
+            <button class="row" on:click=move |_| page.leave_dialog(move || _ = page.go(Place::FreePlay))>
                 <b>{t(UNTITLED)}</b>
                 " "
                 <small>{t(words::FREE)}</small>
@@ -233,7 +225,7 @@ fn RowGroup(
 #[component]
 fn ScenarioRow(entry: &'static Entry, is_done: bool, is_here: bool) -> impl IntoView {
     let page = use_page();
-    let open = move |_| page.leave_dialog(move || _ = page.dispatch(Task::OpenShipped(entry.shipped)));
+    let open = move |_| page.leave_dialog(move || _ = page.go(Place::Demo(entry.shipped.name.into())));
     let asks = (entry.questions > 0).then(|| view! { <span>{t(words::questions(entry.questions))}</span> });
     view! {
         <button class="row" aria-current=is_here.to_string() on:click=open>
@@ -310,10 +302,20 @@ fn CourseCard(course: Course, of: &'static CourseWords, #[prop(optional)] childr
         _ => (of.go_on_with)(next),
     };
     let go = move |lesson: usize| page.leave_dialog(move || (of.go)(page, lesson));
+    let open_name = match page.lesson.get_untracked().map(|lesson| lesson.source) {
+        Some(Place::Lesson(name)) => name,
+        _ => String::new(),
+    };
+    let current = course.lessons.iter().position(|lesson| lesson.scenario == open_name).map(|index| index + 1);
     let items = course.lessons.iter().zip(1..).map(|(lesson, number)| {
         view! {
             <li>
-                <button class="quiet" on:click=move |_| go(number)>
+                <button
+                    class="quiet"
+                    class:first=current == Some(number)
+                    aria-current=(current == Some(number)).to_string()
+                    on:click=move |_| go(number)
+                >
                     <span>{t(if lesson.is_extra { "+".into() } else { number.to_string() })}</span>
                     " "
                     <span>{t(&lesson.title)}</span>
@@ -337,7 +339,7 @@ fn CourseCard(course: Course, of: &'static CourseWords, #[prop(optional)] childr
                 </span>
             </div>
             {children.map(|children| children())}
-            <details>
+            <details open=current.is_some()>
                 <summary>{t(of.all)}</summary>
                 <ol role="list">{items.collect_view()}</ol>
             </details>

@@ -6,8 +6,8 @@ use raft_sim_scenario::{Action, Who, text};
 
 use super::next_step::{Deed, Hint, hint, wall};
 use super::{course_view, library_text};
+use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::layout::Layout;
 use crate::state::sentence::PointingSentence;
 use crate::text::common;
 use crate::text::language::t;
@@ -114,7 +114,10 @@ fn carry_out(page: Page, deed: Deed, plays: bool) {
         Deed::Restart(id) => _ = page.act(Action::Restart(Who::Server(id))),
         Deed::Wall => _ = page.act(page.world(wall)),
         Deed::Heal => page.heal(),
-        Deed::Course => return course_view::resume(page),
+        Deed::Course => {
+            page.go(course_view::next_lesson());
+            return;
+        }
         Deed::Share => return page.dialog.set(Some(Dialog::Share)),
     }
     if plays {

@@ -2,7 +2,7 @@
 //! `question_view` shows it.
 
 use raft_library::search::Library;
-use raft_sim_engine::share_link::{self, LinkError};
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::problems::Advice;
@@ -70,9 +70,7 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         advice: None,
         opens,
     };
-    let is_link =
-        !matches!(share_link::decode(text), Err(LinkError::Unknown(_) | LinkError::Empty | LinkError::TooLong));
-    if is_link || scenario::has_opening(text) {
+    if Route::is_link(text) || scenario::has_opening(text) {
         return vec![of_reader(words::OPEN, Opens::Given(text.into()))];
     }
     let mut offers: Vec<Offer> = Vec::new();

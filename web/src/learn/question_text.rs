@@ -19,8 +19,6 @@ pub const OWN_RAFT: &str = "Write your own Raft in JavaScript";
 pub const NEAR: &str = "A related scenario.";
 /// The message if nothing was found.
 pub const NOTHING: &str = "Nothing fits. Try fewer words, a name such as nextIndex, a problem such as \"the leader changes often\", or the warnings and errors of your log.";
-/// The message after a scenario has taken the place of a lesson.
-pub const WAITS: &str = "Your lesson waits where you left it.";
 
 /// Returns the line that names the scenario of a problem in a log.
 pub fn mechanism(title: &str) -> Text {

@@ -74,6 +74,9 @@ pub fn LensPanel() -> impl IntoView {
 /// Opens a lens, or closes it for `None`.
 pub fn look(page: Page, lens: Option<Lens>) {
     page.menu.set(false);
+    if lens.is_some() {
+        page.show_tools();
+    }
     page.lens.set(lens);
     say(page);
     page.refresh(true);

@@ -6,12 +6,14 @@ use raft_sim_classroom::possible_logs::{
     Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, PastedQuestion, QUESTION, ReadError,
 };
 use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::Overlay;
 use raft_sim_scenario::text::Text;
 
 use super::grid_view::{LogGrid, LogGridSettings, NamedCell, ServerFacts};
 use super::{Grid, text as says};
 use crate::dom::fields::PasteField;
 use crate::dom::flow::{Anew, When};
+use crate::dom::signal::react;
 use crate::dom::take_away::CopyField;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -62,14 +64,13 @@ impl Answer {
     }
 }
 
-/// Opens the dialog with the logs of a link. Returns false if the text is no such link.
-pub fn open_link(page: Page, link: &str) -> bool {
+/// Takes the logs of a link. Returns false if the text is no such link.
+pub fn take_link(page: Page, link: &str) -> bool {
     let table = LogTable::from_link(link);
     if let Some(table) = &table {
         let KeptGrid { grid, is_asked, .. } = page.state();
         grid.set(Grid::of(table));
         is_asked.set(link.trim().ends_with(QUESTION));
-        page.dialog.set(Some(Dialog::PossibleLogs));
     }
     table.is_some()
 }
@@ -89,6 +90,12 @@ pub fn PossibleLogsDialog(children: Children) -> impl IntoView {
     page.pause();
     let &KeptGrid { grid, is_asked, .. } = page.state();
     let table = Memo::new(move |_| grid.with(Grid::table));
+    react(move || {
+        if let Ok(table) = table.get() {
+            let link = table.link() + if is_asked.get() { QUESTION } else { "" };
+            page.dialog_content.set(Some(Overlay::PossibleLogs(link)));
+        }
+    });
     // The mistake in a pasted text hides the answer for the grid, until the reader returns to the grid.
     let refusal = RwSignal::new(None);
     Effect::new(move |_| {
@@ -251,7 +258,6 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let open = move |text: String| {
         page.leave_dialog(move || {
             // The calm start has no logs.
-            page.show_tools();
             page.dispatch(Task::OpenText(text, View::default()));
         })
     };

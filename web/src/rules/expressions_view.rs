@@ -31,7 +31,8 @@ pub fn found(search: RwSignal<String>) -> Memo<bool> {
 pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();
     let edited = Memo::new(move |_| page.cluster.with(|cluster| cluster.rules.clone()));
-    let opened = RwSignal::new(page.study.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty));
+    let opened =
+        RwSignal::new(page.library_scenario.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty));
     let is_open = move || opened.get() || !search.with(String::is_empty);
     let look = move || {
         // The search for a rule hides the card with the progress.

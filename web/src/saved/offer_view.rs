@@ -5,6 +5,7 @@ use std::cell::Cell;
 use js_sys::Function;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
+use leptos::web_sys::Event;
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::Source;
 use raft_sim_scenario::text::Text;
@@ -61,7 +62,7 @@ pub fn follow(page: Page) {
 }
 
 fn remember(page: Page) {
-    if page.with(|model| !model.untouched) && !page.has_level() {
+    if page.with(|model| !model.untouched && !model.playback.is_recording) && !page.has_level() {
         // If this fails, the next visit starts like the first one.
         browser::store(LAST, &fragment(page));
     }
@@ -75,14 +76,26 @@ pub(super) fn fragment(page: Page) -> String {
 
 /// Offers a visitor without a link to continue the last run.
 pub fn begin(page: Page) {
-    let linked = browser::window().location().hash().is_ok_and(|hash| hash.len() > 1);
-    if !linked
+    if browser::fragment().is_empty()
         && let Some(link) = browser::stored(LAST)
         && share_link::decode(&link).is_ok()
     {
         offered(page).set(Some(Offer::Continue(link)));
+        for action in ["click", "keydown", "drop", "hashchange"] {
+            on_window(action, move |event| withdraw(page, &event));
+        }
     }
     follow(page);
+}
+
+/// Removes the offer to continue, because the visitor does something else.
+fn withdraw(page: Page, event: &Event) {
+    let is_on_the_way = event.type_() == "keydown"
+        && ["Tab", "Shift", "Alt", "Control", "Meta"].contains(&&*browser::key(event))
+        || browser::target(event).is_some_and(|target| browser::closest(&target, ".notice.offer").is_some());
+    if !is_on_the_way && matches!(offered(page).get_untracked(), Some(Offer::Continue(_))) {
+        offered(page).set(None);
+    }
 }
 
 /// Returns the function that loads the new version. `offline.js` has defined it.
@@ -111,7 +124,8 @@ fn OfferCard(offer: Offer) -> impl IntoView {
         match &offer {
             Offer::Continue(link) => _ = page.dispatch(Task::OpenLink(link.clone())),
             Offer::Reload => {
-                let _ = browser::window().location().set_hash(&fragment(page));
+                page.pause();
+                page.dispatch(Task::LeavePlace);
                 if let Some(update) = update() {
                     let _ = update.call0(&JsValue::NULL);
                 }

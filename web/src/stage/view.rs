@@ -19,8 +19,8 @@ use crate::scene::canvas::Access;
 use crate::scene::highlight::Fact;
 use crate::scene::painter::{fact_of, point_in};
 use crate::scene::screen::Screen;
+use crate::state::activity::Layout;
 use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target, use_page};
-use crate::state::layout::Layout;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -13,7 +13,9 @@ use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{self as scenario, Action, Change, Heal, Scenario, Scope, Select, Who};
 
+use super::activity::{Layout, RunKind};
 use super::app_state::Page;
+use super::first_run;
 use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
@@ -27,10 +29,16 @@ impl Page {
         if self.figure.readonly {
             return false;
         }
+        self.experiment();
         let is_wall = matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. });
         match self.change(|playback| playback.act(action)) {
             Ok(()) => {
                 self.tried.update(|tried| tried.wall |= is_wall);
+                self.keep_way_to_origin();
+                if self.layout.get_untracked() == Layout::Start && first_run::kind_of(&self.scenario()) != RunKind::Home
+                {
+                    self.show_tools();
+                }
                 true
             }
             Err(why) => {

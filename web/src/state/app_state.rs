@@ -11,8 +11,8 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
-use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::Rect;
@@ -20,17 +20,18 @@ use raft_sim_picture::marks::Columns;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_scenario::Scenario;
 
+use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
 use super::embed_options::{Figure, Part};
-use super::first_run;
 use super::fixed_times::is_arranged;
-use super::layout::{Layout, diagram_is_kept, kept_arrangement};
+use super::layout::{diagram_is_kept, kept_arrangement};
 use super::lens::Lens;
+use super::navigation::Origin;
+use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
 use super::playback::{Pace, Playback};
 use super::popover::Popover;
 use super::progress::Tried;
 use super::quiz::Halt;
-use super::scenarios;
 use super::side_panel;
 use super::side_panel::PanelId;
 use super::tasks::{Hooks, Task};
@@ -133,19 +134,6 @@ pub struct Notice {
     pub calm: bool,
 }
 
-/// The answer to a question of the reader.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Told {
-    /// The question.
-    pub question: &'static str,
-    /// The answer.
-    pub text: &'static str,
-    /// The lesson that the reader has left for it, and the place of its stop.
-    pub lesson: Option<(usize, usize)>,
-    /// The lesson that explains it, from 1.
-    pub taught: Option<usize>,
-}
-
 /// A line of the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StoryLine {
@@ -209,6 +197,8 @@ pub struct Target {
 pub struct Model {
     /// The run.
     pub playback: Playback,
+    /// The link that opened the run.
+    pub(crate) origin: Option<Origin>,
     /// The picture of the cluster.
     pub(crate) stage: Screen,
     /// The picture of the logs, beside a ring.
@@ -277,6 +267,22 @@ pub struct PageState {
     features: StoredValue<Vec<&'static dyn Any>, LocalStorage>,
     pub(crate) hooks: Hooks,
     pub(crate) model: StoredValue<Model, LocalStorage>,
+    /// The thing that is open. Only `navigation.rs` writes it.
+    pub(super) activity: RwSignal<Activity>,
+    /// The number of places that the user has entered.
+    pub visit: RwSignal<u32>,
+    /// True during a presentation.
+    pub(super) is_presenting: RwSignal<bool>,
+    /// The layout of the activity.
+    pub layout: Memo<Layout>,
+    /// The activity, if it is a lesson.
+    pub lesson: Memo<Option<OpenLesson>>,
+    /// The activity, if it is a level.
+    pub game: Memo<Option<Arc<OpenGame>>>,
+    /// The scenario of the library from which the run of the sandbox began.
+    pub library_scenario: Memo<Option<&'static str>>,
+    /// The answer that the run of the sandbox shows.
+    pub answer: Memo<Option<ShownAnswer>>,
     /// The servers, clients and links, as far as they change with an event.
     pub cluster: RwSignal<ClusterState>,
     /// The indexes that the logs show.
@@ -325,6 +331,8 @@ pub struct PageState {
     pub moment: RwSignal<(u64, Time)>,
     /// The open dialog.
     pub dialog: RwSignal<Option<Dialog>>,
+    /// The latest content of a dialog whose URL depends on its content.
+    pub dialog_content: RwSignal<Option<Overlay>>,
     /// The open card of the control bar.
     pub popover: RwSignal<Option<Popover>>,
     /// The number of other branches.
@@ -335,12 +343,8 @@ pub struct PageState {
     pub fixed_times: RwSignal<bool>,
     /// The current notice.
     pub notice: RwSignal<Option<Notice>>,
-    /// The answer that the open run shows.
-    pub answer: RwSignal<Option<Told>>,
     /// The current announcement for screen readers.
     pub live: RwSignal<Text>,
-    /// The parts of the page that are shown.
-    pub layout: RwSignal<Layout>,
     /// The selected tab of a narrow page.
     pub tab: RwSignal<Tab>,
     /// The selected panel.
@@ -349,10 +353,6 @@ pub struct PageState {
     pub diagram: RwSignal<bool>,
     /// A counter that changes with the language. All texts are then written again.
     pub language: RwSignal<u32>,
-    /// The name of the open scenario of the library.
-    pub study: RwSignal<Option<&'static str>>,
-    /// The open lesson.
-    pub lesson: RwSignal<Option<OpenLesson>>,
     /// The actions that the reader has tried.
     pub tried: RwSignal<Tried>,
     /// True for an embedded figure.
@@ -369,11 +369,21 @@ impl Page {
         let embed = browser::query("embed").as_deref() == Some("1");
         let figure = if embed { Figure::read(browser::query) } else { Figure::WHOLE };
         let model = Model { reduced_motion: browser::reduced_motion(), untouched: true, ..Model::default() };
+        let activity = RwSignal::new(Activity::from(Sandbox::default()));
+        let is_presenting = RwSignal::new(false);
         let state = PageState {
             owner: Owner::current().expect("the page is created by a component"),
             features: StoredValue::new_local(Vec::new()),
             hooks,
             model: StoredValue::new_local(model),
+            activity,
+            visit: RwSignal::new(0),
+            is_presenting,
+            layout: Memo::new(move |_| activity.get().layout(is_presenting.get())),
+            lesson: Memo::new(move |_| if let Activity::Lesson(lesson) = activity.get() { Some(lesson) } else { None }),
+            game: Memo::new(move |_| if let Activity::Level(game) = activity.get() { Some(game) } else { None }),
+            library_scenario: Memo::new(move |_| activity.get().sandbox()?.library_scenario),
+            answer: Memo::new(move |_| activity.get().sandbox()?.answer.clone()),
             cluster: RwSignal::default(),
             columns: RwSignal::default(),
             roster: RwSignal::default(),
@@ -398,20 +408,17 @@ impl Page {
             version: RwSignal::new(0),
             moment: RwSignal::new((0, Time::ZERO)),
             dialog: RwSignal::new(None),
+            dialog_content: RwSignal::new(None),
             popover: RwSignal::new(None),
             branches: RwSignal::new(0),
             sheet: RwSignal::new(false),
             fixed_times: RwSignal::new(false),
             notice: RwSignal::new(None),
-            answer: RwSignal::new(None),
             live: RwSignal::default(),
-            layout: RwSignal::new(Layout::first(embed)),
             tab: RwSignal::new(Tab::Logs),
             panel: RwSignal::new(side_panel::STORY),
             diagram: RwSignal::new(figure.shows(Part::Time) && (embed || diagram_is_kept())),
             language: RwSignal::new(0),
-            study: RwSignal::new(None),
-            lesson: RwSignal::new(None),
             tried: RwSignal::default(),
             embed,
             figure,
@@ -486,14 +493,13 @@ impl Page {
         result
     }
 
-    /// Opens a scenario at a time.
-    pub fn load(&self, scenario: Scenario, at: Time, playing: bool) {
-        self.study.set(None);
-        self.lesson.set(None);
-        self.answer.set(None);
+    /// Shows a scenario at a time, in the same activity.
+    pub fn replace_run(&self, scenario: Scenario, at: Time, playing: bool) {
         self.forget_choices();
         self.update(|model| {
             model.untouched = false;
+            model.stay();
+            model.origin = None;
             model.playback = Playback::new(scenario);
             model.painter.forget();
             model.stage.settle();
@@ -502,7 +508,7 @@ impl Page {
             model.story_pages = 0;
             model.announced = usize::MAX;
         });
-        self.guide_by(self.layout.get_untracked());
+        self.choose_pace();
         self.pace.set(self.read(|playback| playback.pace));
         if at > Time::ZERO {
             self.seek(at);
@@ -571,9 +577,9 @@ impl Page {
 
     /// Returns the link to the open exercise of the library, without the steps of the reader.
     pub fn exercise_link(&self) -> Option<String> {
-        let name = self.study.get_untracked()?;
+        let name = self.library_scenario.get_untracked()?;
         let is_exercise = !self.scenario().goals.is_empty();
-        is_exercise.then(|| [&browser::published(), "#demo=", name].concat())
+        is_exercise.then(|| browser::published() + &Route::from(Place::Demo(name.into())).to_string())
     }
 
     /// Closes the open dialog, then calls a function. The click must leave the dialog first.
@@ -583,16 +589,6 @@ impl Page {
             page.dialog.set(None);
             then();
         });
-    }
-
-    /// Opens the scenario of a first visit, shortly before the first election. The calm start has a value from the
-    /// beginning.
-    pub fn load_first(&self) {
-        let has_value = self.layout.get_untracked() == Layout::Start;
-        let scenario = if has_value { first_run::with_value() } else { scenarios::first() };
-        let start = first_campaign(&scenario).map_or(Time::ZERO, |at| at.since(Time::millis(5)));
-        self.load(scenario, start, !self.embed);
-        self.update(|model| (model.untouched, model.written) = (true, u32::from(has_value)));
     }
 
     /// Shows a notice that is not an error.
@@ -614,27 +610,9 @@ impl Page {
     }
 }
 
-/// The part of a link that says that a program ran on the servers. No link contains a program.
-pub const OF_PROGRAM: &str = "&program=missing";
-
 /// Returns the complete link to a moment of a run.
 pub fn link_to(scenario: &Arc<Scenario>, now: Time, digest: Option<u64>) -> String {
-    let has_program = scenario.programs.are_needed();
-    let view = View { at: Some(now), digest: digest.filter(|_| !has_program), ..View::default() };
-    let program = if has_program { OF_PROGRAM } else { "" };
-    format!("{}{}{program}", browser::published(), share_link::encode(scenario, &view))
-}
-
-/// Returns the time of the first election, if it starts within 200 events.
-fn first_campaign(scenario: &Scenario) -> Option<Time> {
-    let mut playback = Playback::new(scenario.clone());
-    for _ in 0..200 {
-        if playback.history.marks.iter().any(|mark| mark.sign == crate::scene::history::Sign::Campaigns) {
-            return Some(playback.now());
-        }
-        if playback.step(1) == 0 {
-            return None;
-        }
-    }
-    None
+    let needs_program = scenario.programs.are_needed();
+    let view = View { at: Some(now), digest: digest.filter(|_| !needs_program), ..View::default() };
+    browser::published() + &Route { view, needs_program, ..Place::Scenario(scenario.clone()).into() }.to_string()
 }

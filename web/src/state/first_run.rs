@@ -1,10 +1,13 @@
 //! The run of the calm start.
 
-use raft_core::{Index, Term};
+use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::kv_store::Operation;
-use raft_sim_scenario::{Scenario, Start};
+use raft_sim_scenario::{Action, Scenario, Start};
 
+use super::activity::RunKind;
+use super::playback::Playback;
 use super::scenarios;
+use crate::scene::history::Sign;
 
 /// Returns free play with a value to keep: every server has applied x=1 of term 1, and no server leads.
 pub fn with_value() -> Scenario {
@@ -14,12 +17,39 @@ pub fn with_value() -> Scenario {
     Scenario { starts: scenario.servers.iter().map(start).collect(), ..scenario }
 }
 
+/// Returns the kind of a run. The home page promises that x is safe, so its run has only faults that Raft survives.
+pub fn kind_of(scenario: &Scenario) -> RunKind {
+    let loses_data = |action: &Action| {
+        matches!(action, Action::Wipe(_) | Action::Lose { .. } | Action::ForceNewCluster(_) | Action::ForgetVote(_))
+    };
+    if !scenario.goals.is_empty() {
+        RunKind::Exercise
+    } else if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(loses_data) {
+        RunKind::Other
+    } else if *scenario == (Scenario { steps: scenario.steps.clone(), ..with_value() }) {
+        RunKind::Home
+    } else {
+        RunKind::Other
+    }
+}
+
+/// Returns the time at which a first visit begins: shortly before the first election, if it starts within 200 events.
+pub fn opening_time(scenario: &Scenario) -> Time {
+    let mut playback = Playback::new(scenario.clone());
+    for _ in 0..200 {
+        if playback.history.marks.iter().any(|mark| mark.sign == Sign::Campaigns) {
+            return playback.now().since(Time::millis(5));
+        }
+        playback.step(1);
+    }
+    Time::ZERO
+}
+
 #[cfg(test)]
 mod tests {
     use raft_sim_scenario::{format, parse};
 
     use super::*;
-    use crate::state::playback::Playback;
 
     #[test]
     fn every_server_has_the_value_from_the_beginning_also_in_a_share_link() {

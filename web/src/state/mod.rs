@@ -2,6 +2,7 @@
 //!
 //! State that only one feature uses is in the folder of the feature.
 
+pub mod activity;
 pub mod fixed_times;
 pub mod first_run;
 pub mod progress;
@@ -9,6 +10,7 @@ pub mod embed_options;
 pub mod keymap;
 pub mod lens;
 pub mod lesson_files;
+pub mod open_game;
 pub mod open_lesson;
 pub mod playback;
 pub mod quiz;
@@ -30,6 +32,10 @@ pub(crate) mod layout;
 pub(crate) mod library_texts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod modal;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod navigation;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod place_link;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod popover;
 #[cfg(target_arch = "wasm32")]

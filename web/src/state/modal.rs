@@ -1,5 +1,7 @@
 //! The frame of the dialogs. They are the browser's own, so focus and Escape work as usual.
 
+use std::cell::Cell;
+
 use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
@@ -8,6 +10,10 @@ use super::app_state::{Dialog, use_page};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
 use crate::text::language::t;
+
+/// The sentence with which the next dialog says what its URL could not contain.
+#[derive(Default)]
+pub struct MissingContent(pub Cell<Option<&'static str>>);
 
 /// An open dialog.
 #[component]
@@ -23,6 +29,10 @@ pub fn Modal(
     // A dialog can be opened only after it has been added to the page.
     leptos::task::spawn_local(async move {
         let Some(dialog) = dialog.try_get_untracked().flatten() else { return };
+        // The dialog would cover the card of a panic.
+        if browser::has_stopped() {
+            return;
+        }
         let _ = dialog.show_modal();
         // The browser refuses `autofocus` in a frame from another site.
         if let Some(body) = body.get_untracked().filter(|_| !has_fields) {
@@ -40,6 +50,13 @@ pub fn Modal(
             close();
         }
     };
+    let missing = page.state::<MissingContent>().0.take().map(|words| {
+        view! {
+            <p class="warm" role="status">
+                {t(words)}
+            </p>
+        }
+    });
     view! {
         <dialog aria-labelledby="dialog-title" node_ref=dialog on:close=closed on:click=outside>
             <div class="dialog-head">
@@ -48,6 +65,7 @@ pub fn Modal(
             </div>
             // The dialog takes the focus before a field that copies a text, so that it opens at its top.
             <div class="dialog-body" tabindex="0" autofocus=!has_fields node_ref=body>
+                {missing}
                 {children()}
             </div>
         </dialog>

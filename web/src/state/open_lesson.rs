@@ -3,12 +3,18 @@
 use std::sync::Arc;
 
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::text::Text;
 
 /// An open lesson.
 #[derive(Clone, Debug)]
 pub struct OpenLesson {
     /// Its number in the course, from 1; `None` for a file of the reader.
     pub number: Option<usize>,
+    /// Its name in the course, or the text of its file.
+    pub source: Place,
+    /// Its number and its name.
+    pub title: Text,
     /// Its stops.
     pub script: Arc<LessonScript>,
     /// The stop at which the run waits, or to which it moves, from 0. The summary of the course follows the last stop.
@@ -18,6 +24,13 @@ pub struct OpenLesson {
 }
 
 impl OpenLesson {
+    /// Returns the route to its stop.
+    pub fn route(&self) -> Route {
+        // The stop also tells the text of a lesson from that of a level.
+        let names_stop = self.place > 0 || self.number.is_none();
+        Route { stop: names_stop.then(|| (self.place + 1).to_string()), ..self.source.clone().into() }
+    }
+
     /// Returns its stop. The summary stays at the last one.
     pub fn stop(&self) -> &LessonStop {
         let stops = self.script.stops();

@@ -495,6 +495,12 @@ impl Playback {
         self.halt_at_stop(0);
     }
 
+    /// Waits for the reader if the latest event has a text or a question.
+    pub fn halt_at_event(&mut self) {
+        let earlier = self.records().partition_point(|record| record.event < self.timeline.events());
+        self.halt_at_stop(self.first_record() + earlier);
+    }
+
     /// Executes an action now. In the past this starts a new branch, and the old one is kept.
     pub fn act(&mut self, action: Action) -> Result<(), Text> {
         let now = self.now();

@@ -2,6 +2,7 @@
 //! long as the page.
 
 use raft_core::compact::SortedSet;
+use raft_sim_scenario::{Action, Scenario};
 
 use super::{lesson_files, scenarios};
 #[cfg(target_arch = "wasm32")]
@@ -23,6 +24,14 @@ pub struct Tried {
 }
 
 impl Tried {
+    /// Notes the actions of a run that is opened again.
+    pub fn recall(&mut self, scenario: &Scenario) {
+        let has = |is_it: fn(&Action) -> bool| scenario.steps.iter().flat_map(|step| &step.actions).any(is_it);
+        self.crash = has(|action| matches!(action, Action::Crash(_)));
+        self.write = has(|action| matches!(action, Action::Request { .. }));
+        self.wall = has(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
+    }
+
     /// Returns true after the first action on the run.
     pub fn any(self) -> bool {
         self.crash || self.write || self.wall || self.back

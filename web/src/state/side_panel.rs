@@ -65,6 +65,7 @@ pub fn from_the_top() {
 impl Page {
     /// Opens a panel, also on a narrow page.
     pub fn show_panel(&self, id: PanelId) {
+        self.show_tools();
         self.panel.set(id);
         self.tab.set(Tab::Story);
     }

@@ -3,21 +3,25 @@
 
 use std::sync::Arc;
 
-use raft_core::{Position, Time};
+use raft_core::Position;
 use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_engine::timeline::go_to::Progress;
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 
 use super::app_state::{Notice, Page};
 use super::keymap::Command;
-use super::scenarios::Shipped;
 
 /// Something that another part of the page does.
 #[derive(Debug)]
 pub enum Task {
     /// Executes the command of a key.
     Command(Command),
+    /// Goes to a route.
+    Open(Box<Route>),
+    /// Writes the present moment into the browser's history, because the user is about to leave.
+    LeavePlace,
     /// Opens a link.
     OpenLink(String),
     /// Opens what a reader gives: a link, or the text of a scenario.
@@ -26,10 +30,6 @@ pub enum Task {
     OpenLog(String),
     /// Opens the text of a scenario.
     OpenText(String, View),
-    /// Opens a scenario of the page.
-    OpenShipped(&'static Shipped),
-    /// Opens a scenario of the page at this time.
-    OpenMoment(&'static str, Time),
     /// Answers a question about the current moment. The position is that of the selected entry.
     AnswerWhy(Question, Option<Position>),
     /// Compares the run with another branch, or lets the reader choose.

@@ -147,6 +147,7 @@ impl Page {
 
     /// Goes to a time.
     pub fn seek(&self, to: Time) {
+        self.experiment();
         let there = self.change(|playback| playback.seek(to));
         if !there {
             self.update(|model| model.jump = Some(to));
@@ -188,6 +189,7 @@ impl Page {
 
     /// Goes this many events forward, or back if negative.
     pub fn step(&self, events: i64) -> u64 {
+        self.experiment();
         self.poster.set(false);
         if events < 0 {
             self.tried.update(|tried| tried.back = true);

@@ -230,7 +230,6 @@ impl TraceDesk {
     pub fn open_run(self, scenario: Scenario, at: Time) {
         let page = self.page;
         page.leave_dialog(move || {
-            page.show_tools();
             page.load(scenario, at, true);
             page.update(|model| model.playback.is_recording = true);
         });

@@ -11,12 +11,12 @@ use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::take_away::CopyButton;
 use crate::dom::{browser, scheduler};
+use crate::learn::answer_view;
 use crate::share::embed_snippets::Run;
 use crate::share::forms_view::FigurePreview;
 use crate::share::text::LOCAL;
 use crate::state::app_state::{Page, use_page};
 use crate::state::share_form::Form;
-use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The scenarios that courses show most often.
@@ -75,7 +75,7 @@ fn FigureOffer(name: &'static str) -> impl IntoView {
     let run = Run::of_shipped(browser::published(), name, &scenario);
     let (code, is_local) = (run.frame(run.height()), run.is_local());
     let open = move || {
-        page.dispatch(Task::OpenMoment(name, Time::ZERO));
+        page.go(answer_view::moment_route(name, Time::ZERO));
         scheduler::soon(move || page.share_as(Form::Frame));
     };
     Some(view! {

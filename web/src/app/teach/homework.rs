@@ -3,13 +3,12 @@
 use leptos::prelude::*;
 use raft_library::levels;
 use raft_sim_classroom::class_list::Homework;
+use raft_sim_engine::share_link::route::{Overlay, Route};
 
 use super::{TaskCard, text as says};
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::dom::take_away::CopyButton;
-use crate::learn::library::Door;
-use crate::learn::library_view;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::modal::DialogButton;
 use crate::text::common;
@@ -58,7 +57,12 @@ pub fn HomeworkTask() -> impl IntoView {
                 <div class="offer-buttons">
                     <CopyButton field=TASK words=says::COPY_TASK />
                     <DialogButton dialog=Dialog::Grade words=grade::text::OPEN />
-                    <button aria-haspopup="dialog" on:click=move |_| library_view::enter(page, Door::Play)>
+                    <button
+                        aria-haspopup="dialog"
+                        on:click=move |_| {
+                            page.go(Overlay::Map);
+                        }
+                    >
                         {t(says::EXERCISES)}
                     </button>
                     <small class="warm" role="alert">
@@ -78,6 +82,9 @@ fn task(homework: &Homework) -> String {
         let number = levels::number(level.name()).unwrap_or_default();
         lines.push(format!("{number}. {}: {page}#level={number}", t(level.title())));
     }
-    lines.extend([String::new(), format!("{} {page}{}", t(says::hand_in(game::text::SOLUTIONS)), game::link::MAP)]);
+    lines.extend([
+        String::new(),
+        format!("{} {page}{}", t(says::hand_in(game::text::SOLUTIONS)), Route::from(Overlay::Map)),
+    ]);
     lines.join("\n")
 }

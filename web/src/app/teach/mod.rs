@@ -3,7 +3,7 @@
 mod figure;
 mod homework;
 pub mod slides;
-mod text;
+pub mod text;
 
 use leptos::prelude::*;
 

@@ -12,15 +12,13 @@ use super::Playback;
 pub(super) struct NextStop {
     run: Arc<LessonRun>,
     event: u64,
-    /// The version of the run without an action of the reader.
-    version: u64,
 }
 
 impl Playback {
     /// Goes to a stop of this run. With `plays`, the reader sees the way to a later stop.
     pub fn go_to_stop(&mut self, stop: &LessonStop, plays: bool) {
         self.forget_stop();
-        self.lesson = Some(NextStop { run: stop.run.clone(), event: stop.event, version: self.version() });
+        self.lesson = Some(NextStop { run: stop.run.clone(), event: stop.event });
         self.playing = true;
         if !plays || stop.event <= self.timeline.events() {
             self.pause();
@@ -36,7 +34,8 @@ impl Playback {
     }
 
     /// Makes the run an ordinary one.
-    pub fn end_lesson(&mut self) {
+    pub fn end_staging(&mut self) {
+        self.level = None;
         self.lesson = None;
     }
 
@@ -50,9 +49,9 @@ impl Playback {
         self.lesson.is_some() || self.level.is_some()
     }
 
-    /// Returns true if this is the run of a stop, and nobody has changed it.
+    /// Returns true if this is the run of a stop.
     pub fn is_run_of(&self, stop: &LessonStop) -> bool {
-        self.lesson.as_ref().is_some_and(|own| Arc::ptr_eq(&own.run, &stop.run) && own.version == self.version())
+        self.lesson.as_ref().is_some_and(|own| Arc::ptr_eq(&own.run, &stop.run))
     }
 
     /// Returns true if a lesson has reached its stop.

@@ -15,8 +15,6 @@ pub(super) struct ShownLevel {
     level: Arc<Level>,
     /// True if the player can move.
     has_moves: bool,
-    /// The version of the run, and the number of its events.
-    place: (u64, u64),
 }
 
 impl Playback {
@@ -24,18 +22,12 @@ impl Playback {
     pub fn show_level(&mut self, level: Arc<Level>, scenario: Scenario, has_moves: bool) {
         *self = Playback::new(scenario);
         self.seek(Time::ZERO);
-        self.level = Some(ShownLevel { level, has_moves, place: (self.version(), self.world().events()) });
+        self.level = Some(ShownLevel { level, has_moves });
     }
 
-    /// Makes the run an ordinary one.
-    pub fn end_level(&mut self) {
-        self.level = None;
-    }
-
-    /// Returns the level of the run, unless something else than a move has changed the run or its moment.
+    /// Returns the level of the run.
     pub fn level(&self) -> Option<&Level> {
-        let is_there = |shown: &&ShownLevel| shown.place == (self.version(), self.world().events());
-        self.level.as_ref().filter(is_there).map(|shown| &*shown.level)
+        self.level.as_ref().map(|shown| &*shown.level)
     }
 
     /// Returns true after a win, when a count of copies would only distract from the harm.

@@ -1,0 +1,56 @@
+// The place that a page shows, as data that two pages or two versions can compare.
+
+import { state } from "./play.mjs";
+
+/**
+ * Returns the layout, the name of what is open, the dialog, the notice, and the moment of the run.
+ * @param {import("playwright-core").Page} page
+ */
+export async function place(page) {
+  const shown = await page.evaluate(() => {
+    const text = (/** @type {string} */ selector) => document.querySelector(selector)?.textContent?.trim() ?? "";
+    return {
+      layout: document.querySelector(".app")?.getAttribute("data-layout"),
+      name: text("#rule-step-name span") || text("#lesson-name, #level-name, .chooser b, header h1:not(.brand)"),
+      dialog: [text("#dialog-title"), text(".doors [aria-pressed=true] b")].filter(Boolean).join(": "),
+      notice: text(".notice:not(.offer) > b"),
+    };
+  });
+  const { t, digest } = await state(page);
+  return { ...shown, t, digest };
+}
+
+/**
+ * Reads a value until it is the expected one, and returns the last value that was read.
+ * @template T
+ * @param {() => Promise<T>} read
+ * @param {T} expected
+ */
+export async function eventually(read, expected) {
+  const end = Date.now() + 20_000;
+  for (;;) {
+    const value = await read();
+    if (JSON.stringify(value) === JSON.stringify(expected) || Date.now() > end) return value;
+    await new Promise((next) => setTimeout(next, 40));
+  }
+}
+
+/**
+ * Waits until the page has opened its URL, and the URL has followed the screen.
+ * @param {import("playwright-core").Page} page
+ */
+export const settled = (page) =>
+  page.waitForFunction(async () => {
+    // A click leaves its dialog in one frame, and the layout follows in the next.
+    for (let calm = 0; calm < 3; ) {
+      await new Promise(requestAnimationFrame);
+      calm = document.querySelector("html[data-boot=ready]:not([data-url-behind], :has(.boot-loading))") ? calm + 1 : 0;
+    }
+    return true;
+  });
+
+/**
+ * Returns the fragment of the URL, once it has followed the screen.
+ * @param {import("playwright-core").Page} page
+ */
+export const fragment = (page) => settled(page).then(() => page.evaluate(() => location.hash));

@@ -1,0 +1,28 @@
+// Every released form of URL opens what it opened in release 9dc169ba, on whose page the table was recorded.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+
+import { pages } from "./lib/browser.mjs";
+import { eventually, place } from "./lib/place.mjs";
+
+const openPage = pages({ before, after });
+
+const ROWS = readFileSync(new URL("url-released.jsonl", import.meta.url), "utf8")
+  .trim()
+  .split("\n");
+
+test("each released form of URL opens the same place at the same moment", { timeout: 900_000 }, async (t) => {
+  // With reduced motion, no run plays by itself.
+  const page = await openPage(t, { layout: "start", reducedMotion: "reduce" });
+  await page.route("**/own.raft*", (route) => route.fulfill({ body: "raft 1\ntitle A file\nservers 3\n" }));
+  for (const { url, ...expected } of ROWS.map((row) => JSON.parse(row))) {
+    await t.test(url.slice(0, 70) || "no fragment", async () => {
+      await page.goto("about:blank");
+      await page.goto(openPage.server.url(url));
+      await page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
+      assert.deepEqual(await eventually(() => place(page), expected), expected);
+    });
+  }
+});

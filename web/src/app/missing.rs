@@ -1,0 +1,65 @@
+//! The screen for a URL whose content stayed in another tab. It shows no run, because any run would be the wrong one.
+
+use leptos::prelude::*;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::header::Brand;
+use crate::dom::flow::Anew;
+use crate::state::activity::Activity;
+use crate::state::app_state::use_page;
+use crate::state::place_link::PlaceLink;
+use crate::text::language::t;
+use crate::{program, trace};
+
+/// Returns the thing that is missing, and how to get it.
+pub fn words(route: &Route) -> (Text, Text) {
+    match route.place {
+        Place::Large(_) => (
+            text!("This run is too large for a link."),
+            text!("It is only in the tab where it was made. Copy its text from Share there, and paste it here."),
+        ),
+        Place::Recording(_) => (
+            text!("The log file is missing."),
+            text!("This run came from a log file, which a link never contains. Open the file again to see the run."),
+        ),
+        _ => (
+            program::text::MISSING.into(),
+            text!("A program ran on the servers of this run, and a link never contains a program."),
+        ),
+    }
+}
+
+/// The message, with a link to the next step.
+#[component]
+pub fn MissingParts() -> impl IntoView {
+    let page = use_page();
+    let message = move || {
+        let Activity::Missing(route) = page.activity() else { return None };
+        let (heading, advice) = words(&route);
+        let (step, route) = match route.place {
+            Place::Large(_) => (text!("Paste a scenario"), Overlay::Library.into()),
+            Place::Recording(_) => (trace::text::OPEN.into(), Overlay::ServerLogs.into()),
+            _ => (
+                text!("Run its scenario with the built-in Raft"),
+                Route { needs_program: false, overlay: None, ..*route },
+            ),
+        };
+        Some(view! {
+            <h2>{t(heading)}</h2>
+            <p>{t(advice)}</p>
+            <PlaceLink route class="button primary">
+                {t(step)}
+            </PlaceLink>
+        })
+    };
+    view! {
+        <header class="top">
+            <Brand />
+        </header>
+        <main class="missing-run">
+            <Anew view=message />
+        </main>
+    }
+}

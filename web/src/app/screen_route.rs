@@ -1,0 +1,129 @@
+//! From the screen to its route, and to the title of the tab.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_scenario::hasher::Digest;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Speed, format};
+
+use super::missing;
+use super::url::MAX_LINKED_EVENT;
+use crate::state::activity::{Activity, Layout};
+use crate::state::app_state::{Dialog, Model, Page};
+use crate::state::first_run;
+use crate::state::navigation::preferred_start;
+use crate::state::playback::Pace;
+use crate::text::common;
+use crate::text::language::t;
+use crate::{exam, game, grade, learn, possible_logs, trace};
+
+/// Returns the open dialog if it is a place of its own, and subscribes to it.
+pub fn overlay(page: Page) -> Option<Overlay> {
+    match page.dialog.get()? {
+        Dialog::Teach => Some(Overlay::Teach),
+        Dialog::Trace => Some(Overlay::ServerLogs),
+        Dialog::Grade => Some(Overlay::Grade),
+        Dialog::GradeExam => Some(Overlay::GradeExam),
+        dialog => page.dialog_content.get().filter(|content| dialog_of(content) == dialog),
+    }
+}
+
+/// Returns the dialog that shows an overlay.
+pub fn dialog_of(overlay: &Overlay) -> Dialog {
+    match overlay {
+        Overlay::Library | Overlay::Map | Overlay::Problems | Overlay::Solved(_) => Dialog::Scenarios,
+        Overlay::Teach => Dialog::Teach,
+        Overlay::ServerLogs => Dialog::Trace,
+        Overlay::Grade => Dialog::Grade,
+        Overlay::GradeExam => Dialog::GradeExam,
+        Overlay::Exam(_) => Dialog::Exam,
+        Overlay::Sheet(_) => Dialog::Sheet,
+        Overlay::PossibleLogs(_) => Dialog::PossibleLogs,
+    }
+}
+
+/// Returns the route that reopens the screen. An unchanged run that plays has its plain link, unless the user leaves it.
+pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
+    let activity = page.activity();
+    if let Some(route) = activity.fixed_route() {
+        return Route { overlay, ..route };
+    }
+    let scenario = page.scenario();
+    let mut route = page.with(|model| {
+        let playback = &model.playback;
+        let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &scenario));
+        let mut route = match origin.map(|origin| &origin.route) {
+            _ if playback.is_recording => Place::Recording(id_of(&format(&scenario))).into(),
+            Some(Route { place, view, .. }) => {
+                let compare = view.compare.filter(|_| page.dialog.get() == Some(Dialog::Compare));
+                let view = View { seed: view.seed, servers: view.servers, compare, ..View::default() };
+                Route { view, ..place.clone().into() }
+            }
+            None => Route::from(Place::Scenario(scenario.clone())),
+        };
+        route.needs_program = scenario.programs.are_needed() && !playback.is_recording;
+        let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
+        if origin.is_none() || !(model.untouched || is_backdrop || playback.playing && !is_leaving) {
+            (route.view.at, route.view.event) = moment(model);
+        }
+        let Pace { of, in_ } = playback.pace;
+        if activity.layout(false) == Layout::Tools
+            && playback.pace != Pace::of_scenario(playback.world().settings().speed())
+        {
+            route.view.speed = Speed::parse(&format!("{of}/{in_}"));
+        }
+        activity.complete(route, first_run::kind_of(&scenario))
+    });
+    if route == preferred_start().into() {
+        route.place = Place::Start;
+    }
+    route.overlay = overlay;
+    if matches!(route.place, Place::Src(_)) && route != (Route { view: route.view, ..route.place.clone().into() }) {
+        route.place = Place::Scenario(scenario);
+    }
+    route
+}
+
+/// Returns the time, and also the event if the time alone leads to another state or skips a question.
+fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
+    if let Some(target) = model.then.or(model.jump) {
+        return (Some(target), None);
+    }
+    let playback = &model.playback;
+    let now = playback.now();
+    let events = playback.world().events();
+    let is_between =
+        if now == Time::ZERO { events > 0 } else { playback.run().next_due().is_some_and(|due| due <= now) };
+    (Some(now), ((is_between || playback.waits.is_some()) && events <= MAX_LINKED_EVENT).then_some(events))
+}
+
+/// Returns a name for a text that stays out of the URL. The browser reports Back only between different URLs.
+pub fn id_of(text: &str) -> String {
+    format!("{:08x}", Digest::of(&text) as u32)
+}
+
+/// Returns the title of the tab, and subscribes to it.
+pub fn title(page: Page) -> String {
+    let place: Text = match (overlay(page), page.activity()) {
+        (Some(Overlay::Library | Overlay::Problems), _) => learn::library_text::TITLE.into(),
+        (Some(Overlay::Map | Overlay::Solved(_)), _) => game::text::NAME.into(),
+        (Some(Overlay::Teach), _) => super::teach::text::TITLE.into(),
+        (Some(Overlay::ServerLogs), _) => trace::text::TITLE.into(),
+        (Some(Overlay::Grade | Overlay::GradeExam), _) => grade::text::TITLE.into(),
+        (Some(Overlay::Exam(_)), _) => exam::text::TITLE.into(),
+        (Some(Overlay::Sheet(_)), _) => exam::text::SHEET.into(),
+        (Some(Overlay::PossibleLogs(_)), _) => possible_logs::text::TITLE.into(),
+        (None, Activity::Home) => return t(common::NAME),
+        (None, Activity::Lesson(lesson)) => lesson.title,
+        (None, Activity::Level(game)) => game.title.clone(),
+        (None, Activity::Missing(route)) => missing::words(&route).0,
+        (None, Activity::Sandbox(sandbox)) => {
+            sandbox.answer.map_or_else(|| page.title_or(common::UNTITLED).into(), |answer| answer.question.into())
+        }
+    };
+    [t(place), t(common::NAME)].join(" – ")
+}

@@ -1,0 +1,220 @@
+//! The one thing that is open, and the transitions between such things. Plain data: `navigation.rs` applies them.
+
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
+
+use super::open_game::OpenGame;
+use super::open_lesson::OpenLesson;
+
+/// The thing that is open. The layout, the URL and the title of the tab follow from it.
+#[derive(Clone, PartialEq)]
+pub enum Activity {
+    /// The home page with its own run, about which its headline makes a claim.
+    Home,
+    /// A run that the user can change freely.
+    Sandbox(Box<Sandbox>),
+    /// A lesson at one of its stops.
+    Lesson(OpenLesson),
+    /// A level with the moves so far.
+    Level(Arc<OpenGame>),
+    /// A URL whose content stayed in another tab.
+    Missing(Box<Route>),
+}
+
+/// The surroundings of a free run.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Sandbox {
+    /// True if an exercise or an answer appears without the tools.
+    pub hides_tools: bool,
+    /// The scenario of the library from which the run began.
+    pub library_scenario: Option<&'static str>,
+    /// The answer that the run shows.
+    pub answer: Option<ShownAnswer>,
+    /// The rule that the user has typed in a step of "Write Raft".
+    pub typed_rule: Option<String>,
+    /// The place that the user left to experiment.
+    pub back: Option<Box<Route>>,
+}
+
+/// The answer to a question of the user.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ShownAnswer {
+    /// Its name in a URL.
+    pub name: String,
+    /// The question.
+    pub question: &'static str,
+    /// The answer.
+    pub text: &'static str,
+    /// The lesson that explains it, from 1.
+    pub lesson: Option<usize>,
+}
+
+/// A layout of the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Layout {
+    /// The home page: what Raft is for, the picture with one sentence and one action, and links to the other places.
+    Start,
+    /// A lesson: the picture, with a conversation below it.
+    Lesson,
+    /// A level of the game: its goal, the picture with the moves, and a strip.
+    Level,
+    /// An exercise: its task, the picture, and the controls of time.
+    Exercise,
+    /// An answer: like a lesson, with the answer to a question of the user.
+    Answer,
+    /// A presentation: the same, large.
+    Present,
+    /// All tools at once.
+    Tools,
+    /// A message in place of a run.
+    Missing,
+}
+
+impl Layout {
+    /// Returns the name for the stylesheet.
+    pub fn name(self) -> &'static str {
+        match self {
+            Layout::Start => "start",
+            Layout::Lesson | Layout::Answer => "lesson",
+            Layout::Level => "level",
+            Layout::Exercise => "exercise",
+            Layout::Present => "present",
+            Layout::Tools => "tools",
+            Layout::Missing => "missing",
+        }
+    }
+}
+
+/// The facts about a run that decide in which layouts it can appear.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RunKind {
+    /// The cluster of the home page, of which the headline is true.
+    Home,
+    /// A scenario with a goal.
+    Exercise,
+    /// Any other run.
+    Other,
+}
+
+impl From<Sandbox> for Activity {
+    fn from(sandbox: Sandbox) -> Activity {
+        Activity::Sandbox(Box::new(sandbox))
+    }
+}
+
+impl Activity {
+    /// Returns the layout.
+    pub fn layout(&self, is_presenting: bool) -> Layout {
+        match self {
+            Activity::Level(_) => Layout::Level,
+            Activity::Missing(_) => Layout::Missing,
+            _ if is_presenting => Layout::Present,
+            Activity::Home => Layout::Start,
+            Activity::Lesson(_) => Layout::Lesson,
+            Activity::Sandbox(sandbox) if !sandbox.hides_tools => Layout::Tools,
+            Activity::Sandbox(sandbox) if sandbox.answer.is_some() => Layout::Answer,
+            Activity::Sandbox(_) => Layout::Exercise,
+        }
+    }
+
+    /// Returns the sandbox, if it is one.
+    pub fn sandbox(&self) -> Option<&Sandbox> {
+        if let Activity::Sandbox(sandbox) = self { Some(sandbox) } else { None }
+    }
+
+    /// Returns the route of an activity that determines its run, or has none.
+    pub fn fixed_route(&self) -> Option<Route> {
+        match self {
+            Activity::Home | Activity::Sandbox(_) => None,
+            Activity::Lesson(lesson) => Some(lesson.route()),
+            Activity::Level(game) => Some(game.route.clone()),
+            Activity::Missing(route) => Some(Route::clone(route)),
+        }
+    }
+
+    /// Returns the lesson or level to which a run that opens from here leads back.
+    pub fn way_back(&self) -> Option<Box<Route>> {
+        match self {
+            Activity::Lesson(_) | Activity::Level(_) => self.fixed_route().map(Box::new),
+            // The way back to a linked moment belongs to the run of that link.
+            Activity::Sandbox(sandbox) => sandbox.back.clone().filter(|back| !has_moment(&back.view)),
+            Activity::Home | Activity::Missing(_) => None,
+        }
+    }
+
+    /// Returns the activity after another run has been opened.
+    #[must_use]
+    pub fn with_new_run(&self) -> Activity {
+        Sandbox { back: self.way_back(), ..Sandbox::default() }.into()
+    }
+
+    /// Returns the activity that shows the same run with all tools.
+    #[must_use]
+    pub fn with_tools(&self) -> Activity {
+        self.sandbox().map_or_else(|| self.with_new_run(), |it| Sandbox { hides_tools: false, ..it.clone() }.into())
+    }
+
+    /// Returns the activity that shows the same run without the tools, if there is one.
+    pub fn without_tools(&self, run: RunKind) -> Option<Activity> {
+        let sandbox = self.sandbox()?;
+        if sandbox.answer.is_some() || run == RunKind::Exercise {
+            return Some(Sandbox { hides_tools: true, ..sandbox.clone() }.into());
+        }
+        (run == RunKind::Home).then_some(Activity::Home)
+    }
+
+    /// Returns the activity for the route of a run. The caller has looked up the names of the route for `sandbox`.
+    pub fn of_run(route: &Route, sandbox: Sandbox, run: RunKind, prefers_tools: bool) -> Activity {
+        let hides_tools = match route.frame {
+            Some(frame) => frame != Frame::Tools,
+            None if route.place == Place::Home => true,
+            None => run == RunKind::Exercise && sandbox.library_scenario.is_some() && !prefers_tools,
+        };
+        let with_tools =
+            Activity::from(Sandbox { typed_rule: route.typed_rule.clone(), back: route.back.clone(), ..sandbox });
+        with_tools.without_tools(run).filter(|_| hides_tools).unwrap_or(with_tools)
+    }
+
+    /// Adds the parts to the route of a run that [`Activity::of_run`] needs to arrive here, and no others.
+    pub fn complete(&self, mut route: Route, run: RunKind) -> Route {
+        let sandbox = self.sandbox().cloned().unwrap_or_default();
+        let frame = match self.layout(false) {
+            Layout::Start => Frame::Home,
+            Layout::Exercise => Frame::Exercise,
+            Layout::Answer => Frame::Answer,
+            _ => Frame::Tools,
+        };
+        let usual_frame = if route.place == Place::Home { Frame::Home } else { Frame::Tools };
+        let names_frame = frame != usual_frame
+            || route.needs_program
+            || matches!(route.place, Place::Scenario(_))
+            || sandbox.library_scenario.is_some() && (run == RunKind::Exercise || has_moment(&route.view));
+        route.frame = names_frame.then_some(frame);
+        if library_scenario(&route) != sandbox.library_scenario {
+            route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
+        }
+        Route { answer: sandbox.answer.map(|it| it.name), typed_rule: sandbox.typed_rule, back: sandbox.back, ..route }
+    }
+}
+
+/// Returns the scenario of the library that a route works on. A share link to a moment of one only shows its run.
+pub fn library_scenario(route: &Route) -> Option<&str> {
+    match (&route.library_scenario, &route.place) {
+        (Some(name), _) => Some(name.as_str()).filter(|name| !name.is_empty()),
+        (None, Place::Demo(name)) => {
+            let has_task = matches!(route.frame, Some(Frame::Tools | Frame::Exercise));
+            (has_task || !has_moment(&route.view)).then_some(name)
+        }
+        _ => None,
+    }
+}
+
+/// Returns true if a link opens paused at a moment.
+pub fn has_moment(view: &View) -> bool {
+    view.at.is_some() || view.event.is_some()
+}

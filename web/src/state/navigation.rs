@@ -1,0 +1,148 @@
+//! Going from one [`Activity`] to another. Nothing else changes what is open.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::Scenario;
+
+use super::activity::{Activity, Layout, Sandbox, has_moment};
+use super::app_state::Page;
+use super::first_run;
+use super::layout::{prefer_tools, prefers_tools};
+use super::side_panel::STORY;
+use super::tasks::Task;
+use crate::dom::signal::SetIfNew as _;
+
+/// The link by which a run was opened. The URL keeps its short form until the run changes.
+pub(crate) struct Origin {
+    pub route: Route,
+    pub scenario: Arc<Scenario>,
+}
+
+/// Returns the place for a URL without a fragment.
+pub fn preferred_start() -> Place {
+    if prefers_tools() { Place::FreePlay } else { Place::Home }
+}
+
+impl Page {
+    /// Goes to a route, as soon as its code has arrived. Returns false if it is refused at once.
+    pub fn go(&self, route: impl Into<Route>) -> bool {
+        self.dispatch(Task::Open(Box::new(route.into())))
+    }
+
+    /// Goes to another place, which adds an entry to the browser's history. Call it before the run changes.
+    pub fn enter(&self, activity: Activity) {
+        self.dispatch(Task::LeavePlace);
+        self.visit.update(|visit| *visit += 1);
+        if activity.layout(true) != Layout::Present {
+            self.is_presenting.set_if_new(false);
+        }
+        if activity.layout(false) != Layout::Tools {
+            self.panel.set_if_new(STORY);
+            self.popover.set_if_new(None);
+            self.lens.set_if_new(None);
+        }
+        self.update(|model| model.playback.end_staging());
+        self.advance(activity);
+        self.choose_pace();
+    }
+
+    /// Goes on within the same place, such as to the next stop of a lesson. This replaces the entry of the history.
+    pub fn advance(&self, activity: Activity) {
+        self.activity.set(activity);
+    }
+
+    /// Changes the open sandbox, which stays the same place.
+    pub fn change_sandbox(&self, change: impl FnOnce(&mut Sandbox)) {
+        if let Activity::Sandbox(mut sandbox) = self.activity.get_untracked() {
+            change(&mut sandbox);
+            self.advance(Activity::Sandbox(sandbox));
+        }
+    }
+
+    /// Reads the activity, and subscribes to it.
+    pub fn activity(&self) -> Activity {
+        self.activity.get()
+    }
+
+    /// Opens a scenario at a time, as a new place with all tools.
+    pub fn load(&self, scenario: Scenario, at: Time, playing: bool) {
+        self.enter(self.activity.with_untracked(Activity::with_new_run));
+        self.replace_run(scenario, at, playing);
+    }
+
+    /// Shows the same run with all tools, because the user has asked for one of them.
+    pub fn show_tools(&self) {
+        self.present(false);
+        if self.layout.get_untracked() != Layout::Tools {
+            self.enter_tools();
+        }
+    }
+
+    /// Makes the run of a lesson or a level a free one. A presentation goes on.
+    pub fn experiment(&self) {
+        if self.has_lesson() || self.has_level() {
+            self.enter_tools();
+        }
+    }
+
+    fn enter_tools(&self) {
+        self.enter(self.activity.with_untracked(Activity::with_tools));
+        self.refresh(true);
+    }
+
+    /// Shows all tools, now and at the next visit.
+    pub fn choose_all_tools(&self) {
+        prefer_tools(true);
+        self.show_tools();
+    }
+
+    /// Hides the tools, now and at the next visit. A run that needs them stays behind in the browser's history.
+    pub fn choose_fewer_tools(&self) {
+        prefer_tools(false);
+        let activity = self.activity.get_untracked();
+        match activity.without_tools(first_run::kind_of(&self.scenario())) {
+            Some(calm) => self.enter(calm),
+            None => _ = self.go(activity.way_back().map_or(Place::Home.into(), |back| *back)),
+        }
+    }
+
+    /// Starts or ends a presentation, if the activity has one.
+    pub fn present(&self, starts: bool) {
+        if self.activity.with_untracked(|activity| activity.layout(starts)) != self.layout.get_untracked() {
+            self.is_presenting.set(starts);
+            self.choose_pace();
+        }
+    }
+
+    /// Leads back to the moment of a link, such as that of a slide, because an action replaces its URL.
+    pub(super) fn keep_way_to_origin(&self) {
+        let Some(Origin { mut route, scenario }) = self.update(|model| model.origin.take()) else { return };
+        match route.place {
+            Place::Home | Place::FreePlay => return,
+            Place::Src(_) => route.place = Place::Scenario(scenario),
+            _ => {}
+        }
+        if has_moment(&route.view) && route.frame.is_none() && route.back.is_none() {
+            self.change_sandbox(|sandbox| sandbox.back = Some(Box::new(Route { overlay: None, ..route })));
+        }
+    }
+
+    /// Lets a layout without a choice of speed choose it: slow where something happens, and fast where nothing does.
+    pub(super) fn choose_pace(&self) {
+        let is_guided = self.layout.get_untracked() != Layout::Tools;
+        self.update(|model| model.playback.guide(is_guided));
+    }
+
+    /// Returns true if a lesson is open, and does not subscribe to that.
+    pub fn has_lesson(&self) -> bool {
+        self.lesson.with_untracked(Option::is_some)
+    }
+
+    /// Returns true if a level is open, and does not subscribe to that.
+    pub fn has_level(&self) -> bool {
+        self.game.with_untracked(Option::is_some)
+    }
+}

@@ -1,0 +1,61 @@
+//! Links to places of the page, which the user can also copy or open in another tab.
+
+use leptos::prelude::*;
+use leptos::web_sys::MouseEvent;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::text;
+
+use super::activity::has_moment;
+use super::app_state::{Page, use_page};
+use crate::dom::flow::Anew;
+use crate::text::language::t;
+
+/// A link to a route.
+#[component]
+pub fn PlaceLink(
+    route: Route,
+    class: &'static str,
+    /// The effect of a plain click, if it does more than open the route.
+    #[prop(optional_no_strip)]
+    open: Option<fn(&Page)>,
+    children: Children,
+) -> impl IntoView {
+    let page = use_page();
+    let href = route.to_string();
+    // The browser's own navigation would lose the present moment, and add to the history of a page around this one.
+    let click = move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            match open {
+                Some(open) => open(&page),
+                None => _ = page.go(route.clone()),
+            }
+        }
+    };
+    view! {
+        <a class=class href=href on:click=click>
+            {children()}
+        </a>
+    }
+}
+
+/// The link to the place that the user left to experiment, if there is one.
+#[component]
+pub fn BackLink() -> impl IntoView {
+    let page = use_page();
+    let back = Memo::new(move |_| page.activity.with(|activity| activity.sandbox()?.back.clone()));
+    let link = move || {
+        let route = *back.get()?;
+        let words = match route.place {
+            _ if has_moment(&route.view) => text!("Back to the original run"),
+            Place::Level(_) | Place::Text(_) if route.stop.is_none() => text!("Back to the level"),
+            _ => text!("Back to the lesson"),
+        };
+        Some(view! {
+            <PlaceLink route class="button way-back">
+                <span>{t(words)}</span>
+            </PlaceLink>
+        })
+    };
+    view! { <Anew view=link /> }
+}
