@@ -382,3 +382,21 @@ test("what was typed and what was done in the page are undone in turn", async (t
   }
   await inStep(page);
 });
+
+test("a lesson and a level are corrected and repaired in the editor, and open from it", async (t) => {
+  for (const [kind, written, word, shown] of [
+    ["lesson", "raft 1\nShow rolls # for now\nat 5 ms stop Nobody leads yet.\n", "roles", "#lesson"],
+    ["level", "> raft 1\n> level mine\n> about Nobody leads yet.\n> goal leader\n> hnit Fire a timer.\n", "hint", ".level-task"],
+  ]) {
+    const page = await open(t);
+    await field(page).fill(written);
+    await button(panel(page), `Write “${word}”`).click();
+    await button(panel(page), `Try this ${kind}`).click();
+    await page.locator(shown).getByText("Nobody leads yet.").waitFor();
+    await page.goBack();
+    await page.getByRole("tab", { name: "Text" }).click();
+    assert.ok((await field(page).inputValue()).includes(word), "the text is kept");
+    await button(panel(page), "Replace with the run’s text").click();
+    await inStep(page);
+  }
+});

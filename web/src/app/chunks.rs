@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use leptos::web_sys::{Event, File};
 use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_engine::timeline::compare::Contrast;
-use raft_sim_scenario::Scenario;
 
 use super::bars::OpenCard;
 use super::dialogs::{self, OpenDialog};
@@ -68,7 +67,7 @@ split_points! {
     /// The Details panel, and the repairs of a text.
     pub(super) static DETAILS: Details in Details {
         panel: fn() -> AnyView = inspector::view::PANEL.view;
-        read_repaired: fn(Page, &str) -> Option<Scenario> = url::read_repaired;
+        repair: fn(Page, &str) -> Option<String> = url::repair;
     }
 }
 

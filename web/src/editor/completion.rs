@@ -2,7 +2,8 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent};
-use raft_sim_scenario::{Help, complete};
+use raft_sim_scenario::Help;
+use raft_sim_scenario::document::Document;
 
 use super::field::scroll_to;
 use super::text as says;
@@ -54,7 +55,7 @@ pub fn close(list: RwSignal<Offers>) {
 /// letter.
 pub fn look(editor: Editor, list: RwSignal<Offers>, text: &str, asked: bool) {
     let at = editor.field.cursor();
-    let help = complete(text, at);
+    let help = Document::complete(text, at);
     let typed = text.get(help.word.start..at).unwrap_or_default().to_owned();
     let (line, column) = line_and_column(text, help.word.start);
     let before = &text[..at];

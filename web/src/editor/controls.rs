@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use leptos::web_sys::File;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::World;
-use raft_sim_scenario as scenario;
+use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{MAX_BYTES, ParseError};
 
 use super::text as says;
@@ -15,6 +15,7 @@ use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::{copy, save_file};
 use crate::state::app_state::use_page;
+use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -29,7 +30,11 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     let link = use_page().figure.links.then(|| {
         let toggle = move |_| links.update(|links| *links = !*links);
         view! {
-            <button aria-expanded=move || links.get().to_string() disabled=is_wrong on:click=toggle>
+            <button
+                aria-expanded=move || links.get().to_string()
+                disabled=move || is_wrong() || editor.is_apart()
+                on:click=toggle
+            >
                 {t(says::LINK)}
             </button>
         }
@@ -37,7 +42,9 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     let go_to_line = move |_| editor.seek_line(line_and_column(&field.text(), field.cursor()).0);
     view! {
         <div class="actions editor-bar">
-            <button on:click=go_to_line>{t(says::GO)}</button>
+            <button disabled=move || editor.is_apart() on:click=go_to_line>
+                {t(says::GO)}
+            </button>
             <button disabled=is_wrong on:click=move |_| in_order(editor)>
                 {t(says::FORMAT)}
             </button>
@@ -76,7 +83,7 @@ fn open(editor: Editor, file: File) {
             _ if editor.is_closed() => {}
             Some(text) => {
                 editor.said.set("");
-                editor.put_all(&scenario::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
+                editor.put_all(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
             }
             None => editor.said.set(says::NO_FILE),
         }
@@ -92,13 +99,31 @@ pub fn EditorStatus(editor: Editor) -> impl IntoView {
     };
     view! {
         <div class="editor-state" id="editor-state">
-            <When holds=move || !editor.is_wrong()>
+            <Anew view=move || editor.kind_apart.get().map(|kind| view! { <OpenCard editor kind /> }) />
+            <When holds=move || !editor.is_wrong() && !editor.is_apart()>
                 <p class="fine">{move || t(if editor.writes.get() { says::WRITING } else { says::SAME })}</p>
             </When>
             <Anew view=move || editor.is_wrong().then(|| view! { <MistakeList editor all=editor.wrong.get() /> }) />
             <p role="status">{move || t(said())}</p>
             // If the text has an error, the message about it uses this space.
             <small class=move || editor.is_wrong().then_some("unseen")>{t(says::HOW)}</small>
+        </div>
+    }
+}
+
+/// The card that opens the lesson or the level in the text.
+#[component]
+fn OpenCard(editor: Editor, kind: DocumentKind) -> impl IntoView {
+    let page = use_page();
+    let open = move |_| _ = page.dispatch(Task::OpenText(editor.field.text(), View::default()));
+    let words = if kind == DocumentKind::Level { says::OPEN_LEVEL } else { says::OPEN_LESSON };
+    view! {
+        <div class="editor-card">
+            <p>{t(says::APART)}</p>
+            <div class="with">
+                <button on:click=open>{t(words)}</button>
+                <button on:click=move |_| editor.take_run()>{t(says::TAKE_RUN)}</button>
+            </div>
         </div>
     }
 }

@@ -18,6 +18,7 @@ use raft_sim_engine::share_link::{MAX_LINK, View, encode_text};
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{Class, ParseError, Parsed, Scenario, Token, Trigger, format_step, tokens};
 
 use crate::state::scenarios;
@@ -30,12 +31,22 @@ const EVENTS_A_LINE: usize = 100_000;
 pub struct Draft {
     /// The text in the field.
     pub text: String,
-    /// The parsed scenario, or the errors in the text.
-    pub read: Result<Parsed, Vec<ParseError>>,
+    /// The meaning of the text.
+    read: Reading,
     /// The run at the last comparison.
     of: Arc<Scenario>,
     /// True if the run has changed while the text could not follow it.
     pub outdated: bool,
+}
+
+/// The meaning of a text for the editor.
+#[derive(Clone, Debug)]
+enum Reading {
+    /// A scenario, which the run follows.
+    Run(Box<Parsed>),
+    /// A lesson or a level. It has a screen of its own, so the run and the text leave each other alone.
+    Apart(DocumentKind),
+    Mistakes(Vec<ParseError>),
 }
 
 impl Draft {
@@ -48,17 +59,28 @@ impl Draft {
     /// Replaces the text after typing.
     pub fn write(&mut self, text: String) {
         self.read = read_for(&self.of, &text);
+        self.outdated &= self.kind_apart().is_none();
         self.text = text;
     }
 
     /// Returns the mistakes in the text.
     pub fn mistakes(&self) -> &[ParseError] {
-        self.read.as_ref().err().map_or(&[], Vec::as_slice)
+        if let Reading::Mistakes(mistakes) = &self.read { mistakes } else { &[] }
+    }
+
+    /// Returns the scenario in the text; `None` for a lesson, a level, or a text with mistakes.
+    pub fn parsed(&self) -> Option<&Parsed> {
+        if let Reading::Run(parsed) = &self.read { Some(parsed) } else { None }
+    }
+
+    /// Returns the kind of the text, if it is a lesson or a level without mistakes.
+    pub fn kind_apart(&self) -> Option<DocumentKind> {
+        if let Reading::Apart(kind) = self.read { Some(kind) } else { None }
     }
 
     /// Returns the scenario in the text, if it differs from the run.
     pub fn news(&self) -> Option<&Scenario> {
-        self.read.as_ref().ok().map(|parsed| &parsed.scenario).filter(|says| **says != *self.of)
+        self.parsed().map(|parsed| &parsed.scenario).filter(|says| **says != *self.of)
     }
 
     /// Updates the text for a changed run. If the text described the old run, it then describes the new one. An
@@ -68,16 +90,16 @@ impl Draft {
             return false;
         }
         let was = std::mem::replace(&mut self.of, now.clone());
-        let described = self.read.as_ref().is_ok_and(|parsed| parsed.scenario == *was);
+        let described = self.parsed().is_some_and(|parsed| parsed.scenario == *was);
         if was.programs != now.programs {
             self.read = read_for(now, &self.text);
         }
         match &self.read {
-            Ok(parsed) if parsed.scenario == **now => {
+            Reading::Run(parsed) if parsed.scenario == **now => {
                 self.outdated = false;
                 false
             }
-            Ok(parsed) if described => {
+            Reading::Run(parsed) if described => {
                 let text = match parsed.scenario.title == now.title && !came.is_some_and(|text| says(text, now)) {
                     true => merged(&self.text, parsed, now),
                     false => text_of(now, came),
@@ -85,6 +107,7 @@ impl Draft {
                 self.write(text);
                 true
             }
+            Reading::Apart(_) => false,
             _ => {
                 self.outdated |= *was != **now;
                 false
@@ -94,10 +117,14 @@ impl Draft {
 }
 
 /// Reads the text of a run. No text says that the servers are programs, so this comes from the run.
-fn read_for(run: &Scenario, text: &str) -> Result<Parsed, Vec<ParseError>> {
-    let mut parsed = scenario::read(text)?;
+fn read_for(run: &Scenario, text: &str) -> Reading {
+    let document = match Document::read(text) {
+        Ok(document) => document,
+        Err(mistakes) => return Reading::Mistakes(mistakes),
+    };
+    let Some(mut parsed) = document.plain() else { return Reading::Apart(document.kind()) };
     parsed.scenario.programs.clone_from(&run.programs);
-    Ok(parsed)
+    Reading::Run(Box::new(parsed))
 }
 
 /// Returns true if a text describes this run.
@@ -135,7 +162,7 @@ pub fn merged(text: &str, was: &Parsed, now: &Scenario) -> String {
     let new = after[same..].iter().map(format_step);
     let merged: String = [head, kept].into_iter().chain(new).collect();
     match read_for(now, &merged) {
-        Ok(parsed) if parsed.scenario == *now => merged,
+        Reading::Run(parsed) if parsed.scenario == *now => merged,
         _ => scenario::format(now),
     }
 }
@@ -151,20 +178,22 @@ pub fn has_comments(text: &str) -> bool {
 
 /// The fragment of a link to this text with its comments. `None` if it has none, or too many for a link.
 pub fn fragment_with_comments(text: &str, view: &View) -> Option<String> {
-    let fragment = encode_text(&scenario::repaired(text).filter(|text| has_comments(text))?, view);
+    let fragment = encode_text(&Document::repaired(text).ok().filter(|text| has_comments(text))?, view);
     (fragment.len() < MAX_LINK).then_some(fragment)
 }
 
 /// Returns the text in canonical form; `None` if it has mistakes. In a text with comments, only white space and what
 /// the language writes in another way changes, so that the comments stay.
 pub fn tidied(text: &str) -> Option<String> {
-    let text = scenario::repaired(text)?;
-    let parsed = scenario::parse(&text).ok()?;
+    let text = Document::repaired(text).ok()?;
+    let document = Document::parse(&text).ok()?;
     if !has_comments(&text) {
-        return Some(scenario::format(&parsed.scenario));
+        return Some(document.format());
     }
-    let triggers: Vec<u32> = (0..parsed.scenario.steps.len()).map(|step| parsed.lines.trigger(step)).collect();
-    let first = triggers.first().copied().unwrap_or(u32::MAX);
+    let runs = document.runs().iter();
+    let triggers: Vec<u32> =
+        runs.flat_map(|run| (0..run.scenario.steps.len()).map(|step| run.lines.trigger(step))).collect();
+    let first = triggers.iter().copied().min().unwrap_or(u32::MAX);
     let mut out = String::new();
     let mut empty = 0;
     for (line, number) in text.lines().zip(1..) {

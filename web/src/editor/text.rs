@@ -42,6 +42,12 @@ pub const OPEN: &str = "Open a file";
 pub const GO: &str = "Go to this line";
 /// The state if the run matches the text.
 pub const SAME: &str = "The run matches this text.";
+/// The state if the text is a lesson or a level.
+pub const APART: &str = "A lesson or a level has its own screen, so this text does not change the run.";
+/// The button that opens the lesson in the text.
+pub const OPEN_LESSON: &str = "Try this lesson";
+/// The button that opens the level in the text.
+pub const OPEN_LEVEL: &str = "Try this level";
 /// The state while the user types.
 pub const WRITING: &str = "…";
 /// The state if the text has an error.

@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, Scenario};
 
@@ -71,7 +72,7 @@ pub fn run_has_comments(page: Page) -> bool {
     let (texts, run) = (texts(page), page.scenario());
     let text = texts.with_draft(|draft| {
         texts.follows(draft, &run);
-        draft.news().is_none().then(|| draft.text.clone())
+        (draft.news().is_none() && draft.kind_apart().is_none()).then(|| draft.text.clone())
     });
     has_comments(&text.flatten().unwrap_or_else(|| texts.draft_of(&run).text))
 }
@@ -102,6 +103,8 @@ pub struct Editor {
     /// True if the text describes another run than the visible one.
     pub(super) writes: RwSignal<bool>,
     outdated: RwSignal<bool>,
+    /// The kind of the text, if it is a lesson or a level.
+    pub(super) kind_apart: RwSignal<Option<DocumentKind>>,
     /// True if the link to the text is visible.
     pub(super) links: RwSignal<bool>,
     /// The message beside the buttons.
@@ -149,7 +152,7 @@ fn EditorPanel() -> impl IntoView {
                 <OutdatedCard editor />
             </When>
             <EditorBar editor />
-            <When holds=move || editor.links.get()>
+            <When holds=move || editor.links.get() && !editor.is_apart()>
                 <TextLinkCard text=editor.field.text() />
             </When>
             <EditorFrame editor />
@@ -175,6 +178,7 @@ impl Editor {
             wrong: RwSignal::new(draft.mistakes().to_vec()),
             writes: RwSignal::new(draft.news().is_some()),
             outdated: RwSignal::new(draft.outdated),
+            kind_apart: RwSignal::new(draft.kind_apart()),
             links: RwSignal::new(false),
             said: RwSignal::new(""),
             turn: RwSignal::new(0),
@@ -183,6 +187,10 @@ impl Editor {
 
     pub(super) fn is_wrong(&self) -> bool {
         self.wrong.with(|wrong| !wrong.is_empty())
+    }
+
+    pub(super) fn is_apart(&self) -> bool {
+        self.kind_apart.get().is_some()
     }
 
     pub(super) fn is_closed(&self) -> bool {
@@ -204,7 +212,7 @@ impl Editor {
         let texts = texts(self.page);
         let seen = texts.with_draft(|draft| {
             let text = texts.follows(draft, &now).then(|| draft.text.clone());
-            let line = draft.read.as_ref().map_or(0, |parsed| line_now(parsed, done));
+            let line = draft.parsed().map_or(0, |parsed| line_now(parsed, done));
             (text, line, draft.outdated, draft.news().is_some())
         });
         let Some((text, line, outdated, news)) = seen.filter(|_| !self.is_closed()) else { return };
@@ -215,6 +223,7 @@ impl Editor {
         }
         self.outdated.set_if_new(outdated);
         self.writes.set_if_new(news);
+        self.kind_apart.set_if_new(texts.with_draft(|draft| draft.kind_apart()).flatten());
         self.field.stand(line);
     }
 
@@ -291,7 +300,7 @@ impl Editor {
     /// Goes to the time at which the step of a line happens.
     pub(super) fn seek_line(self, line: u32) {
         let step = texts(self.page).with_draft(|draft| {
-            let parsed = draft.read.as_ref().ok()?;
+            let parsed = draft.parsed()?;
             Some((step_of_line(parsed, line)?, parsed.scenario.clone()))
         });
         let Some((step, scenario)) = step.flatten() else { return self.said.set(says::HEADER) };
