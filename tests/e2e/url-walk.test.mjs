@@ -10,7 +10,7 @@ import { command, openLink } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
-const STEPS = Number(process.env.STEPS ?? 30);
+const STEPS = Number(process.env.STEPS ?? 44);
 const SEED = Number(process.env.SEED ?? 1);
 
 const LINKS = [
@@ -92,7 +92,7 @@ async function takeStep(page, pick) {
   if (kind === "reload") return page.reload().then(() => kind);
   if (kind === "link") return openLink(page, pick(LINKS));
   if (kind === "key" && !dialog) {
-    const key = pick(["w", "c", "ArrowRight", "ArrowRight", "ArrowLeft"]);
+    const key = pick(["w", "c", "ArrowRight", "ArrowRight", "ArrowLeft", "End", "n"]);
     await page.evaluate(() => document.activeElement.blur());
     return page.keyboard.press(key).then(() => `key ${key}`);
   }
@@ -122,7 +122,9 @@ test(`${STEPS} random steps with seed ${SEED}: the URL always reopens the screen
   const entries = new Map();
   const places = new Set();
   while (steps.length < STEPS) {
-    const step = await takeStep(page, pick);
+    // Chance alone would miss some places in a short walk, so each hundred steps begin with a tour.
+    const next = LINKS[((steps.length % 100) - 3) / 4];
+    const step = await (next ? openLink(page, next) : takeStep(page, pick));
     if (!step) continue;
     await settled(page);
     await command(page, "pause");
