@@ -31,7 +31,6 @@ pub fn number(name: &str) -> Option<usize> {
 }
 
 /// Returns the text of a level.
-#[inline(never)]
 pub fn source(name: &str) -> Option<&'static str> {
     Some(TEXTS[number(name)? - 1])
 }

@@ -194,7 +194,6 @@ impl Node {
     }
 
     /// Returns the current state of this server.
-    #[inline(never)]
     pub fn view(&self) -> View<'_> {
         let (role, leader, votes, followers, reads) = match &self.role {
             Role::Follower { leader, .. } => (RoleName::Follower, *leader, &[][..], &[][..], 0),

@@ -84,8 +84,6 @@ impl Font {
         }
     }
 
-    // Apart from its caller: a first visit of the page does not load this code.
-    #[inline(never)]
     fn fit_long_key(self, text: String, at: usize, width: f64) -> String {
         let (key, value) = text.split_at(at);
         let beside = width - self.width(value);

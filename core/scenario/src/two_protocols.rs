@@ -37,7 +37,6 @@ impl Protocol {
     }
 }
 
-#[inline(never)]
 fn refused_by_paxos(action: &Action, bugs: &[Bug]) -> Option<&'static str> {
     let has = |name| bugs.iter().any(|bug| bug.name() == name);
     match action {

@@ -76,8 +76,6 @@ pub(crate) fn readable_input(input: &Input) -> Input {
 
 /// Returns the JSON of a message or of a written value without its field `opaque`. A long object begins with its type,
 /// its term and its short fields, because a story cuts off its end.
-// Apart from its callers: readers of the page load no code for programs.
-#[inline(never)]
 pub fn readable_value(json: &str) -> String {
     let Ok(Value::Object(mut object)) = serde_json::from_str(json) else { return json.to_owned() };
     object.remove(OPAQUE);

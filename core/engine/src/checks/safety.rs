@@ -285,7 +285,6 @@ impl Checker {
     }
 
     /// Checks each committed entry after the leader's snapshot.
-    #[inline(never)]
     fn check_all_commits(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
         let lacking = Index::all(log.base().index.next()..=self.committed()).find_map(|index| {
             let CommittedEntry { entry, committed_in } = self.committed_at(index)?;
@@ -482,7 +481,6 @@ impl Checker {
 }
 
 /// Returns true if a log has another command at an index after its snapshot, or none.
-#[inline(never)]
 fn lacks_command(log: &Log, index: Index, payload: &Payload) -> bool {
     index > log.base().index && log.entry(index).is_none_or(|entry| entry.payload != *payload)
 }

@@ -38,7 +38,6 @@ impl MessageSummary {
     }
 
     /// Returns the summary of a vote of Multi-Paxos.
-    #[inline(never)]
     pub(super) fn of_vote(vote: &raft_paxos::Vote) -> MessageSummary {
         let last = vote.entries.last().map(|entry| Position { term: entry.term, index: vote.last() });
         MessageSummary::new(vote.term, last.unwrap_or_default(), vote.entries.len())

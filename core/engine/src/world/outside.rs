@@ -77,8 +77,6 @@ pub(crate) struct Outside {
 
 impl Outside {
     /// Returns the state before the first server starts.
-    // Apart from its caller: the first visit of the page loads no code for programs.
-    #[inline(never)]
     pub(crate) fn new(scenario: &Scenario) -> Outside {
         let (answers, majority) = (scenario.programs.clone(), Majority::of(&scenario.servers));
         Outside { answers, majority, seed: scenario.seed, ..Outside::default() }

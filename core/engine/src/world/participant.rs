@@ -136,13 +136,10 @@ impl Participant {
     }
 }
 
-// Apart from their callers: the first visit of the page loads no code for Multi-Paxos.
-#[inline(never)]
 fn clone_paxos(node: &raft_paxos::Node) -> Participant {
     Participant::Paxos(Box::new(node.clone()))
 }
 
-#[inline(never)]
 fn brief_of(node: &raft_paxos::Node) -> Brief {
     let View { role, term, leader, last, commit, members_index, .. } = node.view();
     Brief { role, term, leader, last, commit, members_index }
@@ -284,8 +281,6 @@ impl Program {
 
     /// Returns its state in the form of a server of this project. It does not report its commit index: the last applied
     /// entry is certainly committed.
-    // Apart from its caller: the first visit of the page loads no code for programs.
-    #[inline(never)]
     fn view(&self) -> View<'_> {
         let is_candidate = matches!(self.role(), RoleName::Candidate | RoleName::PreCandidate);
         View {

@@ -18,7 +18,6 @@ use crate::world::World;
 // No function here is part of its caller: the first visit of the page loads no code for Multi-Paxos.
 impl World {
     /// Returns a server that starts from this disk. Its first effects are in the outbox.
-    #[inline(never)]
     pub(super) fn new_paxos(&mut self, id: ServerId, disk: &Durable, commit: Index, trace: &mut Trace) -> Participant {
         let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
         let node = Node::start(id, self.config_of(id), disk.clone(), commit, &mut out);
@@ -27,7 +26,6 @@ impl World {
     }
 
     /// Gives a server an input, and those that follow at once, and executes its effects.
-    #[inline(never)]
     pub(super) fn settle_paxos(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
         let (rules, broken) = (self.setup.in_force.paxos(), self.checker.violations().len());
         let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
@@ -73,7 +71,6 @@ impl World {
 
     /// Restarts one server with a member less, as an operator does who edits its configuration file. Only a bug allows
     /// this.
-    #[inline(never)]
     pub(super) fn edit_members(&mut self, id: ServerId, removed: ServerId, trace: &mut Trace) -> Result<(), ActError> {
         self.crash(Who::Server(id), trace)?;
         self.on_disk(id, |disk| {

@@ -8,7 +8,6 @@ use super::phrases::entries;
 use super::{Line, detail, story};
 
 /// Returns the line of a decision.
-#[inline(never)]
 pub(super) fn decision(server: ServerId, note: &Note) -> Line {
     let line = match *note {
         Note::Prepares { commit, .. } => story(text!(
@@ -86,7 +85,6 @@ pub(super) fn decision(server: ServerId, note: &Note) -> Line {
 }
 
 /// Returns what a vote carries: `entries 3 to 5`.
-#[inline(never)]
 pub fn vote_content(first: Index, last: Index, with_snapshot: bool) -> Text {
     match (first <= last, with_snapshot) {
         (true, true) => text!("its snapshot and {entries}", entries = entries(first, last)),

@@ -165,8 +165,6 @@ fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record])
 }
 
 /// Returns true if a committed write is lost, and no retry has put it into a log again.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn is_write_lost(moment: &Moment<'_>, client: ClientId, serial: u64) -> bool {
     let is_its = |entry: &Entry| {
         let Payload::Command(command) = &entry.payload else { return false };

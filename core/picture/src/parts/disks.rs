@@ -13,8 +13,6 @@ use crate::text;
 /// The greatest width and height of a disk.
 const SIZE: (f64, f64) = (132.0, 54.0);
 
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 pub fn draw(sheet: &mut Sheet<'_>) {
     let (moment, seating) = (sheet.moment, sheet.seating);
     let (left, right) = seating.logs;

@@ -86,8 +86,6 @@ fn content(sheet: &Sheet<'_>, caption: Text, at: Point, size: f64, room: f64, in
 }
 
 /// Returns an entry that falls out of its log, struck out. `left` is the end of this log.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 pub fn replaced(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -> Option<Mark> {
     let (pitch, small) = (sheet.seating.pitch, Font::regular(sheet.view.smallest()));
     let width = (grid.right - left - 4.0).min(grid.width.max(84.0));

@@ -142,8 +142,6 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> 
 }
 
 /// Returns the snapshot of a log, and its folded entries as one stripe for each term.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> Vec<Mark> {
     let (view, font, base) = (sheet.view, Font::regular(sheet.view.smallest()), log.base());
     let half = if grid.fold > 0.0 { (grid.height / 2.0).min(11.0) } else { grid.height / 2.0 };
@@ -235,8 +233,6 @@ fn last_up_to(log: &Log, term: Term, mut first: u64, mut last: u64) -> u64 {
 
 /// Returns what the leader believes about a log, in the leader's colour: a bracket after `matchIndex`, and an arrowhead
 /// before `nextIndex`.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<Mark> {
     let (next, matched) = server.progress?;
     let mut path = String::new();

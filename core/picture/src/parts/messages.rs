@@ -157,8 +157,6 @@ impl Traffic {
     }
 
     /// Returns true for the first token in a square of 2 px.
-    // Apart from its caller: a first visit of the page does not load this code.
-    #[inline(never)]
     fn is_first_at(&mut self, at: Point, width: f64) -> bool {
         let square = (at.y / 2.0) as usize * (width / 2.0) as usize + (at.x / 2.0) as usize;
         let (word, bit) = (square / 64, 1 << (square % 64));

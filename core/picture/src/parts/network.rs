@@ -45,8 +45,6 @@ pub fn draw_ground(sheet: &mut Sheet<'_>) {
 }
 
 /// Draws a band behind the rows of each site, in each island.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn draw_sites(sheet: &mut Sheet<'_>) {
     let (moment, seating, font) = (sheet.moment, sheet.seating, Font::bold(sheet.view.smallest()));
     let left = seating.clients.first().filter(|_| seating.has_client_column).map_or(5.0, |(_, card)| card.right + 4.0);
@@ -103,8 +101,6 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
 
 /// Counts the running voters of an island. Only a server with its latest log can win there, so the configuration of
 /// this server counts, and not that of a leader behind a wall.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn running_voters(moment: &Moment<'_>, island: &Island) -> Option<Counted> {
     let servers = island.servers.iter().filter_map(|id| moment.server(*id));
     let knowing = servers.filter(|server| server.members.is_some_and(|members| !members.voters.is_empty()));
@@ -142,8 +138,6 @@ fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {
 }
 
 /// Draws a cut link as two loose ends with a cross between them. If only one direction is cut, it has an arrowhead.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>) {
     let is_clear = |share: &f64| !sheet.covers_solid(Rect::around(route.at(*share), 18.0, 18.0));
     let share = [0.5, 0.38, 0.62, 0.26, 0.74].into_iter().find(is_clear);

@@ -126,8 +126,6 @@ fn is_clear(sheet: &Sheet<'_>, at: Point, radius: f64) -> bool {
 }
 
 /// Searches on a spiral for a place between servers that stand close together.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn clear_place_near(sheet: &Sheet<'_>, at: Point, radius: f64) -> Point {
     let mut heading = point(1.0, 0.0);
     let spiral = (1..600_u16).map(|step| {
@@ -140,8 +138,6 @@ fn clear_place_near(sheet: &Sheet<'_>, at: Point, radius: f64) -> Point {
 }
 
 /// Returns the height of the first wall on a message's way.
-// Apart from its caller: a first visit of the page does not load this code.
-#[inline(never)]
 fn wall(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<f64> {
     let island = |place: Place| Some(sheet.seating.seat(place.server()?)?.island);
     let (from, to) = (island(message.from)?, island(message.to)?);

@@ -69,8 +69,6 @@ impl Seating {
     }
 
     /// Returns how far a curve bends to the inside of the ring, so that it passes the servers between its ends.
-    // Apart from its caller: a first visit of the page does not load this code.
-    #[inline(never)]
     fn inwards(&self, from: Point, to: Point) -> Point {
         let (middle, centre) = (from.towards(to, 0.5), self.oval.centre());
         let centre = if self.islands.len() > 1 { point(centre.x, middle.y) } else { centre };

@@ -166,7 +166,6 @@ fn protocol(line: &mut Line<'_>) -> Result<Protocol> {
 }
 
 /// Returns the reason why Multi-Paxos has no such line. Before the line, the scenario had `known` settings.
-#[inline(never)]
 pub(super) fn refused(scenario: &Scenario, word: &str, known: usize) -> Option<&'static str> {
     const RULES: &str = "only the rules of Raft are expressions";
     let settings = match word {

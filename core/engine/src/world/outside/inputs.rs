@@ -27,8 +27,6 @@ impl World {
         if self.outside.is_some() { self.start_program(id) } else { None }
     }
 
-    // Apart from its caller: the first visit of the page loads no code for programs.
-    #[inline(never)]
     fn start_program(&mut self, id: ServerId) -> Option<Program> {
         let first = self.setup.members.clone();
         let outside = self.outside.as_mut()?;
