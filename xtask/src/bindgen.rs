@@ -24,7 +24,9 @@ const OWN: &str = "bindgen";
 pub fn provide() -> Outcome<PathBuf> {
     let folder = cache_of_trunk().join(format!("{PROGRAM}-{VERSION}"));
     let cached = folder.join(format!("{PROGRAM}{EXE_SUFFIX}"));
-    let is_right = |path: &PathBuf| version(command(path).arg("--version")).as_deref() == Some(VERSION);
+    // The cache can hold our reduced tool of 0.1.3, which refuses this option.
+    let is_right =
+        |path: &PathBuf| version(command(path).args(["--keep-lld-exports", "--version"])).as_deref() == Some(VERSION);
     if let Some(found) = find(PROGRAM).into_iter().chain([cached.clone()]).find(is_right) {
         return Ok(found);
     }
