@@ -57,8 +57,9 @@ describe("a chunk that does not come", { skip: DRAFT }, () => {
       const network = { answer: FAULTS.late };
       const page = await openHome(t, network);
       const play = page.locator(".play").first();
-      await page.locator(".deed-button").click();
-      await play.click();
+      await command(page, "seek", { t: 1_000_000 });
+      await button(page, "Write x=2").click();
+      await command(page, "pause");
       const { digest, t: time } = await state(page);
       const picture = () => page.locator(".picture .server").allTextContents();
       await open(page);
@@ -82,7 +83,7 @@ describe("a chunk that does not come", { skip: DRAFT }, () => {
       network.answer = FAULTS.late;
       await (name === "all tools" ? reopenDetails(page) : open(page));
       await retry(page).waitFor();
-      await play.click();
+      await play.dispatchEvent("click");
       await button(page, "Pause").waitFor();
       network.answer = (route) => route.continue();
       await retry(page).click();

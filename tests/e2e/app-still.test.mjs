@@ -33,7 +33,7 @@ describe("the still", { skip: DRAFT }, () => {
   ]) {
     test(`says that the page is loading, and has its layout at ${viewport.width} px`, async (t) => {
       const { page, arrive } = await openStill(t, { viewport });
-      const parts = ["#server-3 .face", ".deed-button", ".ways-on"];
+      const parts = ["#server-1 .face", ".deed-button", ".ways-on"];
       const box = async (part) => Object.values(await page.locator(part).boundingBox()).map(Math.round);
       await page.getByRole("status").filter({ hasText: "Loading" }).waitFor();
       await axe(page);
@@ -49,7 +49,10 @@ describe("the still", { skip: DRAFT }, () => {
     await paste(page, "S1 became follower at term 5\nS1 became leader at term 6");
   };
   const inputs = {
-    "a click on the main button": [(page) => button(page, "Write x=2").dblclick(), ".picture:has-text('x=2')"],
+    "a click on the main button": [
+      (page) => button(page, "Write x=2").dblclick({ force: true }),
+      ".picture:has-text('x=2')",
+    ],
     "a click on a server": [(page) => page.locator("#server-2").click(), ".menu:has-text('S2')"],
     "the Enter key on an entry": [(page) => page.locator(".way-on").first().press("Enter"), "#lesson-name"],
     "a typed question": [(page) => searchField(page).fill("split vote"), "[role=search]:focus-within [role=option]"],

@@ -22,6 +22,16 @@ function twinOf(original) {
 }
 
 /**
+ * Clicks the twin of a control as soon as it answers: the main button waits for the first leader.
+ * @param {Element} original
+ */
+function clickWhenEnabled(original) {
+  const twin = twinOf(original);
+  if (twin?.matches("[aria-disabled=true]")) requestAnimationFrame(() => clickWhenEnabled(original));
+  else twin?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+}
+
+/**
  * Records the input on the still. Returns the function that repeats it on the page.
  * @param {HTMLElement} still
  * @returns {() => void}
@@ -70,7 +80,7 @@ function recordInput(still) {
       search.dispatchEvent(Object.assign(typed, { clipboardData }));
       if (isSubmitted) search.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true }));
     }
-    if (pressed) twinOf(pressed)?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+    if (pressed) clickWhenEnabled(pressed);
   };
 }
 

@@ -55,6 +55,8 @@ export function createWaiting({ card, said }, abort) {
     shown?.remove();
     const layer = (shown = className && Object.assign(document.createElement("div"), { className }));
     if (!layer) return;
+    // The search field shows its results only while it has the focus.
+    layer.onmousedown = (event) => void (event.target.closest("button") && event.preventDefault());
     document.body.append(layer);
     if (error) {
       const text = "A part of the page could not be loaded. Usually the connection broke, or a new version was published a moment ago.";

@@ -29,7 +29,8 @@ export function glueOf(folder) {
     const files = ${JSON.stringify(filesOfChunks(readFileSync(linker, "utf8")))};
     export const startRelease = (host) => start(host, { initialise, link, mount, files });`;
   const options = { stdin: { contents, resolveDir: folder }, bundle: true, minify: true, format: "esm", write: false };
-  return buildSync(options).outputFiles[0].text;
+  // wasm-bindgen lists the script of wasm_split once for each chunk.
+  return buildSync({ ...options, logOverride: { "duplicate-object-key": "silent" } }).outputFiles[0].text;
 }
 
 /**
