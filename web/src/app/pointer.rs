@@ -1,4 +1,4 @@
-//! Highlights the fact at the pointer or the keyboard focus. This code runs only after the reader's part has loaded.
+//! Highlights the fact at the pointer or the keyboard focus.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;

@@ -79,7 +79,7 @@ pub(super) struct ProgramState {
     typed: RefCell<Option<News>>,
 }
 
-/// True if there is a message about the program. A first visit has none, and does not load the code of [`ProgramState`].
+/// True if there is a message about the program.
 #[derive(Default)]
 struct HasSaid(Cell<bool>);
 

@@ -84,7 +84,6 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, span: Time,
             if read { Preview::of(playback, playback.now()).said() } else { common::moment(playback.now()).into() };
         painter.write("scrub", "aria-valuetext", value);
     }
-    // A first visit has no partition, and so does not load the code that draws one.
     let is_parted = !playback.history.lanes.parted.is_empty();
     painter.write("scrub-parted", "d", if is_parted { partitions(playback, x_of, end) } else { String::new() });
 }

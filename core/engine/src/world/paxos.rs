@@ -15,7 +15,6 @@ use super::participant::Participant;
 use super::standing::{Standing, sign_of};
 use crate::world::World;
 
-// No function here is part of its caller: the first visit of the page loads no code for Multi-Paxos.
 impl World {
     /// Returns a server that starts from this disk. Its first effects are in the outbox.
     pub(super) fn new_paxos(&mut self, id: ServerId, disk: &Durable, commit: Index, trace: &mut Trace) -> Participant {
