@@ -28,7 +28,7 @@ const NUMBERS: &str = "id number nummer no nr numéro número номер";
 /// Words for something else that has a number or an address: `Response ID`, `Tutor email`.
 const NOT_STUDENTS: &str = "response submission answer attempt try row phone mobile tutor teacher instructor partner \
                             group team course section file exercise assignment task level sheet points score grade \
-                            last date time timestamp";
+                            last date time timestamp ta assistant grader supervisor";
 /// Words that give a column another meaning: `File name`, `Last modified`.
 const OTHERS: &str =
     "no nr group team course file exercise assignment task modified changed updated access download date time";
@@ -93,6 +93,8 @@ pub fn kind(heading: &str) -> ColumnKind {
     let heading = Heading::new(heading);
     let has = |words| heading.has_word(words);
     match has(NUMBERS) {
+        // `Student ID (last 4 digits)`
+        true if has(NAMES) && has("digits") => ColumnKind::Id,
         _ if has(NOT_STUDENTS) => ColumnKind::Other,
         _ if has(EMAILS) => ColumnKind::Email,
         _ if has(STUDENT_NUMBERS) => ColumnKind::StudentNumber,

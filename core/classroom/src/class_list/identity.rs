@@ -99,12 +99,14 @@ fn kind_of(by_heading: ColumnKind, names: &[&str], values: &[&str]) -> Option<Co
     let is_personal = || 2 * distinct(values) > distinct(names);
     match by_heading {
         _ if values.is_empty() => None,
+        ColumnKind::Email | ColumnKind::Login if !most_are(is_email) && !is_personal() => None,
         ColumnKind::Email | ColumnKind::Login | ColumnKind::StudentNumber => Some(by_heading),
         _ if counts_rows(values, values.len()) => None,
         // Deleted answers leave gaps in the row numbers of a form.
         ColumnKind::Id if counts_rows(values, 2 * values.len()) => Some(ColumnKind::Unknown),
         ColumnKind::Id => Some(ColumnKind::Id),
-        ColumnKind::Other => most_are(is_long_code).then_some(ColumnKind::Unknown),
+        ColumnKind::Other => most_are(|value| is_long_code(value) || value.len() == 4 && value.parse::<u16>().is_ok())
+            .then_some(ColumnKind::Unknown),
         ColumnKind::Unknown if most_are(is_email) && is_personal() => Some(ColumnKind::Email),
         ColumnKind::Unknown if most_are(is_long_code) && is_personal() => Some(ColumnKind::Id),
         ColumnKind::Unknown => values.iter().any(|value| is_code(value)).then_some(ColumnKind::Unknown),
@@ -125,7 +127,8 @@ fn is_email(value: &str) -> bool {
 /// Returns true for a value such as `s17` or `19-123-456`, but not for a date or a time.
 fn is_code(value: &str) -> bool {
     let lengths: Vec<usize> = value.split(['-', '/', '.', ' ']).map(str::len).collect();
-    let is_date = matches!(lengths[..], [4, 1 | 2, 1 | 2] | [1 | 2, 1 | 2, 2 | 4]);
+    let has_year = value.split(['-', '/', '.', ' ']).all(|part| part.len() != 4 || ("1900".."2100").contains(&part));
+    let is_date = has_year && matches!(lengths[..], [4, 1 | 2, 1 | 2] | [1 | 2, 1 | 2, 2 | 4]);
     let is_sentence = lengths.len() > 1 && value.chars().filter(|c| c.is_alphabetic()).count() > 6;
     value.contains(char::is_numeric) && !value.contains([':', '#', '@']) && !is_date && !is_sentence
 }

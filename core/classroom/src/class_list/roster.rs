@@ -206,7 +206,8 @@ impl StudentIndex {
             let mut candidates = same_name.iter().filter(agrees);
             candidates.next().filter(|_| candidates.next().is_none())
         };
-        same_email.first().or(same_login.first()).or_else(by_number).or_else(by_name).copied()
+        let by_login = || same_login.iter().find(|student| same_name.contains(student) || agrees(student));
+        same_email.first().or_else(by_login).or_else(by_number).or_else(by_name).copied()
     }
 }
 

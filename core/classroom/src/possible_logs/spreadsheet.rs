@@ -12,7 +12,8 @@ use super::read_question::is_prose;
 use super::row::{BLANK_ROW, is_keyword, label_and_cells, words};
 
 /// Headings of the column with the names. Outside a spreadsheet, a server can have such a name.
-const NAME_HEADINGS: [&str; 8] = ["name", "node", "nodes", "servers", "replica", "peer", "log", "id"];
+const NAME_HEADINGS: [&str; 12] =
+    ["name", "node", "nodes", "servers", "replica", "peer", "log", "id", "host", "hostname", "member", "machine"];
 /// Labels of a row that a spreadsheet has calculated.
 const TOTALS: [&str; 5] = ["total", "totals", "sum", "count", "average"];
 
