@@ -76,6 +76,8 @@ pub fn sole_file(arguments: &[String]) -> Result<Option<&str>, String> {
             note(format!("reading the file {argument}"));
             Ok(Some(argument))
         }
+        // Operators ask about this file of HashiCorp's Raft.
+        [argument] if Path::new(argument).ends_with("peers.json") => Ok(None),
         [argument] if looks_like_file(argument) => Err(format!("{argument}: no such file")),
         _ => {
             let all_are_files = arguments.iter().all(|argument| is_file(argument));

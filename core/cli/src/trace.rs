@@ -52,8 +52,10 @@ impl Trace {
     /// Checks the log and prints a line for each violation.
     pub fn run(self, out: &mut Output) -> Outcome {
         let (report, sightings) = check(read_logs(&self.files)?, self.format);
-        if report.is_err() && !self.json && !self.scenario {
+        if report.is_err() && !self.json && !self.scenario && !sightings.is_empty() {
             print_sightings(&sightings, &self.files, out)?;
+            // The error below would discard the file of `--out`.
+            out.finish()?;
         }
         let report = report.map_err(|error| match (self.files.get(error.file), error.line) {
             (Some(file), 0) if self.files.len() == 1 => format!("{file}: {error}"),

@@ -90,7 +90,8 @@ pub(super) struct StagedFile {
 impl StagedFile {
     pub(super) fn new(path: &Path, content: impl Read) -> io::Result<StagedFile> {
         // A symbolic link stays a link.
-        let target = path.canonicalize().unwrap_or_else(|_| path.to_owned());
+        let missing_target = |_| path.read_link().map(|target| folder_of(path).join(target));
+        let target = path.canonicalize().or_else(missing_target).unwrap_or_else(|_| path.to_owned());
         StagedFile::write(target, content).map_err(in_file(path))
     }
 

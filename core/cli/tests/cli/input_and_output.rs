@@ -227,6 +227,14 @@ fn only_a_misleading_extension_gets_a_note() {
     }
 }
 
+#[test]
+fn the_problems_of_a_log_without_raft_events_are_saved() {
+    let log = "2024-01-01T00:00:00.000Z [ERROR] agent: write /data: no space left on device";
+    let here = Workspace::new(&[("a.log", log)]);
+    here.check("trace a.log --out report", &[2], "known problems");
+    assert!(!here.read("report").is_empty());
+}
+
 #[cfg(unix)]
 #[test]
 fn the_output_respects_links_permissions_and_streams() {
@@ -240,6 +248,9 @@ fn the_output_respects_links_permissions_and_streams() {
     assert_eq!(here.run("link a.raft --out to-private").code, 0);
     assert!(here.read("private").starts_with("#s2."));
     assert_eq!(here.path("private").metadata().expect("a file").permissions().mode() & 0o777, 0o600);
+    symlink("new", here.path("to-new")).expect("a link");
+    assert_eq!(here.run("link a.raft --out to-new").code, 0);
+    assert!(here.read("new").starts_with("#s2."));
     here.check("link a.raft --out /dev/fd/1", &[0], "#s2.");
     here.check("link a.raft --out -", &[0], "#s2.");
 }
