@@ -99,7 +99,9 @@ impl Library {
     #[doc(hidden)]
     pub fn search(&self, text: &str) -> Vec<Hit<'_>> {
         let problems = self.phrases.of_lines(text.lines());
-        if problems.is_empty() && text.trim().lines().count() <= QUESTION_LINES {
+        // A frequent question can quote a line of a log.
+        let is_frequent = || crate::answers::answers().iter().any(|answer| answer.question == text.trim());
+        if (problems.is_empty() || is_frequent()) && text.trim().lines().count() <= QUESTION_LINES {
             return self.by_words(text.trim());
         }
         let hit = |diagnosis: LogDiagnosis| Hit {
