@@ -97,6 +97,22 @@ describe("a chunk that does not come", { skip: DRAFT }, () => {
     await page.locator("#tab-details").click();
   }
 
+  test("lets the URL follow the run, and gives way to a later choice", async (t) => {
+    const network = { answer: FAULTS.late };
+    const page = await openHome(t, network);
+    await command(page, "seek", { t: 1_000_000 });
+    await ENTRIES.Learn[0](page);
+    await button(page, "Write x=2").click();
+    await page.waitForURL(/#s2\./);
+    await entry(4)(page);
+    await retry(page).waitFor();
+    network.answer = (route) => route.continue();
+    await retry(page).click();
+    await page.locator(".boot-loading").waitFor({ state: "detached" });
+    await state(page);
+    assert.equal(await page.locator(".app").getAttribute("data-layout"), "tools");
+  });
+
   test("is reported by its name, whichever file it is", async (t) => {
     const network = { answer: FAULTS.late };
     const page = await openHome(t, network);

@@ -69,6 +69,8 @@ export async function startRelease(host, page) {
   // This guess only saves a round trip: the page asks for whatever it still lacks, and reports a failure then.
   async function preload() {
     if (isLocal(host) || (!host.embed && host.chosen("layout") === "tools")) return loadChunk("tools");
+    const [, original] = /&of=([\w-]+)/.exec(location.hash) ?? [];
+    if (original) return loadScenario(original);
     const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
     if (kind) return kind === "demo" ? loadScenario(name) : loadChunk(kind === "lesson" ? "course" : "game");
   }
@@ -121,7 +123,10 @@ function onIntent(prefetch) {
     if (button) setTimeout(() => button.matches(":hover, :focus-within") && prefetch(), REST_TIME);
   };
   // A visitor who acts on the home page is exploring, unless the action opens a lesson or a level.
-  const act = () => {
+  /** @param {Event} event */
+  const act = ({ target }) => {
+    // The URL names a lesson or a level only after its chunk has arrived.
+    if (target instanceof Element && target.closest("a[href^='#lesson='], a[href^='#level=']")) return;
     const savesData = Reflect.get(navigator, "connection")?.saveData;
     if (location.hash.length <= 1 && !savesData) setTimeout(() => isGuided() || prefetch(), REST_TIME);
   };

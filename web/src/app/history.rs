@@ -75,6 +75,8 @@ struct History {
     requests: Cell<u32>,
     /// True until this request is on the screen. The states in between get no entry.
     is_opening: RwSignal<bool>,
+    /// The value of `Page::visit` at which this request was suspended.
+    suspended_at: Cell<Option<u32>>,
     /// The real time in milliseconds before which a change of the run is not written.
     quiet_at: Cell<u64>,
     /// The number of the latest timer. Earlier ones do nothing.
@@ -114,6 +116,7 @@ pub fn begin_opening(page: Page, arrival: Arrival) -> u32 {
     }
     mark_behind(true);
     history.is_opening.set(true);
+    history.suspended_at.set(None);
     history.requests.set(history.requests.get() + 1);
     history.requests.get()
 }
@@ -123,11 +126,30 @@ pub fn is_opening(page: Page, request: u32) -> bool {
     history(page).is_opening.get_untracked() && history(page).requests.get() == request
 }
 
+/// Lets the URL follow the screen while an action waits for a download.
+pub fn suspend_opening(page: Page) {
+    history(page).suspended_at.set(Some(page.visit.get_untracked()));
+    end_opening(page, Arrival::Action);
+}
+
+/// Continues a request. Returns false if it has ended, or if the user has gone to another place.
+pub fn resume_opening(page: Page, request: u32) -> bool {
+    let history = history(page);
+    if history.requests.get() == request && history.suspended_at.take() == Some(page.visit.get_untracked()) {
+        leave(page);
+        mark_behind(true);
+        history.is_opening.set(true);
+    }
+    is_opening(page, request)
+}
+
 /// Lets the URL follow the screen again.
 pub fn end_opening(page: Page, arrival: Arrival) {
     let mut entry = history(page).entry.borrow_mut();
-    // An action can overtake a URL that waits for a download.
-    entry.fragment = browser::fragment();
+    // A URL that was overtaken or given up keeps its entry, so the screen needs a new one.
+    if entry.fragment != browser::fragment() {
+        *entry = Entry { fragment: browser::fragment(), ..Entry::default() };
+    }
     if arrival == Arrival::Url && !page.embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), false));
         entry.visit = page.visit.get_untracked();

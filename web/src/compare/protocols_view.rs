@@ -77,7 +77,7 @@ fn OpenRunButton(desk: Desk, side: usize) -> impl IntoView {
         if page.scenario().protocol != scenario.protocol {
             scenario.forget_texts();
         }
-        page.leave_dialog(move || page.load(scenario, Time::ZERO, true));
+        page.leave_dialog(move || page.load_variant(scenario, Time::ZERO, true));
     };
     let words = move || desk.read(|compared| says::open(&compared.names[side])).unwrap_or_default();
     view! { <button on:click=open>{move || t(words())}</button> }

@@ -102,7 +102,7 @@ pub fn TimingCard() -> impl IntoView {
     let open = move |election: Election| {
         let scenario = setup.with_value(|setup| changed(setup, &wanted.get_untracked()));
         page.popover.set(None);
-        page.load(
+        page.load_variant(
             election_sampling::of_seed(&scenario, election.seed),
             election.took.unwrap_or(election_sampling::PATIENCE),
             false,

@@ -80,7 +80,7 @@ fn open(page: Page, seed: u64) {
         Some((known.plan.of_seed(seed), Time(known.run(seed)?.to)))
     });
     if let Some((scenario, end)) = run {
-        page.load(scenario, end, false);
+        page.load_variant(scenario, end, false);
     }
 }
 

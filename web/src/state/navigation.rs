@@ -73,6 +73,13 @@ impl Page {
         self.replace_run(scenario, at, playing);
     }
 
+    /// Opens the present run with another seed or setting. If it comes from pasted logs, it still stays out of the URL.
+    pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
+        let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
+        self.load(scenario, at, playing);
+        self.update(|model| model.playback.is_recording = is_of_logs);
+    }
+
     /// Shows the same run with all tools, because the user has asked for one of them.
     pub fn show_tools(&self) {
         self.present(false);
