@@ -54,6 +54,7 @@ const results = async (page) => {
     ["Zoe", ""],
   ];
   await page.keyboard.press("o");
+  await button(page, /^Teach a class/).click();
   await button(page, "Check the solutions of a class …").click();
   const list = rows.map((row) => row.join("\t")).join("\n").replace(/[()']/g, (c) => `%${c.charCodeAt(0).toString(16)}`);
   await page.getByText("Or paste the list").click();
@@ -238,7 +239,7 @@ const STATES = {
   "paxos-lesson": { screens: BOTH, layout: "start", hash: "#lesson=raft-or-paxos&stop=5", act: answered },
   "possible-logs": { screens: BOTH, hash: "#logs=1.2.4_1.2_1.2_1_1.3", wait: ".logs-future" },
   "impossible-logs": { screens: BOTH, hash: "#logs=1.1.2_1_2.2.2", wait: ".logs-answer" },
-  exam: { screens: BOTH, hash: "#exam=2.mixed.hard.8.7", wait: ".exam fieldset" },
+  exam: { screens: BOTH, hash: "#exam=2.mixed.hard.8.7", wait: "#exam-preview" },
   "exam-sheet": printed("sheet"),
   "exam-key": printed("key"),
   ...PROGRAM_STATES,

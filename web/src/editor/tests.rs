@@ -32,7 +32,8 @@ fn the_text_keeps_its_comments_while_programs_are_the_servers() {
     assert_eq!(text_of(&run, Some(TEXT)), TEXT);
     let longer = [TEXT, "at 1s restart S1\n"].concat();
     let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
-    assert_eq!(merged(TEXT, &read_for(&run, TEXT).expect("a scenario"), &now), longer);
+    let Reading::Run(parsed) = read_for(&run, TEXT) else { panic!("the text is a scenario") };
+    assert_eq!(merged(TEXT, &parsed, &now), longer);
 }
 
 #[test]
