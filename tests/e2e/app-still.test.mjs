@@ -33,7 +33,7 @@ describe("the still", { skip: DRAFT }, () => {
   ]) {
     test(`says that the page is loading, and has its layout at ${viewport.width} px`, async (t) => {
       const { page, arrive } = await openStill(t, { viewport });
-      const parts = ["#server-1 .face", ".deed-button", ".ways-on"];
+      const parts = ["#server-1 .face", ".deed-button", ".way-on:last-child"];
       const box = async (part) => Object.values(await page.locator(part).boundingBox()).map(Math.round);
       await page.getByRole("status").filter({ hasText: "Loading" }).waitFor();
       await axe(page);

@@ -69,15 +69,20 @@ pub(crate) use split_points;
 pub struct Lazy<T: 'static> {
     chunk: Chunk,
     table: OnceLock<&'static T>,
+    /// Wakes the views that wait for the table, even if the user gave up on their own download.
+    arrival: OnceLock<ArcTrigger>,
 }
 
 impl<T: Sync> Lazy<T> {
     pub(crate) const fn new(chunk: Chunk) -> Self {
-        Lazy { chunk, table: OnceLock::new() }
+        Lazy { chunk, table: OnceLock::new(), arrival: OnceLock::new() }
     }
 
     pub(crate) fn provide(&self, table: &'static T) {
-        self.table.get_or_init(|| table);
+        let is_new = self.table.set(table).is_ok();
+        if let Some(arrival) = self.arrival.get().filter(|_| is_new) {
+            arrival.notify();
+        }
     }
 
     /// Returns the table if its chunk has arrived, and starts no download.
@@ -108,9 +113,12 @@ impl<T: Sync> Lazy<T> {
         if let Some(table) = self.get() {
             return untrack(|| view(table));
         }
-        let arrived = RwSignal::new(None);
-        self.with(move |table| _ = arrived.try_set(Some(table)));
-        view! { <Anew view=move || arrived.get().map(|table| untrack(|| view(table))) /> }.into_any()
+        self.with(|_| ());
+        let content = move || {
+            self.arrival.get_or_init(ArcTrigger::new).track();
+            self.get().map(|table| untrack(|| view(table)))
+        };
+        view! { <Anew view=content /> }.into_any()
     }
 
     fn download(&'static self, method: &str, then: Box<dyn FnOnce(&'static T)>) {
