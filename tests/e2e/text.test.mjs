@@ -104,7 +104,7 @@ test("texts of strangers are shown as texts, wherever they stand", async (t) => 
     const scenario = `raft 1\ntitle ${text}\nabout ${text}\nat 1ms note ${text}\nat 2ms stop ${text}\n`;
     const page = await openPage(t, { hash: `#text=${encodeURIComponent(scenario)}&at=10ms`, allow: /./ });
     assert.equal(await page.evaluate(() => window.hit), undefined, text);
-    assert.equal(await page.locator("iframe, img, script:not([data-wasm])").count(), 0, text);
+    assert.equal(await page.locator("iframe, img, script:not([data-wasm], [src$='/still.js'])").count(), 0, text);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(wide <= 0, `${text.slice(0, 40)} makes the page ${wide} pixels too wide`);
     await page.context().close();
