@@ -6,7 +6,7 @@ use raft_library::levels;
 use raft_sim_classroom::class_list::Homework;
 use raft_sim_classroom::level::is_level;
 use raft_sim_scenario::MAX_BYTES;
-use raft_sim_scenario::document::DocumentKind;
+use raft_sim_scenario::document::{Document, DocumentKind};
 
 use crate::document::OpenDocument;
 use crate::output::note;
@@ -30,7 +30,12 @@ pub fn read(argument: &str) -> Result<Option<Homework>, String> {
         let text =
             Path::new(&file).is_file().then(|| read_text(&file, 2 * MAX_BYTES).ok()).flatten().unwrap_or_default();
         match OpenDocument::of_text(&file, &text) {
-            Ok(open) if open.document.kind() == DocumentKind::Level => found.push(open),
+            Ok(open) if open.document.kind() == DocumentKind::Level => {
+                if Document::parse(&text).is_err() {
+                    note(format!("{file} counts as a level after repairs: \"raftlab format\" shows how it is read"));
+                }
+                found.push(open);
+            }
             Err(mistakes) if is_level(&text) => return Err(mistakes),
             _ => note(format!("{file} is skipped: it has no line \"level NAME\"")),
         }

@@ -157,6 +157,7 @@ fn a_file_that_is_read_unasked_or_skipped_is_named() {
         ("class/.late.csv", CLASS),
         ("levels/half.raft", include_str!("../../../library/levels/half.raft")),
         ("levels/plain.raft", SCENARIO),
+        ("typo/a.raft", &include_str!("../../../library/levels/half.raft").replace("\nlevel ", "\nLevel ")),
     ]);
     for (line, code, says) in [
         ("logs week3", 0, "reading the file week3"),
@@ -167,6 +168,7 @@ fn a_file_that_is_read_unasked_or_skipped_is_named() {
         ("trace - - < votes.jsonl", 2, "only once"),
         ("grade levels=3 class", 0, ".late.csv is skipped"),
         ("grade levels=3 class empty.log", 0, "empty.log is skipped"),
+        ("grade typo class", 0, "a.raft counts as a level after repairs"),
         ("grade levels class", 0, "plain.raft is skipped"),
         ("grade levels=3 class --out class/list.csv", 2, "would replace this input"),
     ] {
