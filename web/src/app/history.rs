@@ -8,15 +8,16 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::{Scenario, format};
 
 use super::screen_route::{self, dialog_of};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
-use crate::state::activity::Layout;
+use crate::state::activity::{Layout, RunKind};
 use crate::state::app_state::Page;
+use crate::state::first_run;
 use crate::state::playback::Playback;
 
 /// The milliseconds of quiet after which a series of changes is written. Browsers limit the rate of these writes.
@@ -153,6 +154,13 @@ pub fn end_opening(page: Page, arrival: Arrival) {
     if arrival == Arrival::Url && !page.embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), false));
         entry.visit = page.visit.get_untracked();
+        // Only a stored preference opens the plain link of an exercise with all tools, so the URL has to name them.
+        if entry.route.frame == Some(Frame::Tools)
+            && first_run::kind_of(&page.scenario()) == RunKind::Exercise
+            && matches!(entry.route.place, Place::Demo(_))
+        {
+            entry.route.frame = None;
+        }
     }
     history(page).is_opening.set(false);
 }
