@@ -20,6 +20,17 @@ async function shows(page, expected) {
   assert.deepEqual(await eventually(() => place(page), expected), expected);
 }
 
+test("the URL of an exercise keeps its layout, whatever another browser prefers", async (t) => {
+  for (const [own, other] of [
+    ["start", "tools"],
+    ["tools", "start"],
+  ]) {
+    const page = await visit(t, "#demo=even-votes", { layout: own });
+    const shown = await current(page);
+    await shows(await visit(t, await fragment(page), { layout: other }), shown);
+  }
+});
+
 test("an action replaces the URL, survives a reload, and leaves a way back to the linked moment", async (t) => {
   const page = await visit(t, "#demo=leader-crash&at=300ms");
   const [linked, count] = [await current(page), await entries(page)];

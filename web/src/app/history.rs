@@ -8,7 +8,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_engine::share_link::route::{Frame, Place, Route};
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::{Scenario, format};
 
@@ -154,11 +154,8 @@ pub fn end_opening(page: Page, arrival: Arrival) {
     if arrival == Arrival::Url && !page.embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), false));
         entry.visit = page.visit.get_untracked();
-        // Only a stored preference opens the plain link of an exercise with all tools, so the URL has to name them.
-        if entry.route.frame == Some(Frame::Tools)
-            && first_run::kind_of(&page.scenario()) == RunKind::Exercise
-            && matches!(entry.route.place, Place::Demo(_))
-        {
+        // The plain link of an exercise follows a stored preference, so the next write has to name the layout.
+        if first_run::kind_of(&page.scenario()) == RunKind::Exercise && matches!(entry.route.place, Place::Demo(_)) {
             entry.route.frame = None;
         }
     }
