@@ -4,6 +4,7 @@
 mod bugs;
 mod changes;
 mod chaos;
+mod newcomers;
 mod paper;
 mod digests;
 mod docs;

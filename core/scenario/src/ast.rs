@@ -282,6 +282,35 @@ pub enum Which {
     Nth(u32),
 }
 
+impl Scenario {
+    /// Returns the servers that a step starts, because the header does not have them.
+    #[doc(hidden)]
+    pub fn newcomers(&self) -> Vec<ServerId> {
+        let mut newcomers = Vec::new();
+        for id in self.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers) {
+            if [&self.servers, &self.learners, &self.spares, &newcomers].iter().all(|known| !known.contains(&id)) {
+                newcomers.push(id);
+            }
+        }
+        newcomers
+    }
+}
+
+impl Action {
+    /// Returns the servers that `add` or `reconfigure` names as members.
+    #[doc(hidden)]
+    pub fn joining_servers(&self) -> Vec<ServerId> {
+        let named = match self {
+            Action::Reconfigure { change: Reconfiguration::Add(who), .. } => Vec::from([*who]),
+            Action::Reconfigure { change: Reconfiguration::Become { voters, learners }, .. } => {
+                [&voters[..], learners].concat()
+            }
+            _ => Vec::new(),
+        };
+        named.into_iter().filter_map(|who| if let Who::Server(id) = who { Some(id) } else { None }).collect()
+    }
+}
+
 impl Budget {
     /// Uses the budget for an action. Returns false if the budget does not allow it.
     pub fn spend(&mut self, action: &Action) -> bool {

@@ -69,6 +69,12 @@ impl Scoped {
         self.links.get(&(from, to)).map_or(&self.all, |one| &one.settings)
     }
 
+    /// Returns the links with settings of their own, each from its sender to its receiver.
+    #[doc(hidden)]
+    pub fn special_links(&self) -> impl Iterator<Item = (ServerId, ServerId)> {
+        self.links.iter().map(|(link, _)| *link)
+    }
+
     /// Returns the settings of a server.
     pub fn of_server(&self, server: ServerId) -> &Settings {
         self.servers.get(&server).map_or(&self.all, |one| &one.settings)

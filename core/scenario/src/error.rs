@@ -76,7 +76,7 @@ pub enum Problem {
     Twice(&'static str),
     /// The scenario has no such server.
     NoServer(ServerId),
-    /// The scenario has no such server, which is to join the cluster.
+    /// The scenario has no such server, which is to join the cluster. Only versions up to 0.1.3 report this.
     NoSpare(ServerId),
     /// The scenario has no such client.
     NoClient(ClientId),

@@ -14,7 +14,7 @@ use super::error::{ParseError, Problem};
 use super::nodes::{End, Site, Who};
 use super::predicate::Compare;
 use super::units::{BYTE_UNITS, NoTime, Speed, named, number, time};
-use super::{MAX_NUMBER, MAX_SERVER_NUMBER, MAX_TIME, MAX_WORD};
+use super::{MAX_NUMBER, MAX_SERVER_NUMBER, MAX_SERVERS, MAX_TIME, MAX_WORD};
 use super::{keywords, spelling};
 use crate::operation::ClientId;
 
@@ -31,6 +31,8 @@ pub(crate) struct Roster {
     pub(crate) servers: Vec<ServerId>,
     pub(crate) learners: Vec<ServerId>,
     pub(crate) spares: Vec<ServerId>,
+    /// The servers that the steps have started so far, see [`Line::admit_newcomers`].
+    pub(crate) newcomers: RefCell<Vec<ServerId>>,
     pub(crate) sites: Vec<Site>,
     pub(crate) clients: u32,
     pub(crate) protocol: super::Protocol,
@@ -39,14 +41,14 @@ pub(crate) struct Roster {
 }
 
 impl Roster {
-    /// Returns true if the scenario has this server as a voter, a learner or a spare.
+    /// Returns true if the scenario has this server as a voter, a learner, a spare or a newcomer.
     pub(crate) fn have(&self, server: ServerId) -> bool {
-        [&self.servers, &self.learners, &self.spares].into_iter().any(|all| all.contains(&server))
+        [&self.servers, &self.learners, &self.spares, &self.newcomers.borrow()].iter().any(|all| all.contains(&server))
     }
 
     /// Returns the number of servers.
     pub(crate) fn count(&self) -> usize {
-        self.servers.len() + self.learners.len() + self.spares.len()
+        self.servers.len() + self.learners.len() + self.spares.len() + self.newcomers.borrow().len()
     }
 }
 
@@ -258,8 +260,10 @@ impl<'a> Line<'a> {
     /// Records that a server is valid here.
     pub(crate) fn looks_for_server(&self, text: &str) {
         if text == CURSOR {
-            let Roster { servers, learners, spares, looked_for, .. } = self.names;
-            looked_for.borrow_mut().extend([servers, learners, spares].into_iter().flatten().map(ToString::to_string));
+            let Roster { servers, learners, spares, newcomers, looked_for, .. } = self.names;
+            let newcomers = newcomers.borrow();
+            let all = [servers, learners, spares, &newcomers];
+            looked_for.borrow_mut().extend(all.into_iter().flatten().map(ToString::to_string));
         }
     }
 
@@ -407,6 +411,25 @@ impl<'a> Line<'a> {
             Some(_) => Err(self.error(word, Problem::Bounds("the number of a server", 1, MAX_SERVER_NUMBER.into()))),
             None => Err(self.error(word, Problem::Expected("a server such as S1"))),
         }
+    }
+
+    /// Lets the rest of the text name the unknown servers that this line brings into the cluster. Takes no word.
+    pub(crate) fn admit_newcomers(mut self) -> Result<()> {
+        while let Some(next) = self.peek().filter(|word| word.text != "via") {
+            if named(next.text, 'S').is_none() {
+                self.take();
+                continue;
+            }
+            let (word, server) = self.new_server()?;
+            if self.names.have(server) {
+                continue;
+            }
+            if self.names.count() >= MAX_SERVERS {
+                return Err(self.error(word, Problem::TooMany("servers", MAX_SERVERS)));
+            }
+            self.names.newcomers.borrow_mut().push(server);
+        }
+        Ok(())
     }
 
     pub(crate) fn client(&mut self) -> Result<ClientId> {

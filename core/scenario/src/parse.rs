@@ -200,7 +200,8 @@ fn text_and_roster(text: &str) -> Result<(&str, Roster)> {
 pub fn parse_condition(text: &str, scenario: &Scenario) -> core::result::Result<(Predicate, Option<Time>), ParseError> {
     check_characters(text)?;
     let Scenario { servers, learners, spares, sites, clients, .. } = scenario.clone();
-    let names = Roster { servers, learners, spares, sites, clients, ..Roster::default() };
+    let newcomers = scenario.newcomers().into();
+    let names = Roster { servers, learners, spares, newcomers, sites, clients, ..Roster::default() };
     let mut line = Line::new(text, 1, &names);
     let predicate = predicate::parse_watched(&mut line)?;
     let within = within(&mut line)?;

@@ -393,7 +393,7 @@ settings! {
         field: speed,
         takes: Speed,
         default: (1/20),
-        does: "Playback speed of the page: simulated time per real time. It does not change the run.",
+        does: "Fixed playback speed of the page: simulated time per real time. Without this setting, the page chooses the speed automatically. It does not change the run.",
     }
 }
 

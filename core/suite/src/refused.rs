@@ -32,6 +32,9 @@ pub fn refused(scenario: &Scenario) -> Option<Refusal> {
     if !scenario.learners.is_empty() {
         return header("`learners` has no meaning: write `spares` for servers that join later".to_string());
     }
+    if let Some(server) = scenario.newcomers().first() {
+        return header(alloc::format!("a program must run before it joins: write `spares {server}` in the header"));
+    }
     if let Some(reason) = scenario.settings.iter().find_map(setting) {
         return header(reason);
     }

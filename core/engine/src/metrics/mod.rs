@@ -111,16 +111,9 @@ struct LeaderContact {
     heartbeat: Time,
 }
 
-impl LeaderContact {
-    /// Returns the number of missed heartbeats in a silence: none below two intervals, then one for each interval.
-    fn missed(&self, now: Time) -> u64 {
-        (now.since(self.at).0.checked_div(self.heartbeat.0).unwrap_or(0)).saturating_sub(1)
-    }
-}
-
-impl Metrics {
-    pub(crate) fn new(servers: impl Iterator<Item = ServerId>) -> Metrics {
-        let watched = |id| ServerObservations {
+impl ServerObservations {
+    fn new(id: ServerId) -> ServerObservations {
+        ServerObservations {
             id,
             appended: VecDeque::new(),
             inherited: Index(0),
@@ -130,8 +123,20 @@ impl Metrics {
             bytes: 0,
             missed: 0,
             most_lag: 0,
-        };
-        let servers: Vec<ServerObservations> = servers.map(watched).collect();
+        }
+    }
+}
+
+impl LeaderContact {
+    /// Returns the number of missed heartbeats in a silence: none below two intervals, then one for each interval.
+    fn missed(&self, now: Time) -> u64 {
+        (now.since(self.at).0.checked_div(self.heartbeat.0).unwrap_or(0)).saturating_sub(1)
+    }
+}
+
+impl Metrics {
+    pub(crate) fn new(servers: impl Iterator<Item = ServerId>) -> Metrics {
+        let servers: Vec<ServerObservations> = servers.map(ServerObservations::new).collect();
         Metrics {
             since: Time::ZERO,
             tally: MetricCounts::default(),
@@ -144,6 +149,12 @@ impl Metrics {
             blocks: false,
             off: false,
         }
+    }
+
+    /// Adds a server at a position of the list. Its earlier values are 0.
+    pub(crate) fn add_server(&mut self, position: usize, id: ServerId) {
+        self.servers.insert(position, ServerObservations::new(id));
+        self.series.add_server(position);
     }
 
     /// Returns the start of the count.

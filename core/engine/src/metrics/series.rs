@@ -60,6 +60,12 @@ impl Series {
         Series { since, width: FIRST_WIDTH, complete: Vec::new(), open: Column::empty(servers) }
     }
 
+    pub(super) fn add_server(&mut self, position: usize) {
+        for column in self.complete.iter_mut().map(Arc::make_mut).chain([&mut self.open]) {
+            column.servers.insert(position, ServerColumn::default());
+        }
+    }
+
     /// Returns the start of the first column.
     pub fn since(&self) -> Time {
         self.since

@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, MAX_STEPS, Scenario, Step, Trigger};
+use raft_sim_scenario::{Action, MAX_CLIENTS, MAX_STEPS, Scenario, Step, Trigger};
 
 use keyframes::{Keyframe, Keyframes};
 use recent::Recent;
@@ -235,7 +235,7 @@ impl Timeline {
     }
 
     /// Executes an action now. In the past this starts a new branch and keeps the old one. The remaining steps of the
-    /// script are removed.
+    /// script are removed. A request can name the client after the last one, which the scenario then gets.
     pub fn act(&mut self, action: Action) -> Result<(), Refused> {
         // An action comes after all events of the same time, here and in the replay.
         while self.run.next_due().is_some_and(|due| due <= self.now()) && self.happen() {}
@@ -244,8 +244,15 @@ impl Timeline {
             return Err(Refused::TooManySteps);
         }
         scenario.steps.push(Step { trigger: Trigger::At(self.now()), actions: alloc::vec![action.clone()] });
+        if let Action::Request { by: Some(client), .. } = action
+            && client.0 == scenario.clients + 1
+        {
+            scenario.clients = client.0.min(MAX_CLIENTS);
+        }
         // The action is tried on a copy, so an impossible action changes nothing.
-        self.run.world().clone().act(&action, &mut Trace::silent()).map_err(Refused::Impossible)?;
+        let mut trial = self.run.world().clone();
+        trial.add_clients(scenario.clients);
+        trial.act(&action, &mut Trace::silent()).map_err(Refused::Impossible)?;
         if self.run.is_halted() {
             // The failed step is not part of the new scenario, so its effects must not remain.
             let now = self.now();

@@ -135,9 +135,7 @@ impl World {
             Action::Heartbeat(who) => self.time_out(*who, Timer::Heartbeat, trace)?,
             Action::Snapshot(who) => self.snapshot(*who, trace)?,
             Action::Transfer { to, via } => self.transfer(*to, via.unwrap_or(Who::Leader), trace)?,
-            Action::Reconfigure { change, via } => {
-                self.reconfigure(change, via.unwrap_or(Who::Leader), action, trace)?;
-            }
+            Action::Reconfigure { change, via } => self.reconfigure(change, *via, action, trace)?,
             Action::Crash(who) => self.crash(*who, trace)?,
             Action::Restart(who) => self.restart(*who, trace)?,
             Action::Pause(who) => self.pause(*who, trace)?,
@@ -271,23 +269,35 @@ impl World {
     fn reconfigure(
         &mut self,
         change: &Reconfiguration,
-        via: Who,
+        via: Option<Who>,
         action: &Action,
         trace: &mut Trace,
     ) -> Result<(), ActError> {
+        let newcomers = self.newcomers(action)?;
         if self.outside.is_some() {
-            return self.want_voters(change, Some(via), trace);
+            return self.want_voters(change, via, trace);
         }
-        let via = self.running(via)?;
-        let all = |all: &[Who]| self.resolve_all(all);
+        if let (Reconfiguration::Add(_), [newcomer], None) = (change, &newcomers[..], via) {
+            self.start_newcomer(*newcomer, self.leader().unwrap_or(self.servers[0].id), trace);
+            self.join_when_ready(*newcomer, trace);
+            return Ok(());
+        }
+        let via = self.running(via.unwrap_or(Who::Leader))?;
+        // The newcomers start only when the action is certain to be possible.
+        let member = |who: &Who| match who {
+            Who::Server(id) if newcomers.contains(id) => Ok(*id),
+            known => self.resolve(*known),
+        };
+        let all = |all: &[Who]| all.iter().map(member).collect::<Result<_, _>>();
         let change = match change {
             Reconfiguration::Become { voters, learners } => {
                 raft_core::Change::Become { voters: all(voters)?, learners: all(learners)?, way: Way::Shortest }
             }
-            Reconfiguration::Add(who) => raft_core::Change::Add(self.resolve(*who)?),
+            Reconfiguration::Add(who) => raft_core::Change::Add(member(who)?),
             Reconfiguration::Remove(who) => raft_core::Change::Remove(self.resolve(*who)?),
             Reconfiguration::Promote(who) => raft_core::Change::Promote(self.resolve(*who)?),
         };
+        newcomers.into_iter().for_each(|id| self.start_newcomer(id, via, trace));
         self.write(&mut trace.pages, || What::Wants(via, format_action(action)));
         if let (scenario::Protocol::MultiPaxos, raft_core::Change::Remove(removed)) = (self.protocol(), &change) {
             return self.edit_members(via, *removed, trace);

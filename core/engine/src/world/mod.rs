@@ -27,6 +27,7 @@ pub(crate) mod snapshots;
 pub(crate) mod log_sharing;
 pub(crate) mod load;
 pub(crate) mod operator;
+mod newcomers;
 pub(crate) mod participant;
 mod paxos;
 #[doc(hidden)]
@@ -140,10 +141,6 @@ impl World {
         ids.extend(scenario.spares.iter().filter(|id| !members.contains(**id)));
         compact::sort(&mut ids);
         ids.dedup();
-        let not_started = |id: &ServerId| {
-            let host = Host::Down(Durable::default());
-            Server { id: *id, host, pace: Pace::TRUE, kept_commit: Index(0), stored: None }
-        };
         let mut world = World {
             setup: Arc::new(Setup {
                 protocol: scenario.protocol,
@@ -157,7 +154,7 @@ impl World {
             applied: 0,
             sequence: 0,
             flights: 0,
-            servers: ids.iter().map(not_started).collect(),
+            servers: ids.iter().copied().map(Server::not_started).collect(),
             clients: Arc::new((1..=scenario.clients).map(|n| Client::new(ClientId(n))).collect()),
             network: Network::default(),
             queue: Queue::default(),

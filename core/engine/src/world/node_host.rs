@@ -207,6 +207,11 @@ impl Disk {
 }
 
 impl Server {
+    /// Creates a server that has never run.
+    pub(crate) fn not_started(id: ServerId) -> Server {
+        Server { id, host: Host::Down(Durable::default()), pace: Pace::TRUE, kept_commit: Index(0), stored: None }
+    }
+
     /// Returns the condition of its process.
     pub fn condition(&self) -> Condition {
         match &self.host {

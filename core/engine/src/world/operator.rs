@@ -15,7 +15,7 @@ use crate::world::{OPERATOR, World};
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Join {
     server: ServerId,
-    /// The term of the leader that accepted it.
+    /// The term of the leader that accepted it; 0 while it waits for the first leader that is ready.
     term: Term,
 }
 
@@ -30,6 +30,21 @@ impl World {
         if let Some(server) = joins {
             self.begin_join(via, server);
         }
+    }
+
+    /// Adds a server as soon as a leader is ready for another change.
+    pub(crate) fn join_when_ready(&mut self, server: ServerId, trace: &mut Trace) {
+        // The requests are served from the end of the list.
+        self.joins.insert(0, Join { server, term: Term(0) });
+        if let Some(leader) = self.leader() {
+            self.continue_joins(leader, trace);
+        }
+    }
+
+    /// Returns the servers that wait for a leader that is ready to add them.
+    #[doc(hidden)]
+    pub fn waiting_newcomers(&self) -> impl Iterator<Item = ServerId> {
+        self.joins.iter().rev().filter(|join| join.term == Term(0)).map(|join| join.server)
     }
 
     /// Stores a request to add a server if the leader accepted it.
@@ -78,7 +93,10 @@ impl World {
                 Ordering::Less if votes => self.joins[place].term = term,
                 Ordering::Less if ready => {
                     self.joins[place].term = term;
-                    self.write(&mut trace.pages, || What::Repeats(leader, join.server));
+                    self.write(&mut trace.pages, || match join.term {
+                        Term(0) => What::Wants(leader, alloc::format!("add {}", join.server)),
+                        _ => What::Repeats(leader, join.server),
+                    });
                     return self.feed(leader, Input::Reconfigure(OPERATOR, Change::Add(join.server)), trace);
                 }
                 _ => {}

@@ -135,6 +135,18 @@ impl Run {
         }
     }
 
+    /// Returns the times of the previous step and of the next one; `None` without a next step, or if that waits for a
+    /// condition.
+    #[doc(hidden)]
+    pub fn between_steps(&self) -> Option<(Time, Time)> {
+        let since = self.cursor.since;
+        match self.trigger()? {
+            Trigger::At(time) => Some((since, since.max(*time))),
+            Trigger::After(wait) => Some((since, since + *wait)),
+            Trigger::When { .. } => None,
+        }
+    }
+
     /// Executes the next event. Returns false if there is none.
     pub fn step(&mut self, trace: &mut Trace) -> bool {
         if self.world.question().is_some() {
@@ -218,6 +230,7 @@ impl Run {
     #[doc(hidden)]
     pub fn rewrite(&mut self, scenario: Arc<Scenario>) {
         self.cursor.halted = false;
+        self.world.add_clients(scenario.clients);
         self.scenario = scenario;
     }
 

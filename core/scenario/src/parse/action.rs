@@ -11,7 +11,7 @@ use super::super::ast::{Action, Heal, Reconfiguration, Select, Which, Who};
 use super::super::error::{ParseError, Problem};
 use super::super::lex::{Line, Result};
 use super::super::settings::parse::parse_set;
-use super::super::{MAX_SERVERS, MAX_TEXT, MAX_TITLE};
+use super::super::{MAX_TEXT, MAX_TITLE};
 use super::{Statement, predicate, within};
 use crate::clock::Pace;
 use crate::keywords;
@@ -91,12 +91,13 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
     Statement {
         word: "reconfigure",
         takes: "S1 S2 … [learners S4 …] [via S1]",
-        does: "Changes the voters and learners of the cluster. A change of more than one voter uses joint consensus.",
+        does: "Changes the voters and learners of the cluster. A change of more than one voter uses joint consensus. A server that the scenario does not have yet starts now, with an empty disk.",
         example: "reconfigure S1 S2 S3 learners S4",
         parse: Parse::Other(|line| {
-            let voters = predicate::servers(line).map_err(joins)?;
+            line.admit_newcomers()?;
+            let voters = predicate::servers(line)?;
             let first = *line;
-            let learners = if line.take_if("learners") { predicate::servers(line).map_err(joins)? } else { Vec::new() };
+            let learners = if line.take_if("learners") { predicate::servers(line)? } else { Vec::new() };
             distinct(&learners, &voters, first)?;
             reconfigure(Reconfiguration::Become { voters, learners }, line)
         }),
@@ -104,9 +105,12 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
     Statement {
         word: "add",
         takes: "S6 [via S1]",
-        does: "Adds a server. It is a learner until it has caught up, then it votes.",
+        does: "Adds a server. It is a learner until it has caught up, then it votes. A server that the scenario does not have yet starts now, with an empty disk. Without `via`, it waits until a leader can accept it.",
         example: "add S1 via leader",
-        parse: Parse::Other(|line| reconfigure(Reconfiguration::Add(line.who().map_err(joins)?), line)),
+        parse: Parse::Other(|line| {
+            line.admit_newcomers()?;
+            reconfigure(Reconfiguration::Add(line.who()?), line)
+        }),
     },
     Statement {
         word: "remove",
@@ -407,16 +411,6 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
 /// Parses `[via S1]`.
 fn via(line: &mut Line<'_>) -> Result<Option<Who>> {
     if line.take_if("via") { line.who().map(Some) } else { Ok(None) }
-}
-
-/// An unknown server that joins the cluster must wait outside it at first.
-fn joins(error: ParseError) -> ParseError {
-    match error.problem {
-        Problem::NoServer(server) if server.0 as usize <= MAX_SERVERS => {
-            ParseError { problem: Problem::NoSpare(server), ..error }
-        }
-        _ => error,
-    }
 }
 
 fn reconfigure(change: Reconfiguration, line: &mut Line<'_>) -> Result<Action> {

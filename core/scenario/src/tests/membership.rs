@@ -39,7 +39,7 @@ fn changes_of_the_cluster() {
     check_mistake("reconfigure S1 S1", "2:23: the server \"S1\" is given twice");
     check_mistake("reconfigure S1 learners", "2:31: a server such as S1, \"leader\" or \"follower\" is missing");
     check_mistake("reconfigure S1 learners S2 S1", "2:23: the server \"S1\" is given twice");
-    check_mistake("add S6", "2:12: there is no server \"S6\" in this scenario: write \"spares S6\" in the header");
+    check_action("add S6", change(Reconfiguration::Add(Who::Server(raft_core::ServerId(6))), None));
     check_mistake("add S1 to S2", "2:15: \"to\" is unexpected here: delete it, or write it on the next line");
     check_mistake("promote S1 via", "2:22: a server such as S1, \"leader\" or \"follower\" is missing");
     check_mistake("ad S1", "2:8: unknown action \"ad\"; did you mean \"add\"?");
