@@ -104,6 +104,9 @@ const WIDE: f64 = 900.0;
 /// The width below which everything moves closer together.
 const TIGHT: f64 = 480.0;
 
+/// The width beyond which a lane makes messages only faster, and no clearer.
+const WIDEST_LANE: f64 = 560.0;
+
 /// The radius below which a disc has no room for two lines of text.
 const SMALLEST_DISC: f64 = 25.0;
 
@@ -127,7 +130,7 @@ impl Seating {
         seating.stack(moment, groups, margins);
         match is_ring {
             true => seating.spread_ring(column),
-            false => seating.line_up(view, column, moment.parts.has(RaftPart::Logs)),
+            false => seating.line_up(moment, view, column),
         }
         seating.seat_clients(moment, view);
         seating
@@ -230,8 +233,8 @@ impl Seating {
     }
 
     /// Puts the servers above each other, between the lane and the logs.
-    fn line_up(&mut self, view: &View<'_>, column: f64, has_logs: bool) {
-        let is_tight = self.width < TIGHT;
+    fn line_up(&mut self, moment: &Moment<'_>, view: &View<'_>, column: f64) {
+        let (is_tight, has_logs) = (self.width < TIGHT, moment.parts.has(RaftPart::Logs));
         self.lane = match self.arrangement {
             _ if view.is_board => self.inbox_width(column),
             Arrangement::Logs if is_tight => 0.0,
@@ -241,12 +244,27 @@ impl Seating {
             _ if column > 0.0 => self.width * 0.19,
             _ => self.width * if self.width < 700.0 { 0.14 } else { 0.21 },
         };
-        let x = column.max(8.0) + self.lane + self.half.x;
-        self.servers.iter_mut().for_each(|seat| seat.at.x = x);
-        let left = x + self.half.x + self.word_gap() + self.words.x + if is_tight { 2.0 } else { 12.0 };
+        let servers = 2.0 * self.half.x + self.word_gap() + self.words.x + if is_tight { 2.0 } else { 12.0 };
         let buttons = if view.is_board { self.buttons_width() } else { 0.0 };
-        self.logs = (left, self.width - buttons - if is_tight { 6.0 } else { 20.0 });
+        let (left, right) = (column.max(8.0), self.width - buttons - if is_tight { 6.0 } else { 20.0 });
+        if view.has_wide_lane && self.arrangement == Arrangement::Rows && !view.is_board {
+            let spare = right - left - servers - self.width_for_logs(moment.last_index());
+            self.lane = self.lane.max(spare.min(WIDEST_LANE));
+        }
+        let x = left + self.lane + self.half.x;
+        self.servers.iter_mut().for_each(|seat| seat.at.x = x);
+        self.logs = (left + self.lane + servers, right);
         self.oval = Rect::new(x, self.islands.first().map_or(0.0, |it| it.rows_top), x, self.height);
+    }
+
+    /// Returns the width that logs of this length need. It has only two values, so the servers seldom move.
+    fn width_for_logs(&self, last_index: u64) -> f64 {
+        let (few_entries, for_few, for_many) = match self.width {
+            ..TIGHT => (2, 100.0, 200.0),
+            ..WIDE => (5, 272.0, 400.0),
+            _ => (6, 396.0, 540.0),
+        };
+        if last_index <= few_entries { for_few } else { for_many }
     }
 
     /// Pushes the rows right and left in turn, onto an ellipse.
@@ -288,6 +306,16 @@ impl Seating {
         Rect::around(seat.at, 2.0 * self.half.x, 2.0 * self.half.y)
     }
 
+    /// Returns the area of a server with the words beside it, and in rows with its log.
+    pub fn with_words_and_log(&self, seat: &Seat) -> Rect {
+        let (body, words) = (self.body(seat), self.word_gap() + self.words.x);
+        match self.arrangement {
+            Arrangement::Ring if seat.side < 0.0 => Rect { left: body.left - words, ..body },
+            Arrangement::Ring => Rect { right: body.right + words, ..body },
+            _ => Rect { right: self.logs.1, ..body },
+        }
+    }
+
     /// Returns true if a picture with these places can slide to the others: it has the same size and the same servers,
     /// and they are somewhere else.
     pub fn slides_to(&self, other: &Seating) -> bool {
@@ -308,7 +336,12 @@ impl Seating {
         let size = point(from.width(), from.height()).towards(point(to.width(), to.height()), share);
         self.oval = Rect::around(from.centre().towards(to.centre(), share), size.x, size.y);
         self.ring = mix(earlier.ring, self.ring, share);
-        self.lane = self.lane.max(earlier.lane * (1.0 - share));
+        if self.arrangement == earlier.arrangement {
+            self.lane = mix(earlier.lane, self.lane, share);
+            self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
+        } else {
+            self.lane = self.lane.max(earlier.lane * (1.0 - share));
+        }
         if self.is_round == earlier.is_round {
             self.half = earlier.half.towards(self.half, share);
         }

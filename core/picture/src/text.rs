@@ -27,6 +27,10 @@ pub(crate) const HEARTBEAT: &str = "heartbeat";
 pub(crate) const OLD: &str = "old";
 pub(crate) const NEW: &str = "new";
 
+// A server or a link that is slower than the others.
+pub(crate) const SLOW_DISK: &str = "slow disk";
+pub(crate) const SLOW_LINK: &str = "slow link";
+
 // A disk.
 pub(crate) const DISK: &str = "its disk";
 pub(crate) const WRITING: &str = "still writing";
@@ -118,6 +122,11 @@ pub(crate) fn entries(first: u64, last: u64) -> Text {
 
 pub(crate) fn snapshot(last: Index) -> Text {
     text!("snapshot 1–{last}", last)
+}
+
+/// Returns a size of at least 1,000 bytes in the units of the scenario language.
+pub(crate) fn size(bytes: usize) -> String {
+    if bytes < 10_000_000 { format!("{} KB", bytes / 1_000) } else { format!("{} MB", bytes / 1_000_000) }
 }
 
 /// Returns the words for the end of a log that no column shows.

@@ -44,6 +44,12 @@ pub struct View<'a> {
     pub has_idle_clients: bool,
     /// True if the rows leave room for the cards and buttons of the game: see [`Seating::board_rows`](crate::Seating).
     pub is_board: bool,
+    /// True if the lane of messages takes the width that the logs do not need. The servers then move when the logs get
+    /// long, so a series of stills does without it.
+    pub has_wide_lane: bool,
+    /// True while time runs. Each message then keeps one form for its whole flight, even where it passes another one.
+    /// In a still, a message shrinks until it covers nothing.
+    pub is_moving: bool,
     /// The first index that gets a column; `None` for the latest entries.
     pub first_column: Option<u64>,
     /// The things that a sentence names. They keep their colour, and the rest turns pale.
@@ -81,6 +87,8 @@ impl View<'_> {
             has_progress: false,
             has_idle_clients: false,
             is_board: false,
+            has_wide_lane: false,
+            is_moving: false,
             first_column: None,
             mentions: &[],
             server_notes: &[],

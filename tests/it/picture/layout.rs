@@ -255,3 +255,27 @@ fn follow_messages(findings: &mut Findings, servers: usize, view: &View<'_>, lon
         earlier = drawn;
     }
 }
+
+#[test]
+fn a_moving_message_keeps_one_form_and_has_its_name_where_there_is_room() {
+    let text = "raft 1\nat 0ms timeout S1\ntimeout S3\ntimeout S5\nat 60ms timeout S2\nat 200ms write x=1 to S2";
+    for (width, arrangement) in [(1248.0, Arrangement::Rows), (834.0, Arrangement::Rows), (374.0, Arrangement::Ring)] {
+        let mut view = View::new(width, 480.0, arrangement);
+        (view.has_wide_lane, view.is_moving, view.has_idle_clients) = (true, true, true);
+        let (mut played, mut forms) = (Played::new(parse(text).unwrap().scenario), BTreeMap::new());
+        for time in (0..260_000).step_by(250).map(Time) {
+            played.advance(time);
+            let moment = played.moment();
+            let drawn = picture(&moment, &view);
+            // The page remembers which replies had news.
+            for message in moment.messages.iter().filter(|it| !it.is_routine) {
+                let area = drawn.messages.iter().find(|(id, _)| *id == message.id).unwrap().1;
+                let first = *forms.entry(message.id).or_insert(area.width());
+                assert!((first - area.width()).abs() < ROUNDING, "{width} px at {time}: {message:?}");
+                let is_request = message.from.server().is_some() && message.agrees.is_none();
+                assert!(!is_request || area.width() > 90.0 || width < 500.0, "{width} px: no name on {message:?}");
+            }
+        }
+        assert!(forms.len() > 40, "{}", forms.len());
+    }
+}

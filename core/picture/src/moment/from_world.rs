@@ -13,10 +13,13 @@ use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_engine::world::node_host::Server;
 
-use super::{ClientState, Load, MessageState, Moment, Replaced, ServerState};
+use super::{ClientState, Load, MessageState, Moment, Replaced, ServerState, is_slow_link};
 
 /// The number of latest records in which a client's last request is looked for.
 const RECENT: usize = 4_000;
+
+/// The time of a disk write below which no disk is slow.
+const SLOW_WRITE: Time = Time::millis(10);
 
 /// The number of heartbeats for which a replaced entry is visible.
 const REPLACED_STAYS: u64 = 2;
@@ -27,12 +30,15 @@ impl<'a> Moment<'a> {
     pub fn of(world: &'a World, records: &[Record]) -> Moment<'a> {
         let records = &records[records.len().saturating_sub(RECENT)..];
         let leader = world.leader().and_then(|id| world.server(id)).and_then(Server::view);
+        let settings = world.settings();
         let mut moment = Moment {
             protocol: world.protocol(),
             servers: world.servers().iter().map(|server| server_state(world, server, leader.as_ref())).collect(),
             clients: Vec::new(),
             messages: world.flights().into_iter().map(|flight| message_state(world, flight)).collect(),
             cuts: world.network().cuts.iter().copied().collect(),
+            slow_links: settings.special_links().filter(|(from, to)| is_slow_link(settings, *from, *to)).collect(),
+            has_load: settings.all().load > 0,
             streams: leader.as_ref().map(|leader| streams(world, leader)).unwrap_or_default(),
             sites: &[],
             key: key(world),
@@ -113,6 +119,7 @@ fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'
         }),
         members: view.as_ref().map(|view| view.members),
         pace: (server.pace() != Pace::TRUE).then(|| server.pace().to_string()),
+        has_slow_disk: has_slow_disk(world, server.id),
         log: Some(server.log()).filter(|log| log.last_index() > Index(0) || !world.hides_log(server.id)),
         has_snapshot: true,
         commit: server.commit(),
@@ -120,6 +127,11 @@ fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'
         progress: progress.map(|progress| (progress.next, progress.matched)),
         ..ServerState::new(server.id)
     }
+}
+
+fn has_slow_disk(world: &World, id: ServerId) -> bool {
+    let write_time = |id| world.settings().fsync(id).0;
+    write_time(id) >= SLOW_WRITE.0 && world.ids().any(|other| 4 * write_time(other) <= write_time(id))
 }
 
 /// Returns the streams that both ends consider open.

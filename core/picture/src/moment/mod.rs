@@ -17,7 +17,7 @@ use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::rule::RuleTable;
-use raft_sim_scenario::{MessageKind, Protocol, Site};
+use raft_sim_scenario::{MessageKind, Protocol, Scoped, Site};
 
 pub use from_world::members;
 pub use shown::{RaftPart, ShownParts};
@@ -37,6 +37,10 @@ pub struct Moment<'a> {
     pub messages: Vec<MessageState<'a>>,
     /// The cut links, each from its sender to its receiver.
     pub cuts: Vec<(ServerId, ServerId)>,
+    /// The links that are much slower than the others, each from its sender to its receiver.
+    pub slow_links: Vec<(ServerId, ServerId)>,
+    /// True if the leader receives a steady load of writes. Their messages move without names.
+    pub has_load: bool,
     /// The open streams of entries, from leader to follower.
     pub streams: Vec<(ServerId, ServerId)>,
     /// The sites of the servers. A world does not know them, so they come from its scenario.
@@ -79,6 +83,8 @@ pub struct ServerState<'a> {
     pub members: Option<&'a Membership>,
     /// The speed of its clock, unless that is 1.
     pub pace: Option<String>,
+    /// True if its disk is much slower than that of another server.
+    pub has_slow_disk: bool,
     /// Its log; `None` if it reports none.
     pub log: Option<&'a Log>,
     /// True if a snapshot has the entries before the start of `log`, and false if they are unknown.
@@ -107,6 +113,7 @@ impl ServerState<'_> {
             votes: None,
             members: None,
             pace: None,
+            has_slow_disk: false,
             log: None,
             has_snapshot: false,
             commit: Index(0),
@@ -259,6 +266,11 @@ impl<'a> Moment<'a> {
         self.servers.iter().find(|server| server.id == id)
     }
 
+    /// Returns the configuration that gives a server its part: its own, or that of the cluster while it has none.
+    pub fn members_for(&self, server: &ServerState<'a>) -> Option<&'a Membership> {
+        server.members.filter(|own| !own.voters.is_empty()).or(self.members)
+    }
+
     /// Returns the leader with the highest term.
     pub(crate) fn leader(&self) -> Option<&ServerState<'a>> {
         self.servers.iter().filter(|server| server.leads()).max_by_key(|server| server.term)
@@ -268,6 +280,13 @@ impl<'a> Moment<'a> {
     pub(crate) fn last_index(&self) -> u64 {
         self.servers.iter().map(|server| server.last().index.0).max().unwrap_or(0)
     }
+}
+
+/// Returns true if a link is much slower than the network in general: it has twice the latency, or less bandwidth.
+pub fn is_slow_link(settings: &Scoped, from: ServerId, to: ServerId) -> bool {
+    let (link, usual) = (settings.of_link(from, to), settings.all());
+    let is_narrow = link.bandwidth != 0 && (usual.bandwidth == 0 || link.bandwidth < usual.bandwidth);
+    is_narrow || link.latency.start.0 >= 2 * usual.latency.end.0.max(1)
 }
 
 /// Returns the groups of servers that can reach each other, directly or through other servers. The groups and their

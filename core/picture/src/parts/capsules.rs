@@ -11,11 +11,14 @@ use super::{Line, Sheet};
 use crate::geometry::{Point, Rect, draw};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
-use crate::moment::{Load, MessageState, ShownParts};
+use crate::moment::{Load, MessageState, request_of};
 use crate::text;
 
 /// The greatest number of entries that a capsule shows one by one.
 const LISTED: usize = 3;
+
+/// The number of bytes from which an entry is large, so that its message is thick and shows its size.
+const LARGE_ENTRY: usize = 10_000;
 
 /// The amount that a capsule says, the most first.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,8 +41,11 @@ pub struct Capsule {
 impl Capsule {
     /// Returns the capsule of a message; `None` if it has no words at this detail.
     pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>, detail: Detail, colour: Colour) -> Option<Capsule> {
-        let is_large = sheet.seating.word_size >= 15.0 && detail != Detail::Brief;
-        let (height, size) = if is_large { (32.0, 14.0) } else { (22.0, sheet.view.smallest()) };
+        // Several candidates fill the lane with their messages.
+        let is_of_election = sheet.view.has_wide_lane && request_of(message.kind) == MessageKind::Vote;
+        let is_large = sheet.seating.word_size >= 15.0 && detail != Detail::Brief && !is_of_election;
+        let (height, size) =
+            if is_large || large_size(message).is_some() { (32.0, 14.0) } else { (22.0, sheet.view.smallest()) };
         let (font, is_hollow) = (Font::bold(size), message.is_reply());
         let ink = if is_hollow { colour } else { Colour::On };
         let label =
@@ -57,7 +63,7 @@ impl Capsule {
                 add_centred(&mut line, 4.0, label("kind", words, 150.0, ink));
             }
         }
-        for (words, own) in load(message, detail, sheet.moment.parts) {
+        for (words, own) in load(sheet, message, detail) {
             let words = sheet.view.say(words);
             match own.filter(|_| detail != Detail::Brief) {
                 Some(own) => {
@@ -75,6 +81,9 @@ impl Capsule {
                 }
             }
         }
+        if let Some(bytes) = large_size(message) {
+            add_centred(&mut line, 5.0, label("size", text::size(bytes), f64::MAX, ink));
+        }
         if line.width == start {
             return None;
         }
@@ -86,6 +95,13 @@ impl Capsule {
     }
 }
 
+/// Returns the bytes of a message's entries, if one of them is large.
+fn large_size(message: &MessageState<'_>) -> Option<usize> {
+    let Load::Entries(_, entries) = message.load else { return None };
+    let sizes = || entries.iter().map(|entry| entry.payload.len());
+    sizes().any(|size| size >= LARGE_ENTRY).then(|| sizes().sum())
+}
+
 /// Adds a text by its middle, so that a narrow font leaves equal margins.
 fn add_centred(line: &mut Line, gap: f64, label: Label) {
     let at = line.make_room(gap, label.font.width(&label.words));
@@ -93,7 +109,8 @@ fn add_centred(line: &mut Line, gap: f64, label: Label) {
 }
 
 /// Returns the pieces of a message's load. An entry has the colour of its own term.
-fn load(message: &MessageState<'_>, detail: Detail, parts: ShownParts) -> Vec<(Text, Option<Colour>)> {
+fn load(sheet: &Sheet<'_>, message: &MessageState<'_>, detail: Detail) -> Vec<(Text, Option<Colour>)> {
+    let parts = sheet.moment.parts;
     let one = |words| Vec::from([(words, None)]);
     match message.load {
         Load::Nothing | Load::Entries(_, []) => Vec::new(),
@@ -105,6 +122,8 @@ fn load(message: &MessageState<'_>, detail: Detail, parts: ShownParts) -> Vec<(T
                 .map(|entry| (text::caption(entry), Some(Colour::of(parts.term_of_entry(entry.term)))));
             let listed: Vec<_> = listed.filter(|(caption, _)| !caption.is_empty()).collect();
             match detail {
+                // The writes of a load differ only in their numbers.
+                _ if sheet.moment.has_load && sheet.view.is_moving => one(Text::verbatim(text::range(first.0, last))),
                 _ if listed.len() == entries.len() => listed,
                 Detail::Load if first.0 < last => one(text::entries(first.0, last)),
                 _ => one(Text::verbatim(text::range(first.0, last))),

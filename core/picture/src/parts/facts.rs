@@ -12,7 +12,7 @@ use super::{Layer, Line, Sheet};
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::{Counted, RaftPart, ServerState, Standing};
+use crate::moment::{Counted, Load, RaftPart, ServerState, Standing};
 use crate::seating::Island;
 use crate::text;
 
@@ -62,6 +62,7 @@ fn worth_counting<'s>(
     island: &Island,
 ) -> Option<(&'s ServerState<'s>, Position, &'s Entry)> {
     let (moment, guide) = (sheet.moment, guide(sheet.moment, island)?);
+    let is_writing = moment.messages.iter().any(|it| matches!(it.load, Load::Operation(_)));
     let mut best = None;
     let others = island.servers.iter().filter_map(|id| moment.server(*id)).filter(|_| !sheet.mentions.is_empty());
     for server in [guide].into_iter().chain(others) {
@@ -72,7 +73,9 @@ fn worth_counting<'s>(
             let (is_open, is_write) = (!moment.is_committed(at.index, entry), entry.payload != Payload::Noop);
             let is_guide = server.id == guide.id;
             let rank = (is_named, is_guide, is_open, is_write, if is_open { u64::MAX - index } else { index });
-            let is_worth = is_named || (is_guide && (is_open || (is_write && index == server.last().index.0)));
+            // A count of the no-op would pass for the count of a write that is still on its way.
+            let is_due = if is_write { is_open || index == server.last().index.0 } else { is_open && !is_writing };
+            let is_worth = is_named || (is_guide && is_due);
             if is_worth && best.is_none_or(|(known, _)| known < rank) {
                 best = Some((rank, (server, at, entry)));
             }

@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 
 use raft_core::Position;
 use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::MessageKind;
 
 use super::capsules::{Capsule, Detail, Token, TokenPaths};
 use super::ways::{KnownRoutes, Way};
@@ -29,8 +30,9 @@ const NAMED_LANE: f64 = 130.0;
 pub fn draw(sheet: &mut Sheet<'_>) -> Vec<(u64, Rect)> {
     let (moment, seating) = (sheet.moment, sheet.seating);
     let is_crowd = moment.messages.len() > CROWD;
+    let is_busy = is_crowd || moment.has_load && sheet.view.is_moving;
     let has_names =
-        !is_crowd && if seating.ring > 0.5 { seating.oval.width() >= 200.0 } else { seating.lane >= NAMED_LANE };
+        !is_busy && if seating.ring > 0.5 { seating.oval.width() >= 200.0 } else { seating.lane >= NAMED_LANE };
     if !has_names {
         draw_names_above(sheet);
     }
@@ -44,6 +46,11 @@ pub fn draw(sheet: &mut Sheet<'_>) -> Vec<(u64, Rect)> {
     traffic.finish(sheet);
     draw_pointed(sheet, &areas);
     areas
+}
+
+/// Returns the width of the widest capsule that can move through the picture.
+fn room(sheet: &Sheet<'_>) -> f64 {
+    if sheet.seating.ring > 0.5 { (sheet.seating.oval.width() * 0.5).max(96.0) } else { sheet.seating.lane - 6.0 }
 }
 
 /// Writes the names of the messages above the lane, where they do not fit on the messages.
@@ -80,7 +87,7 @@ struct Traffic {
     signs: Vec<Mark>,
     capsules: Vec<Mark>,
     /// The senders and kinds of the messages that have their name.
-    named: Vec<(Place, raft_sim_scenario::MessageKind)>,
+    named: Vec<(Place, MessageKind)>,
     /// One bit for each small square of the picture that has a token, if there are very many.
     squares: Vec<u64>,
 }
@@ -109,7 +116,7 @@ impl Traffic {
         Some(area)
     }
 
-    /// Adds the largest capsule that has free room at the message's place.
+    /// Adds the largest capsule that has room.
     fn add_capsule(
         &mut self,
         sheet: &Sheet<'_>,
@@ -117,9 +124,14 @@ impl Traffic {
         way: &mut Way,
         is_lit: bool,
     ) -> Option<Rect> {
+        // Only facts that last for the whole flight may decide the form of a moving message.
+        let is_moving = sheet.view.is_moving && !message.is_held;
         let is_first = !self.named.contains(&(message.from, message.kind));
         let has_name = self.has_names
             && match message.is_routine {
+                // In a split vote, most replies say no. As crosses, they leave room for the votes that count.
+                false if is_moving && (message.kind, message.agrees) == (MessageKind::VoteReply, Some(false)) => false,
+                _ if is_moving || sheet.view.has_wide_lane => !message.is_routine,
                 true => {
                     is_first && !message.is_reply() && sheet.view.mentions.iter().any(|it| it.names_message(message))
                 }
@@ -129,7 +141,12 @@ impl Traffic {
         let colour = if is_lit { Colour::of(message.term) } else { Colour::Soft };
         for (detail, _) in details.into_iter().filter(|(_, is_allowed)| *is_allowed) {
             let Some(capsule) = Capsule::of(sheet, message, detail, colour) else { continue };
-            let Some(area) = way.free_area(sheet, point(capsule.width, capsule.height)) else { continue };
+            let size = point(capsule.width, capsule.height);
+            let area = match is_moving {
+                true => (size.x <= room(sheet)).then(|| way.moving_area(sheet, size)),
+                false => way.free_area(sheet, size),
+            };
+            let Some(area) = area else { continue };
             let at = point(area.left, area.centre().y);
             self.capsules.push(Group::new(Subject::Message(message.id), at, capsule.marks).into());
             if detail == Detail::Name {

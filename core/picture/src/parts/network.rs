@@ -114,7 +114,19 @@ pub fn draw_links(sheet: &mut Sheet<'_>) {
     let between = |from, to| seating.route(Place::Server(from), Place::Server(to), false);
     if let Some(leader) = moment.leader().filter(|_| !moment.streams.is_empty()) {
         let streams = traced(&mut moment.streams.iter().filter_map(|(from, to)| between(*from, *to)));
-        sheet.add(Layer::Links, streams.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 7.0)).into());
+        // A stream is a pipe: two walls in the colour of its term.
+        sheet.add(Layer::Links, streams.clone().lined(Pen::new(Colour::of(leader.term), 13.0)).into());
+        sheet.add(Layer::Links, streams.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 10.0)).into());
+    }
+    if moment.sites.is_empty() && moment.parts.has(RaftPart::Names) && !moment.slow_links.is_empty() {
+        let routes = moment.slow_links.iter().filter(|link| !moment.cuts.contains(link));
+        let mut path = String::new();
+        for route in routes.filter_map(|(from, to)| between(*from, *to)) {
+            route.trace(&mut path);
+            route.trace_tip(&mut path);
+        }
+        let pen = Pen::new(Colour::Fault, 1.6).dashed(9.0, 7.0).pale(true);
+        sheet.add(Layer::Links, Shape::path(path).named("slow-link").lined(pen).into());
     }
     if !sheet.view.links.is_empty() {
         let links = traced(&mut sheet.view.links.iter().filter_map(|(from, to)| seating.route(*from, *to, false)));

@@ -20,7 +20,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     let (moment, seating) = (sheet.moment, sheet.seating);
     for (server, seat) in moment.servers.iter().zip(&seating.servers) {
         let is_lit = sheet.is_lit(&|mention| mention.names_server(server));
-        let place = server.members.or(moment.members).and_then(|members| text::seat(server.id, members));
+        let place = moment.members_for(server).and_then(|members| text::seat(server.id, members));
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
         add_name_and_value(&mut marks, sheet, server, is_lit);
         sheet.solid.push(Solid { area: seating.body(seat), corner: seating.half.y });
@@ -180,6 +180,7 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
         votes,
         place.map(|place| plain("seat", view.say(place), Colour::Ink)),
         server.pace.clone().map(|pace| plain("pace", view.say(Text::verbatim(pace)), Colour::Fault)),
+        slowness(sheet, server).map(|words| plain("slow", view.say(words), Colour::Fault)),
     ];
     let room = if sheet.seating.has_one_line() { TERM_COLUMN - 3.0 } else { sheet.seating.words.x };
     let term = entries::term_words(sheet, server.term, room).unwrap_or_else(|| server.term.0.to_string());
@@ -201,6 +202,17 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
     }
     lines.truncate(room);
     lines
+}
+
+/// Returns the reason why a server follows slowly. Between sites, slow links are normal.
+fn slowness(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<&'static str> {
+    let moment = sheet.moment;
+    let is_slow_to = |leader: &ServerState<'_>| {
+        [(leader.id, server.id), (server.id, leader.id)].iter().any(|link| moment.slow_links.contains(link))
+    };
+    let has_slow_link = moment.sites.is_empty() && moment.leader().is_some_and(is_slow_to);
+    let reason = server.has_slow_disk.then_some(text::SLOW_DISK).or(has_slow_link.then_some(text::SLOW_LINK));
+    reason.filter(|_| moment.parts.has(RaftPart::Names))
 }
 
 fn line_height(sheet: &Sheet<'_>) -> f64 {

@@ -1,5 +1,5 @@
 //! The place of a message. It depends only on its curve, its share and the servers, so a message never jumps when
-//! another one comes near: it only closes its capsule.
+//! another one comes near.
 
 use alloc::vec::Vec;
 
@@ -60,6 +60,17 @@ impl Way {
             self.share = further.share;
             Some(area)
         })
+    }
+
+    /// Returns the area of a moving capsule. It may pass other messages, and slides along servers and their words.
+    pub fn moving_area(self, sheet: &Sheet<'_>, size: Point) -> Rect {
+        let (straight, radius) = ((size.x - size.y) / 2.0, size.y / 2.0);
+        // A capsule touches an area where a disc touches the same area, widened by the capsule's straight part.
+        let slide = |at: Point, Solid { area, corner }: &Solid| {
+            let area = Rect { left: area.left - straight, right: area.right + straight, ..*area };
+            Solid { area, corner: *corner }.push(at, radius).unwrap_or(at)
+        };
+        Rect::around(sheet.solid.iter().fold(self.area(sheet, size).centre(), slide), size.x, size.y)
     }
 
     fn area(self, sheet: &Sheet<'_>, size: Point) -> Rect {

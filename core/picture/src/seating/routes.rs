@@ -11,6 +11,9 @@ const CLEAR: f64 = 5.0;
 /// The distance by which a curve in the ring bends to its right, so that a request and its reply do not meet.
 const BEND: f64 = 16.0;
 
+/// The width from which the curves are spread evenly over the lane.
+const SPREAD_LANE: f64 = 280.0;
+
 impl Seating {
     /// Returns the curve of a message; `None` if one of its ends is not in the picture.
     pub fn route(&self, from: Place, to: Place, is_reply: bool) -> Option<Curve> {
@@ -50,7 +53,13 @@ impl Seating {
         let far = from.row.abs_diff(to.row) as f64 / (self.servers.len().max(3) - 1) as f64;
         // A cubic curve reaches three quarters of the way to its handles.
         let reach = (self.lane - 18.0) / 0.75;
-        let out = (reach * (0.12 + 0.88 * libm::sqrt(far))).max(16.0) * if is_reply { 0.72 } else { 1.0 };
+        let depth = match self.lane >= SPREAD_LANE {
+            // Two candidates ask each other at the same time, so each direction needs a curve of its own.
+            true => (0.12 + 0.88 * far) * if to.row < from.row { 0.84 } else { 1.0 },
+            false => 0.12 + 0.88 * libm::sqrt(far),
+        };
+        let inside = if self.lane >= SPREAD_LANE { 0.92 } else { 0.72 };
+        let out = (reach * depth).max(16.0) * if is_reply { inside } else { 1.0 };
         let down = (to.at.y - from.at.y).signum() * self.half.y * 0.14;
         let (start, end) = (from.at.plus(-self.half.x - CLEAR, down), to.at.plus(-self.half.x - CLEAR, -down));
         let lean = (end.y - start.y) * 0.1;

@@ -17,7 +17,7 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) {
         }
         if let Some(view) = server.view() {
             check_votes(findings, case, &view, group);
-            check_seat(findings, &view, reading::text(group, "seat"));
+            check_seat(findings, case, &view, reading::text(group, "seat"));
         }
     }
 }
@@ -90,9 +90,11 @@ fn check_votes(findings: &mut Findings, case: &Case<'_>, view: &View<'_>, group:
     }
 }
 
-fn check_seat(findings: &mut Findings, view: &View<'_>, shown: Option<&str>) {
+fn check_seat(findings: &mut Findings, case: &Case<'_>, view: &View<'_>, shown: Option<&str>) {
     let Some(shown) = shown else { return };
-    let members = view.members;
+    // A server without a configuration shows the place that the cluster gives it.
+    let of_cluster = || raft_sim_picture::moment::members(case.world).unwrap();
+    let members = if view.members.voters.is_empty() { of_cluster() } else { view.members };
     let (is_old, is_new) = (members.outgoing.contains(&view.id), members.voters.contains(&view.id));
     let is_right = match shown {
         "old + new" => is_old && is_new,
