@@ -189,7 +189,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
 describe("the tools", { skip: DRAFT }, () => {
   const doors = {
     "a dialog": [(page) => button(page, "Share").click(), "dialog[open]"],
-    "a card": [(page) => button(page, "Network …").click(), ".pop"],
+    "a card": [(page) => button(page, "Cluster settings").click(), ".pop"],
     "a panel": [(page) => page.getByRole("tab", { name: "Text" }).click(), "#pane textarea"],
     "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
     "the link of a dialog": [(page) => openLink(page, "#logs=1.1_1_0"), "dialog[open]"],

@@ -12,41 +12,34 @@ const openPage = pages({ before, after });
 const key = (name) => (page) => page.keyboard.press(name);
 const dialog = (name) => (page) => page.keyboard.press(name).then(() => page.getByRole("dialog").waitFor());
 const tab = (name) => (page) => page.getByRole("tab", { name, exact: true }).first().click();
-const inStory = (name) => async (page) => {
-  await tab("Story")(page);
-  await page.getByRole("tablist", { name: "Story, details or metrics" }).getByRole("tab", { name, exact: true }).click();
-};
 
 const OPENED = {
   "a first visit": async () => {},
-  "the logs beside the ring": async (page) => {
-    await button(page, /^Ring$/).click();
-    await tab("Logs")(page);
-  },
-  "the story": inStory("Story"),
+  rows: (page) => button(page, /^Rows$/).click(),
+  "the calm screen": (page) => button(page, "Story and tools").click(),
+  "the story": tab("Story"),
   "details of a server": async (page) => {
     await page.keyboard.press("1");
-    await inStory("Details")(page);
+    await tab("Details")(page);
   },
   "details of a link": async (page) => {
     await page.keyboard.press(",");
-    await inStory("Details")(page);
+    await tab("Details")(page);
   },
   "details of a client": async (page) => {
     await page.keyboard.press("0");
-    await inStory("Details")(page);
+    await tab("Details")(page);
   },
-  metrics: inStory("Metrics"),
-  "an answer": inStory("Why?"),
-  "the rules": inStory("Rules"),
-  "the run as text": inStory("Text"),
-  time: tab("Time"),
+  metrics: tab("Metrics"),
+  "an answer": tab("Why?"),
+  "the rules": tab("Rules"),
+  "the run as text": tab("Text"),
   "the menu of a server": async (page) => {
     await page.keyboard.press("1");
     await page.keyboard.press("Enter");
-    await button(page, "More …").click();
+    await button(page, "Links …").click();
   },
-  "the faults": (page) => page.locator(".faults-button").click(),
+  "the cluster": (page) => button(page, "Cluster settings").click(),
   "parting the network": key("x"),
   "going to an event": dialog("f"),
   "the lens of a majority": key("q"),

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
-import { button, state } from "./lib/play.mjs";
+import { button, clusterCard, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -34,7 +34,7 @@ const WORK = "raft 1\nservers 3\nset latency 20ms\nset bandwidth 1MB/s\nset entr
 
 test("protocols are chosen, played on one clock and measured", async (t) => {
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(WORK)}&at=0ms` });
-  await button(page, "Protocol …").click();
+  await clusterCard(page, "Protocol …");
   await button(page, "Compare protocols …").click();
   const dialog = dialogOf(page);
   assert.equal(await dialog.locator(".dialog-body").evaluate((body) => body.scrollTop), 0, "it opens at its top");
@@ -45,13 +45,13 @@ test("protocols are chosen, played on one clock and measured", async (t) => {
   await dialog.getByRole("region", { name: "pipelined" }).waitFor();
   await dialog.getByRole("region", { name: "streaming" }).waitFor();
   await axe(page);
-  const clock = dialog.getByRole("slider", { name: "Time in both runs" });
+  const clock = dialog.getByRole("slider", { name: "Time in all runs" });
   const now = async () => Number(await clock.inputValue());
-  await dialog.getByRole("combobox", { name: "Speed of both runs" }).selectOption("10×");
-  await dialog.getByRole("button", { name: "Play both" }).click();
+  await dialog.getByRole("combobox", { name: "Speed of all runs" }).selectOption("10×");
+  await dialog.getByRole("button", { name: "Play all" }).click();
   await settled(page, "time runs", now, (at) => at > 1_000);
-  await dialog.getByRole("button", { name: "Pause both" }).click();
-  await dialog.getByRole("button", { name: "Play both" }).waitFor();
+  await dialog.getByRole("button", { name: "Pause all" }).click();
+  await dialog.getByRole("button", { name: "Play all" }).waitFor();
   await staysTheSame(page, now, "time stands still");
   await dialog.getByRole("button", { name: "End" }).click();
   await settled(page, "the end", now, (at) => at >= 5_000);
@@ -120,7 +120,7 @@ test("on a phone, in the dark", async (t) => {
 test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the run of Paxos alone", async (t) => {
   const text = "raft 1\nservers 3\nset heartbeat 140ms\nat 0ms timeout S1\nat 60ms isolate S3\nwrite x=1\nat 140ms crash S1\nheal\ntimeout S3\n";
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1s` });
-  await button(page, "Protocol …").click();
+  await clusterCard(page, "Protocol …");
   await button(page, "Raft beside Paxos …").click();
   const dialog = dialogOf(page);
   const inVotes = () => measured(dialog, "Entries sent to candidates");
@@ -150,7 +150,7 @@ test("Figure 8 runs to its end with Multi-Paxos, and the page names the changed 
   const dialog = dialogOf(page);
   await dialog.getByText(/^With Multi-Paxos, some steps cannot happen as they are written: .*"when S\d log = /).waitFor();
   await dialog.getByRole("button", { name: "End" }).click();
-  const now = async () => Number(await dialog.getByRole("slider", { name: "Time in both runs" }).inputValue());
+  const now = async () => Number(await dialog.getByRole("slider", { name: "Time in all runs" }).inputValue());
   await settled(page, "the end", now, (at) => at >= 5_000);
   assert.equal(await dialog.getByText(/^With Raft, some steps|the later steps do not happen/).count(), 0);
 });

@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, leader, scenario, scrubTo, speed, state, until } from "./lib/play.mjs";
+import { button, clusterCard, leader, scenario, scrubTo, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const RUN = `#text=${encodeURIComponent("raft 1\nservers 5\nset latency 10ms\nat 400ms note the end\n")}&at=300ms`;
 
 const dials = async (page) => {
-  await page.getByRole("button", { name: "Protocol …" }).click();
+  await clusterCard(page, "Protocol …");
   await page.getByRole("button", { name: /^Timeouts and their effect/ }).click();
   return page.getByRole("dialog", { name: "Timeouts and their effect" });
 };

@@ -79,7 +79,7 @@ test("commit: each entry is on so many, safe or not, and known by whom", async (
   const text = "raft 1\nservers 5\nstart S1 term 4 log 1 2\nstart S2 term 4 log 1 2\nstart S3 term 4 log 1 2\nstart S4 term 3 log 1\nstart S5 term 3 log 1 3\n";
   const figure = await openPage(t, { hash: `#text=${encodeURIComponent(text)}` });
   await figure.keyboard.press("g");
-  await figure.getByText(/\(term 2\): on 3 of 5 · ✕ not safe: a majority stores it/).waitFor();
+  await figure.getByText(/\(term 2\): on 3 of 5 · ✕ not committed yet: a majority stores it/).waitFor();
 });
 
 test("the keys of the lenses stand in the help", async (t) => {

@@ -53,7 +53,6 @@ test("by finger: only once it is asked for", async (t) => {
   const page = await openPage(t, { hash: RUN, viewport: { width: 390, height: 844 }, touch: true });
   const action = () => page.locator(".picture").evaluate((ring) => getComputedStyle(ring).touchAction);
   assert.notEqual(await action(), "none");
-  await page.getByRole("button", { name: "Actions …" }).tap();
   await page.getByRole("button", { name: "Partition …" }).tap();
   await page.getByRole("button", { name: "Draw a wall between the servers" }).tap();
   assert.equal(await action(), "none");
@@ -100,19 +99,19 @@ test("by keyboard: one direction of a link is cut, slowed down and held, and wha
 
 test("a server's disk becomes slow, and it is cut off in one direction", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  const choose = async (name) => {
+  const choose = async (section, name) => {
     await page.keyboard.press("3");
     await page.keyboard.press("Enter");
     // The focus goes into a menu once that is drawn: a key before that would press what it leaves.
     const focused = page.locator(".menu .first:focus");
     await focused.waitFor();
-    await page.getByRole("button", { name: "More …" }).press("Enter");
-    await focused.and(page.getByRole("button", { name: "Its links …" })).waitFor();
+    await page.getByRole("button", { name: section }).press("Enter");
+    await focused.and(page.getByRole("button", { name: /^(Take a snapshot|Link)/ })).waitFor();
     await page.getByRole("button", { name }).press("Enter");
   };
-  await choose("Slow disk: 50 ms per write");
+  await choose("Disk and clock …", "Slow disk: 50 ms per write");
   assert.match(await scenario(page), /set fsync 50ms on S3/);
-  await choose("Cut its outgoing links");
+  await choose("Links …", "Cut its outgoing links");
   const run = await scenario(page);
   for (const to of ["S1", "S2", "S4", "S5"]) assert.ok(run.includes(`cut S3->${to}`), run);
   assert.ok((await state(page)).t > 0);

@@ -8,13 +8,12 @@ import { button, leader, scenario, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
-/** Opens the menu of a server and leads on to what is rare. */
-async function rare(page, id) {
+/** Opens the menu of a server. */
+async function menuOf(page, id) {
   await page.keyboard.press(id.slice(1));
   await page.keyboard.press("Enter");
   // Until the focus is in it the menu is still being made.
   await page.locator(".menu .first:focus").waitFor();
-  await page.getByRole("button", { name: "More …" }).click();
   return page.getByRole("dialog", { name: `Actions for ${id}` });
 }
 
@@ -59,10 +58,10 @@ test("a server is removed and added again from its menu", async (t) => {
   await speed(page, "1×");
   const first = leader(await until(page, "a leader", leader));
   const other = first.id === "S1" ? "S2" : "S1";
-  await (await rare(page, other)).getByRole("button", { name: "Remove from the cluster" }).click();
+  await (await menuOf(page, other)).getByRole("button", { name: "Remove from the cluster" }).click();
   await until(page, "four voters", (now) => leader(now)?.config.voters.length === 4);
   await page.getByRole("button", { name: new RegExp(`^${other} .*outside`) }).waitFor();
-  await (await rare(page, other)).getByRole("button", { name: "Add to the cluster" }).click();
+  await (await menuOf(page, other)).getByRole("button", { name: "Add to the cluster" }).click();
   const now = await until(page, "five voters", (now) => leader(now)?.config.voters.length === 5);
   assert.ok(leader(now).config.voters.includes(other));
   await page.getByRole("button", { name: new RegExp(`^${other} (?!.*(outside|learner)).*follower`) }).waitFor();
@@ -74,7 +73,7 @@ test("another server is let lead from its menu", async (t) => {
   const other = first.id === "S3" ? "S4" : "S3";
   await speed(page, "1×");
   await until(page, "all have the first entry", ({ servers }) => servers.every(({ commit }) => commit > 0));
-  await (await rare(page, other)).getByRole("button", { name: "Transfer leadership to it" }).click();
+  await (await menuOf(page, other)).getByRole("button", { name: "Transfer leadership to it" }).click();
   await until(page, "the other leads", (now) => leader(now)?.id === other);
 });
 
@@ -99,7 +98,8 @@ test("a learner is told from a follower, and a stream from a link", async (t) =>
 test("a wiped disk is empty, and what that breaks is said", async (t) => {
   const page = await openPage(t);
   await until(page, "a leader", leader);
-  const dialog = await rare(page, "S2");
+  const dialog = await menuOf(page, "S2");
+  await dialog.getByRole("button", { name: "Disk and clock …" }).click();
   await dialog.getByRole("button", { name: "Crash and wipe its disk" }).click();
   const wiped = ({ id, up, log }) => id === "S2" && !up && log.length === 0;
   await until(page, "it is down", ({ servers }) => servers.some(wiped));
@@ -119,7 +119,7 @@ test("a server is paused and goes on", async (t) => {
 
 test("a clock runs as fast as one says", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  const menu = await choose(page, "S3", "More …");
+  const menu = await choose(page, "S3", "Disk and clock …");
   const field = menu.getByRole("spinbutton", { name: "Clock rate" });
   assert.equal(await field.inputValue(), "1");
   await field.fill("0.25");
@@ -127,7 +127,7 @@ test("a clock runs as fast as one says", async (t) => {
   await menu.waitFor({ state: "detached" });
   assert.match(await scenario(page), /clock S3 x0\.25/);
   await button(page, /^S3 .*clock x0\.25/).waitFor();
-  const again = await choose(page, "S3", "More …");
+  const again = await choose(page, "S3", "Disk and clock …");
   assert.equal(await again.getByRole("spinbutton", { name: "Clock rate" }).inputValue(), "0.25");
   await again.getByRole("button", { name: "Correct its clock" }).click();
   assert.match(await scenario(page), /clock S3 x1\b/);
@@ -136,7 +136,7 @@ test("a clock runs as fast as one says", async (t) => {
 test("a disk loses its last entry", async (t) => {
   const page = await openPage(t, { hash: RUN });
   const before = (await state(page)).servers.find(({ id }) => id === "S4").log.length;
-  await choose(page, "S4", "More …", "Crash and lose its last entry");
+  await choose(page, "S4", "Disk and clock …", "Crash and lose its last entry");
   await until(page, "it is down, and shorter", of("S4", ({ up, log }) => !up && log.length === before - 1));
   // Stepping back gives it back.
   await button(page, "Step back").click();

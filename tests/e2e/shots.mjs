@@ -6,7 +6,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 
 import { launch, open } from "./lib/browser.mjs";
-import { button, command, leader, raftlab, state, until } from "./lib/play.mjs";
+import { button, clusterCard, command, leader, raftlab, state, until } from "./lib/play.mjs";
 import { PROGRAM_STATES } from "./lib/program-shots.mjs";
 import { servePage } from "./lib/server.mjs";
 
@@ -17,23 +17,12 @@ const elected = async (page) => {
 };
 const still = (page) => command(page, "pause");
 
-/** Opens a tab of a narrow page. */
-const tab = async (page, name) => {
-  const tab = page.getByRole("tab", { name, exact: true }).first();
-  if (await tab.isVisible()) await tab.click();
-};
-/** Opens the sheet of a narrow page. */
-const sheet = async (page) => {
-  const act = page.getByRole("button", { name: "Actions …" });
-  if (await act.isVisible()) await act.click();
-};
 /** Crashes in the past, and opens the list of what would have been. */
 const otherFutures = async (page) => {
   await command(page, "pause");
   await command(page, "seek", { t: 700_000 });
   await page.keyboard.press("c");
   await command(page, "seek", { t: 1_400_000 });
-  await sheet(page);
   await button(page, /other branch/).click();
 };
 const text = (...lines) => `#text=${encodeURIComponent(["raft 1", ...lines, ""].join("\n"))}`;
@@ -163,7 +152,7 @@ const STATES = {
     },
   },
   learner: { hash: "#demo=learner-promotion&at=600ms" },
-  "space-time": { screens: BOTH, hash: CRASH, act: (page) => tab(page, "Time") },
+  "space-time": { screens: BOTH, hash: CRASH },
   why: {
     screens: BOTH,
     hash: CRASH,
@@ -214,13 +203,12 @@ const STATES = {
       await page.getByRole("heading", { name: /^Link S/ }).waitFor();
     },
   },
-  faults: { screens: BOTH, hash: CRASH, act: async (page) => (await sheet(page), await button(page, "Network …").click()) },
+  faults: { screens: BOTH, hash: CRASH, act: async (page) => clusterCard(page, "Network …") },
   dial: {
     screens: BOTH,
     hash: CRASH,
     act: async (page) => {
-      await sheet(page);
-      await button(page, "Protocol …").click();
+      await clusterCard(page, "Protocol …");
       await button(page, /^Timeouts and their effect/).click();
       await page.getByRole("status").filter({ hasText: /Of 1000 elections/ }).waitFor();
     },
@@ -230,6 +218,8 @@ const STATES = {
     hash: "#demo=streaming-heartbeats&at=2.950s&compare=replication.pipelined.streaming",
     act: (page) => page.getByRole("region", { name: "streaming" }).waitFor(),
   },
+  sandbox: { screens: BOTH, layout: "start", hash: CRASH },
+  modes: { screens: BOTH, hash: "#modes", wait: ".modes .stream" },
   paxos: { screens: BOTH, hash: "#demo=paxos-old-log&at=370ms" },
   protocols: {
     screens: BOTH,
@@ -247,7 +237,6 @@ const STATES = {
     screens: BOTH,
     hash: "#demo=slow-follower&at=1.500s",
     act: async (page) => {
-      if (await page.getByRole("tab", { name: "Time" }).isVisible()) await page.getByRole("tab", { name: "Story" }).first().click();
       await page.getByRole("tab", { name: "Metrics" }).click();
     },
   },
@@ -324,7 +313,6 @@ const STATES = {
     act: async (page) => {
       await command(page, "pause");
       await command(page, "seek", { t: 700_000 });
-      await tab(page, "Logs");
     },
   },
   "class-results": { screens: BOTH, hash: EXERCISE, act: (page) => results(page) },

@@ -58,7 +58,6 @@ test("what is not shown is not painted: the diagram on a phone", async (t) => {
   const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms", viewport: { width: 390, height: 844 }, touch: true });
   const arrows = () => page.locator("#st .of-plain.hue1").getAttribute("d");
   assert.equal((await arrows()) ?? "", "");
-  await page.getByRole("tab", { name: "Time" }).tap();
   await page.waitForFunction(() => document.querySelector("#st .of-plain.hue1").getAttribute("d")?.length > 0);
 });
 

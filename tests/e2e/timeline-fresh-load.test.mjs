@@ -115,11 +115,11 @@ const VIEWS = [
   { name: "all events", keys: ["1"], clicks: ["#tab-story", ".tale .panel-head > [aria-pressed=false]"] },
   { name: "the metrics", keys: ["3"], clicks: ["#tab-metrics"] },
   { name: "the text", clicks: ["#tab-text"], move: "edit the text" },
-  { name: "the network settings", clicks: ["#open-network"], move: "change a setting" },
+  { name: "the network settings", clicks: ["#open-cluster", "#open-network"], move: "change a setting" },
   { name: "a client", keys: ["0"] },
   { name: "the story and a server's knowledge", keys: ["2", "b"], clicks: ["#tab-story"] },
   { name: "a server and the safety of entries", keys: ["1", "g"] },
-  { name: "the protocol settings", clicks: ["#open-protocol"], move: "change a setting" },
+  { name: "the protocol settings", clicks: ["#open-cluster", "#open-protocol"], move: "change a setting" },
   // An answer is about the moment of its question, so the reader asks again.
   { name: "Why?", clicks: ["#tab-why"], last: "#tab-why" },
 ];
@@ -127,7 +127,6 @@ const VIEWS = [
 async function open(page, view) {
   await click(page, ".lens-head .icon");
   await keys(page, ...Array(5).fill("Escape"));
-  await click(page, "#side-tab-Story");
   await click(page, "#tab-story");
   await click(page, ".tale .panel-head > [aria-pressed=true]");
   await keys(page, ...(view.keys ?? []));

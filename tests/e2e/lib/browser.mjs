@@ -53,7 +53,7 @@ export const launch = () => chromium.launch({ executablePath: executable(), args
  * - where: `path` and `query` below the server's prefix, and `hash`;
  * - `wait`: the selector that says the page is there, `null` for none;
  * - `allow`: a pattern of problems that this test provokes;
- * - `layout`: "tools" with the diagram open, or "start" for somebody who was never here;
+ * - `layout`: "tools" with the side panel and the diagram open, or "start" for somebody who was never here;
  * and, for a page that is nobody else's before and after,
  * - `fresh`: where more of the browser is changed than what a site stores;
  * - `url`, a whole address; `touch`; `context`: more options of playwright's `newContext`;
@@ -166,6 +166,7 @@ function prefer(layout) {
     if (layout === "start") return;
     localStorage["raft-playground.layout"] ??= layout;
     localStorage["raft-playground.diagram"] ??= "open";
+    localStorage["raft-playground.panel"] ??= "open";
   } catch {
     // A sandboxed frame has no storage.
   }

@@ -45,6 +45,12 @@ export const leader = (state) =>
 /** A button by its name. */
 export const button = (page, name) => page.getByRole("button", { name }).first();
 
+/** Opens a card that is reached through "Cluster settings". */
+export async function clusterCard(page, name) {
+  await button(page, "Cluster settings").click();
+  await button(page, name).click();
+}
+
 /** A link by its name. */
 export const link = (page, name) => page.getByRole("link", { name }).first();
 
@@ -86,11 +92,7 @@ export async function step(page, events) {
 export async function goTo(page, t) {
   const card = page.getByRole("dialog", { name: "Go to an event" });
   const stays = await card.isVisible();
-  if (!stays) {
-    const act = button(page, "Actions …");
-    if (await act.isVisible()) await act.click();
-    await button(page, "Go to …").click();
-  }
+  if (!stays) await button(page, "Go to …").click();
   const field = card.getByRole("textbox", { name: "Go to this time" });
   await field.fill(`${t}us`);
   await field.press("Enter");

@@ -98,6 +98,7 @@ pub fn follow(page: Page) {
         paused_at.get();
         page.version.track();
         page.pace.track();
+        page.contrast.track();
         page.language.track();
         if !history(page).is_opening.get() {
             untrack(|| update(page));

@@ -19,7 +19,7 @@ use crate::state::navigation::preferred_start;
 use crate::state::playback::Pace;
 use crate::text::common;
 use crate::text::language::t;
-use crate::{exam, game, grade, learn, possible_logs, trace};
+use crate::{compare, exam, game, grade, learn, possible_logs, trace};
 
 /// Returns the open dialog if it is a place of its own, and subscribes to it.
 pub fn overlay(page: Page) -> Option<Overlay> {
@@ -40,6 +40,9 @@ pub fn dialog_of(overlay: &Overlay) -> Dialog {
         Overlay::ServerLogs => Dialog::Trace,
         Overlay::Grade => Dialog::Grade,
         Overlay::GradeExam => Dialog::GradeExam,
+        Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_) => {
+            Dialog::Compare
+        }
         Overlay::Exam(_) => Dialog::Exam,
         Overlay::Sheet(_) => Dialog::Sheet,
         Overlay::PossibleLogs(_) => Dialog::PossibleLogs,
@@ -59,8 +62,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         let mut route = match origin.map(|origin| &origin.route) {
             _ if playback.is_recording => Place::Recording(id_of(&format(&scenario))).into(),
             Some(Route { place, view, .. }) => {
-                let compare = view.compare.filter(|_| page.dialog.get() == Some(Dialog::Compare));
-                let view = View { seed: view.seed, servers: view.servers, compare, ..View::default() };
+                let view = View { seed: view.seed, servers: view.servers, ..View::default() };
                 Route { view, ..place.clone().into() }
             }
             None => Route::from(Place::Scenario(scenario.clone())),
@@ -70,9 +72,10 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         if origin.is_none() || !(model.untouched || is_backdrop || playback.playing && !is_leaving) {
             (route.view.at, route.view.event) = moment(model);
         }
-        let Pace { of, in_ } = playback.pace;
-        if activity.layout(false) == Layout::Tools
-            && playback.pace != Pace::of_scenario(playback.world().settings().speed())
+        route.view.compare = page.contrast.get().filter(|_| overlay == Some(Overlay::CompareSettings));
+        if let Some(Pace { of, in_ }) = playback.pace
+            && activity.layout(false) == Layout::Tools
+            && playback.pace != Pace::of_scenario(&scenario)
         {
             route.view.speed = Speed::parse(&format!("{of}/{in_}"));
         }
@@ -114,6 +117,10 @@ pub fn title(page: Page) -> String {
         (Some(Overlay::Teach), _) => super::teach::text::TITLE.into(),
         (Some(Overlay::ServerLogs), _) => trace::text::TITLE.into(),
         (Some(Overlay::Grade | Overlay::GradeExam), _) => grade::text::TITLE.into(),
+        (Some(Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram), _) => {
+            compare::text::TITLE.into()
+        }
+        (Some(Overlay::CompareModes(_)), _) => compare::text::MODES.into(),
         (Some(Overlay::Exam(_)), _) => exam::text::TITLE.into(),
         (Some(Overlay::Sheet(_)), _) => exam::text::SHEET.into(),
         (Some(Overlay::PossibleLogs(_)), _) => possible_logs::text::TITLE.into(),

@@ -49,7 +49,7 @@ fn Demonstration() -> impl IntoView {
             <HintSentence hint />
             <div class="transport">
                 <PlayButton />
-                <DeedButton hint is_main=true />
+                <DeedButton hint />
             </div>
             <div class="time-line">
                 <When holds=move || page.tried.get().any()>

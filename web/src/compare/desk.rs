@@ -1,17 +1,20 @@
-//! The state of the comparison: two runs on one clock, which continue between the frames.
+//! The state of the comparison: runs on one clock, which continue between the frames.
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_engine::share_link::route::{Overlay, Workload};
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::timeline::compare::{Contrast, Pair};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
+use super::modes::Setup;
 use super::text as says;
 use super::with_raft::{States, for_raft};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::Page;
 use crate::state::playback::Pace;
@@ -30,7 +33,7 @@ const REDRAWN_CALMLY: u64 = 500_000;
 /// The longest time between two frames that counts. After a longer one, the tab was inactive.
 const LONGEST_FRAME: u64 = 100_000;
 
-/// The two runs to compare.
+/// The runs to compare.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Pairing {
     /// This run and another branch of it.
@@ -39,12 +42,41 @@ pub enum Pairing {
     Contrast(Contrast),
     /// The reader's program, and the Raft of this project.
     Raft,
+    /// The three replication modes.
+    Modes(Workload),
 }
 
-/// Two runs with the current moment of the reader.
+impl Pairing {
+    /// Returns its part of the URL.
+    fn overlay(self) -> Overlay {
+        match self {
+            Pairing::Branch(_) => Overlay::CompareBranch,
+            Pairing::Contrast(_) => Overlay::CompareSettings,
+            Pairing::Raft => Overlay::CompareProgram,
+            Pairing::Modes(workload) => Overlay::CompareModes(workload),
+        }
+    }
+
+    /// Returns the setting in which two clusters differ.
+    pub fn contrast(self) -> Option<Contrast> {
+        if let Pairing::Contrast(contrast) = self { Some(contrast) } else { None }
+    }
+
+    /// Lets the URL name it.
+    pub fn publish(self, page: Page) {
+        page.contrast.set_if_new(self.contrast());
+        page.dialog_content.set_if_new(Some(self.overlay()));
+    }
+}
+
+/// The runs with the current moment of the reader. Names and differences are those of the first two.
 pub(crate) struct Compared {
     pub(crate) names: [Text; 2],
-    pub(crate) sides: [Timeline; 2],
+    pub(crate) sides: Vec<Timeline>,
+    /// The earliest time in the view.
+    pub(crate) start: Time,
+    /// The commit index of each run at that time.
+    pub(crate) committed_at_start: Vec<u64>,
     /// The conditions and actions of the scenario that are impossible with the protocol of each side.
     pub(crate) impossible: [Vec<String>; 2],
     /// The two runs at a later moment, for the search for their first difference.
@@ -64,7 +96,14 @@ impl Compared {
         page.read(|playback| {
             let here = playback.scenario();
             let mut impossible = [Vec::new(), Vec::new()];
+            let (mut start, mut third) = (Time::ZERO, None);
             let (names, scenarios, end) = match choice {
+                Pairing::Modes(workload) => {
+                    let setup = Setup::of(workload);
+                    let all: Vec<_> = setup.scenarios().into_iter().map(Arc::new).collect();
+                    (start, third) = (setup.start, Some(all[2].clone()));
+                    ([0, 1].map(says::mode), [all[0].clone(), all[1].clone()], start + FIRST_LOOK)
+                }
                 Pairing::Branch(n) => {
                     let other = playback.branches().get(n).ok_or(says::GONE)?;
                     let names = [says::THIS.into(), branch_name(page, n)];
@@ -82,10 +121,14 @@ impl Compared {
                     (names, both.map(|(scenario, _)| Arc::new(scenario)), playback.end().max(FIRST_LOOK))
                 }
             };
-            let sides = scenarios.each_ref().map(|scenario| Timeline::new(Scenario::clone(scenario)));
-            let at = playback.now().min(end);
+            let mut sides: Vec<_> =
+                scenarios.iter().chain(&third).map(|it| Timeline::new(Scenario::clone(it))).collect();
+            sides.iter_mut().for_each(|side| side.seek(start));
+            let committed_at_start = sides.iter().map(|side| side.run().world().checker().committed().0).collect();
+            let at = if third.is_some() { start } else { playback.now().min(end) };
             let states = (choice == Pairing::Raft).then(States::default);
-            Ok(Compared { names, sides, impossible, pair: Pair::new(scenarios), at, end, carry: 0, states })
+            let pair = Pair::new(scenarios);
+            Ok(Compared { names, sides, start, committed_at_start, impossible, pair, at, end, carry: 0, states })
         })
     }
 
@@ -99,13 +142,12 @@ impl Compared {
         there && parted
     }
 
-    /// Returns true if both runs have reached the reader's moment.
+    /// Returns true if all runs have reached the reader's moment.
     fn catch_up(&mut self) -> bool {
-        let [first, second] = self.sides.each_mut().map(|side| side.approach(self.at, SLICE));
-        first && second
+        self.sides.iter_mut().map(|side| side.approach(self.at, SLICE)).filter(|is_there| !is_there).count() == 0
     }
 
-    /// Advances the common time after both runs have reached it.
+    /// Advances the common time after all runs have reached it.
     fn play(&mut self, real: u64, pace: Pace) {
         if !self.catch_up() {
             return;
@@ -117,7 +159,7 @@ impl Compared {
     }
 
     pub(crate) fn worlds(&self) -> [&World; 2] {
-        self.sides.each_ref().map(|side| side.run().world())
+        [0, 1].map(|side| self.sides[side].run().world())
     }
 }
 
@@ -140,6 +182,8 @@ pub struct Desk {
     pub(super) choice: RwSignal<Pairing>,
     /// Changes when the view must be updated.
     changed: RwSignal<u32>,
+    /// Changes when the messages have moved.
+    pub(super) frame: RwSignal<u32>,
     pub(super) playing: RwSignal<bool>,
     pub(super) pace: RwSignal<Pace>,
     /// The reason why there is no comparison.
@@ -155,18 +199,25 @@ impl Desk {
             round: StoredValue::new(0),
             choice: RwSignal::new(choice),
             changed: RwSignal::new(0),
+            frame: RwSignal::new(0),
             playing: RwSignal::new(false),
-            pace: RwSignal::new(Pace::from_number(0.5).unwrap_or(Pace::DEFAULT)),
+            pace: RwSignal::new(Pace::DEFAULT),
             wrong: RwSignal::new(Text::default()),
         };
         desk.choose(choice);
         desk
     }
 
-    /// Selects other runs and keeps the current time.
+    /// Selects other runs. Two runs keep the current time, and the modes play from their start.
     pub fn choose(self, choice: Pairing) {
-        let before = self.peek(|before| (before.at, before.end));
+        let mut before = self.peek(|before| (before.at, before.end));
+        if let Pairing::Modes(workload) = choice {
+            before = None;
+            self.pace.set(Setup::of(workload).pace);
+            self.playing.set(!browser::reduced_motion());
+        }
         self.choice.set(choice);
+        choice.publish(self.page);
         match Compared::new(self.page, choice) {
             Ok(mut new) => {
                 if let Some((at, end)) = before {
@@ -185,7 +236,8 @@ impl Desk {
 
     /// Moves both runs to a time.
     pub fn seek(self, to: Time) {
-        self.compared.update_value(|compared| compared.iter_mut().for_each(|compared| compared.at = to));
+        self.compared
+            .update_value(|compared| compared.iter_mut().for_each(|compared| compared.at = to.max(compared.start)));
         self.go();
     }
 
@@ -225,6 +277,9 @@ impl Desk {
         let due = now.saturating_sub(shown) >= often || (done && !playing);
         if due {
             self.changed.update(|n| *n = n.wrapping_add(1));
+        }
+        if due || playing && !browser::reduced_motion() {
+            self.frame.update(|n| *n = n.wrapping_add(1));
         }
         if done && !playing {
             return;

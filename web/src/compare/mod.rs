@@ -1,5 +1,6 @@
-//! The comparison of two runs.
+//! The comparison of runs on one clock.
 
+pub mod modes;
 pub mod protocols;
 pub mod run_difference;
 pub mod with_raft;
@@ -8,6 +9,8 @@ pub mod with_raft;
 mod desk;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod side_by_side;
+#[cfg(target_arch = "wasm32")]
+mod modes_view;
 #[cfg(target_arch = "wasm32")]
 mod protocols_view;
 #[cfg(target_arch = "wasm32")]

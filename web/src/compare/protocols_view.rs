@@ -91,7 +91,7 @@ fn ManySeeds(desk: Desk) -> impl IntoView {
     let done = RwSignal::new(0);
     let begin = move |_| {
         let new = desk.peek(|compared| {
-            let many = Many::new(compared.sides.each_ref().map(|side| &**side.scenario()), compared.end)?;
+            let many = Many::new([0, 1].map(|side| &**compared.sides[side].scenario()), compared.end)?;
             Some((Rc::new(RefCell::new(many)), compared.end))
         });
         let Some(new) = new.flatten() else { return };

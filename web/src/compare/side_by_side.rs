@@ -24,6 +24,9 @@ const ROW: f64 = 60.0;
 /// The height around the rows of each group of a partition.
 const AROUND: f64 = 72.0;
 
+/// The height of a ring, which leaves room for the logs on a laptop's screen.
+const RING: f64 = 240.0;
+
 /// The most differences between the servers in a list.
 const MOST_FOUND: usize = 3;
 
@@ -143,39 +146,52 @@ pub fn VersusRow(
     }
 }
 
-/// The servers of both runs with their logs, and the table of their differences.
+/// The pictures of both runs.
 #[component]
 pub fn BothClusters(desk: Desk) -> impl IntoView {
-    let found = Memo::new(move |_| desk.read(found).flatten());
-    let names = Memo::new(move |_| desk.read(|compared| compared.names.clone()).unwrap_or_default());
+    let pane = move |side: usize| {
+        let name = move || translated(desk.read(|compared| compared.names[side].clone()).unwrap_or_default());
+        view! {
+            <section aria-label=name>
+                <h3>{name}</h3>
+                <RunPicture desk side arrangement=Arrangement::Rows />
+            </section>
+        }
+    };
+    view! { <div class="compare-panes">{pane(0)} {pane(1)}</div> }
+}
+
+/// The picture of one run. Its messages move while the runs play.
+#[component]
+pub fn RunPicture(desk: Desk, side: usize, arrangement: Arrangement) -> impl IntoView {
+    let drawn = move |width| {
+        let is_moving = desk.playing.get();
+        let draw = |compared: &Compared| draw(compared, side, arrangement, width, is_moving);
+        if arrangement == Arrangement::Logs {
+            return desk.read(draw).unwrap_or_default();
+        }
+        desk.frame.track();
+        desk.peek(draw).unwrap_or_default()
+    };
+    let sentences = move || desk.read(|compared| sentences(compared, side)).unwrap_or_default();
+    view! { <WidePicture picture=Box::new(drawn) sentences=Box::new(sentences) /> }
+}
+
+/// The table of the differences between the servers of both runs.
+#[component]
+pub fn Differences(desk: Desk) -> impl IntoView {
+    let found = Memo::new(move |_| desk.read(|compared| Some((compared.names.clone(), found(compared)?))).flatten());
     let listed = move || {
-        let (names, found) = (names.get(), found.get()?);
+        let (names, found) = found.get()?;
         Some(view! {
             <TitledTable title=says::DIFFERENCES>
                 <DifferenceTable names found />
             </TitledTable>
         })
     };
-    let pane = move |side: usize| {
-        let name = move || translated(names.get()[side].clone());
-        let drawn = move |width| {
-            let found = found.get().unwrap_or_default();
-            desk.read(|compared| logs(compared, side, &found, width)).unwrap_or_default()
-        };
-        let sentences = move || desk.read(|compared| sentences(compared, side)).unwrap_or_default();
-        view! {
-            <section aria-label=name>
-                <h3>{name}</h3>
-                <WidePicture picture=Box::new(drawn) sentences=Box::new(sentences) />
-            </section>
-        }
-    };
     view! {
         <div>
-            <div class="compare-panes">{pane(0)} {pane(1)}</div>
-            <div>
-                <Anew view=listed />
-            </div>
+            <Anew view=listed />
         </div>
     }
 }
@@ -189,21 +205,34 @@ fn found(compared: &Compared) -> Option<Vec<Difference>> {
     Some(found)
 }
 
-/// Returns the picture of one run, with a note beside each server that differs.
-fn logs(compared: &Compared, side: usize, found: &[Difference], width: f64) -> Picture {
-    let mut moment = Moment::of(compared.worlds()[side], compared.sides[side].records());
-    moment.sites = &compared.sides[side].scenario().sites;
+/// Returns the picture of one run. In rows, it has a note beside each server that differs.
+fn draw(compared: &Compared, side: usize, arrangement: Arrangement, width: f64, is_moving: bool) -> Picture {
+    let timeline = &compared.sides[side];
+    let mut moment = Moment::of(timeline.run().world(), timeline.records());
+    moment.sites = &timeline.scenario().sites;
+    if compared.sides.len() > 2 {
+        // The modes write only a load, whose values mean nothing.
+        moment.servers.iter_mut().for_each(|server| server.store = None);
+    }
     let ids: Vec<_> = moment.servers.iter().map(|server| server.id).collect();
+    let found = (arrangement == Arrangement::Rows).then(|| found(compared)).flatten().unwrap_or_default();
     let differing = ids.iter().filter(|id| found.iter().any(|found| found.of == Some(Owner::Server(**id))));
     let notes: Vec<_> = differing.map(|id| (*id, translated(says::DIFFERS.into()))).collect();
-    let height = 30.0 + ROW * ids.len() as f64 + AROUND * sides(&moment.cuts, &ids).len() as f64;
-    let mut view = View::new(width, height, Arrangement::Logs);
+    let height = match arrangement {
+        Arrangement::Ring => RING,
+        Arrangement::Logs => 0.0,
+        _ => 30.0 + ROW * ids.len() as f64 + AROUND * sides(&moment.cuts, &ids).len() as f64,
+    };
+    let mut view = View::new(width, height, arrangement);
     (view.server_notes, view.translate) = (&notes, translated);
+    // A pause of the modes keeps the forms of their messages, which are many and alike.
+    (view.has_wide_lane, view.is_moving) = (true, is_moving || arrangement == Arrangement::Ring);
+    view.has_key = arrangement == Arrangement::Rows;
     picture(&moment, &view)
 }
 
 fn sentences(compared: &Compared, side: usize) -> Vec<Text> {
-    let servers = Moment::of(compared.worlds()[side], &[]).servers;
+    let servers = Moment::of(compared.sides[side].run().world(), &[]).servers;
     servers.iter().map(|server| common::server_with_log(&server.id.to_string(), server)).collect()
 }
 

@@ -8,6 +8,16 @@ use raft_sim_scenario::{Protocol, text};
 
 /// The title of the dialog.
 pub const TITLE: &str = "Compare two runs";
+/// The title of the dialog with the three replication modes.
+pub const MODES: &str = "Replication modes";
+/// The descriptions of these modes.
+pub const MODE_ABOUT: [&str; 3] = [
+    "The leader waits for the reply before it sends more entries.",
+    "The leader sends without waiting, until its window is full.",
+    "Entries flow through a stream of their own, so heartbeats never wait behind them.",
+];
+/// The label of the used part of the window.
+pub const UNACKNOWLEDGED: &str = "messages to S2 without a reply";
 /// The label of the choice of runs.
 pub const WHAT: &str = "Runs to compare";
 /// The choice of another branch.
@@ -26,20 +36,20 @@ pub const NO_PROGRAM: &str = "The servers do not run your program yet. Run it fi
 pub const SIDES: [&str; 2] = ["First", "Second"];
 /// The label of the additional writes.
 pub const LOAD: &str = "Writes";
-/// The button that plays both runs.
-pub const PLAY: &str = "Play both";
-/// The button that pauses both runs.
-pub const PAUSE: &str = "Pause both";
+/// The button that plays all runs.
+pub const PLAY: &str = "Play all";
+/// The button that pauses all runs.
+pub const PAUSE: &str = "Pause all";
 /// The label of the speed.
-pub const PACE: &str = "Speed of both runs";
+pub const PACE: &str = "Speed of all runs";
 /// The label of the link to the comparison.
 pub const LINK: &str = "Link to this comparison";
 /// The heading of the differences between the metrics.
 pub const DIFFERENCE: &str = "second compared with first";
-/// The message if the branch was deleted.
-pub const GONE: &str = "This branch no longer exists.";
+/// The message if the branch was deleted, or stayed in another tab.
+pub const GONE: &str = "This tab does not have the other branch. A link contains only one branch of a run.";
 /// The label of the common time.
-pub const CLOCK: &str = "Time in both runs";
+pub const CLOCK: &str = "Time in all runs";
 /// The button that goes to the first difference.
 pub const TO_DIFFERENCE: &str = "First difference";
 /// The button that goes to the end.
@@ -143,6 +153,11 @@ pub fn value(knob: Knob, value: usize) -> Text {
         }
         Some(setting) => setting.label(value).into(),
     }
+}
+
+/// Returns the name of a replication mode.
+pub fn mode(side: usize) -> Text {
+    value(Knob::REPLICATION, side).capital()
 }
 
 /// Returns the name of one of the two clusters.

@@ -1,18 +1,20 @@
-//! The dialog that plays two runs on one clock: this run and another branch of it, or two clusters that differ in one
-//! setting.
+//! The dialog that plays runs on one clock: this run and another branch of it, two clusters that differ in one setting,
+//! or the three replication modes.
 
 use std::cell::Cell;
 
 use leptos::prelude::*;
 use leptos::web_sys::Event;
 use raft_core::Time;
+use raft_sim_engine::share_link::route::{Overlay, Workload};
 use raft_sim_engine::share_link::{View, encode};
 use raft_sim_engine::timeline::compare::{Contrast, Knob};
 use raft_sim_scenario::text::Text;
 
 use super::desk::{Desk, Pairing, branch_name};
+use super::modes_view::{ModePanes, WorkloadChoice};
 use super::protocols_view::ProtocolNumbers;
-use super::side_by_side::{BothClusters, BothMetrics, FirstDivergence};
+use super::side_by_side::{BothClusters, BothMetrics, Differences, FirstDivergence};
 use super::text as says;
 use crate::dom::browser;
 use crate::dom::events::on_number;
@@ -37,13 +39,33 @@ struct AskedPairing(Cell<Option<Pairing>>);
 
 /// Opens the dialog, with another branch if there is one.
 pub fn open(page: Page, branch: Option<usize>) {
-    show(page, branch.map(Pairing::Branch));
+    match branch.or((page.branches.get_untracked() > 0).then_some(0)) {
+        Some(branch) => show(page, Pairing::Branch(branch)),
+        None => protocols(page, None),
+    }
+}
+
+/// Opens the dialog with the three replication modes.
+pub fn modes(page: Page) {
+    show(page, Pairing::Modes(Workload::SingleWrites));
+}
+
+/// Opens the dialog that a URL names.
+pub fn reopen(page: Page, overlay: &Overlay) {
+    match (overlay, page.state::<AskedPairing>().0.get()) {
+        (Overlay::CompareModes(workload), _) => show(page, Pairing::Modes(*workload)),
+        (Overlay::CompareProgram, _) => with_raft(page),
+        (Overlay::CompareBranch, Some(Pairing::Branch(branch))) => open(page, Some(branch)),
+        (Overlay::CompareBranch, _) => open(page, Some(0)),
+        // The view of the URL has asked for its setting.
+        (_, asked) => protocols(page, asked.and_then(Pairing::contrast)),
+    }
 }
 
 /// Opens the dialog with two clusters that differ in one setting.
 pub fn protocols(page: Page, contrast: Option<Contrast>) {
     let contrast = contrast.unwrap_or_else(|| default_for(page, Knob::REPLICATION));
-    show(page, Some(Pairing::Contrast(contrast)));
+    show(page, Pairing::Contrast(contrast));
 }
 
 /// Opens the dialog with Raft and Multi-Paxos.
@@ -53,36 +75,48 @@ pub fn with_paxos(page: Page) {
 
 /// Opens the dialog with the reader's program and the Raft of this project.
 pub fn with_raft(page: Page) {
-    show(page, Some(Pairing::Raft));
+    show(page, Pairing::Raft);
 }
 
 fn default_for(page: Page, knob: Knob) -> Contrast {
     Contrast::default_for(knob, &page.scenario())
 }
 
-fn show(page: Page, choice: Option<Pairing>) {
-    page.state::<AskedPairing>().0.set(choice);
+fn show(page: Page, choice: Pairing) {
+    page.state::<AskedPairing>().0.set(Some(choice));
+    choice.publish(page);
     page.pause();
     page.popover.set(None);
     page.dialog.set(Some(Dialog::Compare));
 }
 
-/// The dialog with two runs.
+/// The dialog.
 #[component]
 pub fn CompareDialog() -> impl IntoView {
     let page = use_page();
-    let default = || match page.branches.get_untracked() {
-        0 => Pairing::Contrast(default_for(page, Knob::REPLICATION)),
-        _ => Pairing::Branch(0),
-    };
-    let desk = Desk::new(page, page.state::<AskedPairing>().0.take().unwrap_or_else(default));
+    let choice = page.state::<AskedPairing>().0.get().unwrap_or(Pairing::Branch(0));
+    let desk = Desk::new(page, choice);
+    if let Pairing::Modes(_) = choice {
+        return view! {
+            <Modal title=says::MODES>
+                <div class="compare">
+                    <WorkloadChoice desk />
+                    <CommonClock desk />
+                    <ModePanes desk />
+                </div>
+            </Modal>
+        }
+        .into_any();
+    }
     view! {
         <Modal title=says::TITLE>
             <div class="compare">
-                <PairingChoice desk />
-                <When holds=move || matches!(desk.choice.get(), Pairing::Contrast(_))>
-                    <ContrastChoices desk />
-                </When>
+                <div class="compare-sides">
+                    <PairingChoice desk />
+                    <When holds=move || desk.choice.get().contrast().is_some()>
+                        <ContrastChoices desk />
+                    </When>
+                </div>
                 <p class="warm" role="alert">
                     {move || t(desk.wrong.get())}
                 </p>
@@ -92,6 +126,7 @@ pub fn CompareDialog() -> impl IntoView {
             </div>
         </Modal>
     }
+    .into_any()
 }
 
 /// Both runs with their controls.
@@ -111,8 +146,9 @@ fn BothRuns(desk: Desk) -> impl IntoView {
     view! {
         <div class="compare-both">
             <CommonClock desk />
-            <Anew view=numbers />
             <BothClusters desk />
+            <Anew view=numbers />
+            <Differences desk />
             <ComparisonLink desk />
         </div>
     }
@@ -127,7 +163,7 @@ fn PairingChoice(desk: Desk) -> impl IntoView {
     let raft = page.scenario().programs.are_needed().then(|| (RAFT.to_owned(), says::RAFT.into()));
     let here = match desk.choice.get_untracked() {
         Pairing::Branch(n) => n.to_string(),
-        Pairing::Raft => RAFT.to_owned(),
+        Pairing::Raft | Pairing::Modes(_) => RAFT.to_owned(),
         Pairing::Contrast(contrast) => contrast.knob.word().to_owned(),
     };
     let choice = |(value, name): (String, Text)| {
@@ -144,10 +180,7 @@ fn PairingChoice(desk: Desk) -> impl IntoView {
             (Some(knob), _) => {
                 let here = default_for(page, knob);
                 // Keeps the load of the previous comparison, if it had one.
-                let load = match desk.choice.get_untracked() {
-                    Pairing::Contrast(before) => before.load,
-                    Pairing::Branch(_) | Pairing::Raft => here.load,
-                };
+                let load = desk.choice.get_untracked().contrast().unwrap_or(here).load;
                 Pairing::Contrast(Contrast { load, ..here })
             }
             (None, Ok(n)) => Pairing::Branch(n),
@@ -170,10 +203,7 @@ fn PairingChoice(desk: Desk) -> impl IntoView {
 /// The controls for the two values of the setting, and for the load.
 #[component]
 fn ContrastChoices(desk: Desk) -> impl IntoView {
-    let contrast = move || match desk.choice.get() {
-        Pairing::Contrast(contrast) => Some(contrast),
-        Pairing::Branch(_) | Pairing::Raft => None,
-    };
+    let contrast = move || desk.choice.get().contrast();
     let changed = move |change: &dyn Fn(&mut Contrast)| {
         if let Some(mut contrast) = untrack(contrast) {
             change(&mut contrast);
@@ -227,7 +257,11 @@ fn CommonClock(desk: Desk) -> impl IntoView {
         desk.seek(divergence.unwrap_or(Time::ZERO));
     };
     let pace = |pace: Pace| {
-        view! { <Choice value=pace.name() name=pace.name() is_chosen=pace == desk.pace.get_untracked() /> }
+        view! {
+            <option value=pace.name() prop:selected=move || pace == desk.pace.get()>
+                {t(pace.name())}
+            </option>
+        }
     };
     let pick = move |event: Event| {
         let name = event_target_value(&event);
@@ -247,7 +281,7 @@ fn CommonClock(desk: Desk) -> impl IntoView {
             <input
                 id="compare-clock"
                 type="range"
-                min="0"
+                min=move || millis(desk.read(|compared| compared.start).unwrap_or_default())
                 step="5"
                 aria-label=t(says::CLOCK)
                 max=move || millis(end())
@@ -256,7 +290,9 @@ fn CommonClock(desk: Desk) -> impl IntoView {
                 on:input=on_number(move |millis| desk.seek(Time::millis(millis)))
             />
             <span class="mono">{move || t(common::moment(at()))}</span>
-            <button on:click=divergence>{t(says::TO_DIFFERENCE)}</button>
+            <button hidden=matches!(desk.choice.get_untracked(), Pairing::Modes(_)) on:click=divergence>
+                {t(says::TO_DIFFERENCE)}
+            </button>
             <button on:click=move |_| desk.seek(untrack(end))>{t(says::TO_END)}</button>
         </div>
     }

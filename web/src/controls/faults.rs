@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::ServerId;
+use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_scenario::{Action, Change, Network, Who, text};
 
@@ -53,13 +54,17 @@ pub fn WriteCard() -> impl IntoView {
             None => wrong.set(true),
         }
     };
+    let last_client = move || {
+        let invoked = |client: &&Client| client.last_call().map(|call| call.invoked);
+        page.world(|world| world.clients().iter().rev().max_by_key(invoked).map_or(ClientId(1), |client| client.id))
+    };
     let sessions = page.setting(|settings| settings.all().sessions);
     let choice = |id: ServerId| view! { <Choice value=id.to_string() name=id.to_string() is_chosen=false /> };
     view! {
         <PopoverCard popover=Popover::Write title="Write">
             <p>
                 {t(
-                    "C1 sends the request. The entry is committed once it is stored on a majority in the leader's own term.",
+                    "An idle client sends the request. The entry is committed once it is stored on a majority in the leader's own term.",
                 )}
             </p>
             // The card does not submit a form, because a sandboxed frame refuses that.
@@ -88,7 +93,7 @@ pub fn WriteCard() -> impl IntoView {
                 </select>
             </label>
             <div class="row">
-                <button type="button" on:click=move |_| _ = page.act(Action::Retry(ClientId(1)))>
+                <button type="button" on:click=move |_| _ = page.act(Action::Retry(last_client()))>
                     {t("Retry")}
                 </button>
                 <label class="with-box">
@@ -138,7 +143,6 @@ pub fn PartitionCard() -> impl IntoView {
     };
     let line = move |_| {
         page.popover.set(None);
-        page.sheet.set(false);
         page.dispatch(Task::DrawCut);
     };
     let button = move |(n, id)| view! { <SideButton id group_b is_first=n == 0 /> };

@@ -8,3 +8,5 @@ pub(crate) mod faults;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod protocol;
 pub mod text;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod cluster;

@@ -101,7 +101,8 @@ fn SettingSwitch(setting: &'static Setting, now: Memo<Option<Change>>, class: &'
                 <input type="checkbox" class=class prop:checked=move || setting.choice(1) == now.get() on:change=set />
                 {t(say::switch(setting))}
             </label>
-            <span class="ref">{t(common::section(setting.section))}</span>
+            {(!setting.section.is_empty())
+                .then(|| view! { <span class="ref">{t(common::section(setting.section))}</span> })}
         </div>
     }
 }
@@ -125,7 +126,7 @@ fn SettingField(setting: &'static Setting, now: Memo<Option<Change>>, class: &'s
                 <input
                     class=class
                     type="text"
-                    size="6"
+                    size="12"
                     prop:value=move || now.with_some(Change::to_string)
                     aria-invalid=move || wrong.with(|wrong| !wrong.is_empty()).to_string()
                     on:change=set

@@ -104,7 +104,7 @@ fn obey(page: Page, request: Request, reply: Reply) {
             page.poster.set(false);
             page.seek(to);
         }
-        Request::Speed(pace) => page.set_pace(pace),
+        Request::Speed(pace) => page.set_pace(Some(pace)),
         Request::State => {}
     }
     reply(Ok(state(page)));

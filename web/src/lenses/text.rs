@@ -105,9 +105,9 @@ pub fn safety(safety: &Safety) -> Text {
         })
         .reduce(|old, new| text!("{old} and {new}", old, new));
     let stands = match safety.standing {
-        Standing::Few => "✕ not safe: no majority stores it",
+        Standing::Few => "✕ not committed yet: no majority stores it",
         Standing::OldTerm => {
-            "✕ not safe: a majority stores it, but it is of an earlier term, and no entry of the current term follows it there (§5.4.2)"
+            "✕ not committed yet: a majority stores it, but it is of an earlier term, and no entry of the current term follows it there (§5.4.2)"
         }
         Standing::Safe => "✓ safe, but no server knows it yet",
         Standing::Committed => "✓ safe",

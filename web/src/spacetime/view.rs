@@ -25,7 +25,7 @@ use crate::scene::highlight::Fact;
 use crate::scene::painter::{Painter, point_in};
 use crate::scene::spacetime;
 use crate::scene::spacetime::{Caption, Drawing, ENDS, Frame, WORDS};
-use crate::state::app_state::{Chosen, Page, Tab, use_page};
+use crate::state::app_state::{Chosen, Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::t;
@@ -79,7 +79,6 @@ pub fn toggle(page: Page) {
     let shows = page.diagram.get_untracked() && is_shown(page);
     if !shows {
         browser::set(&browser::root(), "data-diagram", "asked");
-        page.tab.set(Tab::Time);
     }
     page.show_diagram(!shows);
 }

@@ -11,7 +11,8 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_picture::geometry::{Point, Rect, tenths};
 use raft_sim_scenario::text::Text;
 
-use super::menu_items::{MessageItems, RaftScopeItems, RareItems, ServerItems, disk, is_lost};
+use super::menu_items::{DiskAndClockItems, MessageItems, RaftScopeItems, Section, ServerItems, disk, is_lost};
+use super::menu_links::LinkItems;
 use super::menu_place;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
@@ -26,7 +27,7 @@ use crate::text::language::t;
 /// The menu of the selected server or message. It stands as near to it as it can without covering a server.
 #[component]
 pub fn ActionMenu(chosen: Chosen) -> impl IntoView {
-    let (page, more) = (use_page(), RwSignal::new(false));
+    let (page, shown) = (use_page(), RwSignal::new(Section::Main));
     let title = Memo::new(move |_| match chosen {
         Chosen::Server(id) => id.into(),
         Chosen::Client(id) => id.into(),
@@ -43,8 +44,11 @@ pub fn ActionMenu(chosen: Chosen) -> impl IntoView {
         }
         let items = match chosen {
             Chosen::Server(id) if page.figure.raftscope => view! { <RaftScopeItems id /> }.into_any(),
-            Chosen::Server(id) if more.get() => view! { <RareItems id /> }.into_any(),
-            Chosen::Server(id) => view! { <ServerItems id more /> }.into_any(),
+            Chosen::Server(id) => match shown.get() {
+                Section::Main => view! { <ServerItems id shown /> }.into_any(),
+                Section::Links => view! { <LinkItems id /> }.into_any(),
+                Section::DiskAndClock => view! { <DiskAndClockItems id /> }.into_any(),
+            },
             Chosen::Message(id) => view! { <MessageItems id /> }.into_any(),
             Chosen::Client(_) | Chosen::Link(..) => ().into_any(),
         };
@@ -80,9 +84,12 @@ fn follow_corner(page: Page, chosen: Chosen, menu: NodeRef<html::Div>) -> RwSign
         let frame = menu.get_untracked().and_then(|menu| menu.parent_element()?.first_element_child());
         let scrolled = frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
         if let Some(target) = page.whereabouts(chosen) {
-            // A figure has no room under its picture.
+            // A figure has no room under its picture, and the page has it down to its bar.
+            let bottom_of = |selector| browser::find(selector).map(|it| it.get_bounding_client_rect().bottom());
+            let top_of_bar = browser::find(".bar").map(|bar| bar.get_bounding_client_rect().top());
+            let below = top_of_bar.zip(bottom_of(".picture-box")).map_or(height, |(bar, picture)| bar - picture);
             let free = |model: &Model| {
-                let (size, below) = (model.stage.size, if page.embed { 0.0 } else { height });
+                let (size, below) = (model.stage.size, if page.embed { 0.0 } else { below });
                 let room = Rect::new(0.0, scrolled, size.0, scrolled + size.1 + below);
                 menu_place::nearest_free(&model.stage.picture.seating, target, room, width + 2.0, height + 2.0)
             };
@@ -130,7 +137,7 @@ fn menu_key(page: Page, event: &Event) {
 fn walk(event: &Event, down: bool) {
     event.prevent_default();
     event.stop_propagation();
-    let (all, active) = (browser::all(".items > button"), browser::document().active_element());
+    let (all, active) = (browser::all(".items button"), browser::document().active_element());
     let here = all.iter().position(|button| Some(button) == active.as_ref());
     let count = all.len().max(1);
     let next = here.map_or(0, |here| if down { here + 1 } else { here + count - 1 } % count);

@@ -15,12 +15,13 @@ use crate::state::actions::message_action;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
+use crate::state::side_panel::DETAILS;
 use crate::text::common;
 use crate::text::language::t;
 
 /// An item that acts, and closes the menu.
 #[component]
-fn MenuItem(
+pub fn MenuItem(
     words: &'static str,
     #[prop(into)] act: Callback<()>,
     /// The command whose key does the same.
@@ -53,9 +54,17 @@ fn is_leader(page: Page, id: ServerId) -> bool {
     page.cluster.with_untracked(|cluster| cluster.server(id).is_some_and(|server| server.role == RoleName::Leader))
 }
 
-/// The frequent actions of a server. The last item sets `more`.
+/// A section of a server's menu.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Section {
+    Main,
+    Links,
+    DiskAndClock,
+}
+
+/// The frequent actions of a server. The last items show another section.
 #[component]
-pub fn ServerItems(id: ServerId, more: RwSignal<bool>) -> impl IntoView {
+pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
     let page = use_page();
     let (who, leads) = (Who::Server(id), is_leader(page, id));
     let (crash, pause) = (move || page.crash_or_restart(id), move || page.pause_or_resume(id));
@@ -86,15 +95,55 @@ pub fn ServerItems(id: ServerId, more: RwSignal<bool>) -> impl IntoView {
         }
         .into_any(),
     };
-    let open = move |_| {
-        more.set(true);
-        browser::enter(".menu");
+    let open = move |section| {
+        move |_| {
+            shown.set(section);
+            browser::enter(".menu");
+        }
     };
     view! {
         {actions}
+        <MembershipItems id />
         {page.figure.allows(Command::Why).then(|| view! { <WhyItem id leads /> })}
-        <button on:click=open>{t("More …")}</button>
+        <DetailsItem />
+        <button on:click=open(Section::Links)>{t("Links …")}</button>
+        <button on:click=open(Section::DiskAndClock)>{t("Disk and clock …")}</button>
     }
+}
+
+/// The items that change the server's part in the cluster.
+#[component]
+fn MembershipItems(id: ServerId) -> impl IntoView {
+    let (page, who) = (use_page(), Who::Server(id));
+    let is_possible = move |action: &Action| {
+        page.cluster.with_untracked(|cluster| cluster.protocol.refuses(action, &cluster.bugs).is_none())
+    };
+    page.cluster.with_untracked(|cluster| cluster.server(id).cloned()).map(|server| {
+        let (words, change) = match server.voting_role {
+            VotingRole::Outside => ("Add to the cluster", Reconfiguration::Add(who)),
+            VotingRole::Learner => ("Promote to voter", Reconfiguration::Promote(who)),
+            _ => ("Remove from the cluster", Reconfiguration::Remove(who)),
+        };
+        let can_change = is_possible(&Action::Reconfigure { change: change.clone(), via: None });
+        let transfer = Action::Transfer { to: who, via: None };
+        let can_lead = server.condition != Condition::Down && server.role != RoleName::Leader && is_possible(&transfer);
+        view! {
+            {can_change.then(|| view! { <MenuItem words act=move || _ = page.reconfigure(change.clone()) /> })}
+            {can_lead.then(|| view! { <MenuItem words="Transfer leadership to it" act=acting(page, transfer) /> })}
+        }
+    })
+}
+
+/// The item that opens the side panel with the details, if that is not in view.
+#[component]
+fn DetailsItem() -> impl IntoView {
+    let page = use_page();
+    let show = move |_| {
+        page.menu.set(false);
+        page.show_panel(DETAILS);
+        browser::focus_soon("pane");
+    };
+    (!page.embed).then(|| view! { <button on:click=show>{t("Show details")}</button> })
 }
 
 /// The actions of RaftScope, in its order and with its names.
@@ -123,38 +172,25 @@ fn WhyItem(id: ServerId, leads: bool) -> impl IntoView {
     }
 }
 
-/// The rare actions of a server: membership, clock and disk.
+/// The actions on the disk and the clock of a server.
 #[component]
-pub fn RareItems(id: ServerId) -> impl IntoView {
+pub fn DiskAndClockItems(id: ServerId) -> impl IntoView {
     let page = use_page();
-    let item = move |(words, action)| view! { <MenuItem words act=acting(page, action) /> };
+    let item = move |(n, (words, action))| view! { <MenuItem words act=acting(page, action) is_first=n == 0 /> };
     page.cluster.with_untracked(|cluster| cluster.server(id).cloned()).map(|server| {
         view! {
-            <MenuItem words=text::NEXT act=move || page.choose_link_of(id) is_first=true />
+            {disk_and_clock_actions(page, id, &server).into_iter().enumerate().map(item).collect_view()}
             {(server.condition != Condition::Down).then(|| view! { <ClockField id pace=server.pace /> })}
-            {rare_actions(page, id, &server).into_iter().map(item).collect_view()}
-            <MenuItem words="Cut its outgoing links" act=move || cut_off(page, id, true) />
-            <MenuItem words="Cut its incoming links" act=move || cut_off(page, id, false) />
         }
     })
 }
 
-/// Returns the rare actions that are possible now, with their names.
-fn rare_actions(page: Page, id: ServerId, server: &ServerScene) -> Vec<(&'static str, Action)> {
+/// Returns the actions on the disk and the clock that are possible now, with their names.
+fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerScene) -> Vec<(&'static str, Action)> {
     let who = Who::Server(id);
     let down = server.condition == Condition::Down;
-    let change = |change| Action::Reconfigure { change, via: None };
-    let voting_role = match server.voting_role {
-        VotingRole::Outside => ("Add to the cluster", change(Reconfiguration::Add(who))),
-        VotingRole::Learner => ("Promote to voter", change(Reconfiguration::Promote(who))),
-        _ => ("Remove from the cluster", change(Reconfiguration::Remove(who))),
-    };
     let clock = |percent| Pace::percent(percent).map(|pace| Action::Clock(who, pace));
     let mut actions = vec![];
-    if !down && server.role != RoleName::Leader {
-        actions.push(("Transfer leadership to it", Action::Transfer { to: who, via: None }));
-    }
-    actions.push(voting_role);
     if !down {
         actions.push(("Take a snapshot", Action::Snapshot(who)));
         actions.push(disk(page, id));
@@ -200,14 +236,6 @@ pub fn disk(page: Page, id: ServerId) -> (&'static str, Action) {
     (words, Action::Set(raft_sim_scenario::Set { change: Change::Fsync(time), on: Scope::Server(id) }))
 }
 
-/// Cuts all links of a server in one direction.
-fn cut_off(page: Page, id: ServerId, sends: bool) {
-    for other in page.roster.get_untracked().0.into_iter().filter(|other| *other != id) {
-        let (from, to) = if sends { (id, other) } else { (other, id) };
-        page.act(Action::Cut { from: Who::Server(from), to: Who::Server(to), both: false });
-    }
-}
-
 /// The actions of a message.
 #[component]
 pub fn MessageItems(id: u64) -> impl IntoView {
@@ -230,6 +258,7 @@ pub fn MessageItems(id: u64) -> impl IntoView {
         <MenuItem words=if held { "Release" } else { "Hold" } command=Command::Hold act=act(Command::Hold) />
         <MenuItem words="Deliver now" command=Command::Deliver act=act(Command::Deliver) />
         <MenuItem words="Duplicate" command=Command::Duplicate act=act(Command::Duplicate) />
+        <DetailsItem />
     }
     .into_any()
 }

@@ -20,3 +20,5 @@ pub(crate) mod log_keys;
 pub(crate) mod log_tools;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod tools;
+#[cfg(target_arch = "wasm32")]
+mod menu_links;

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::mentions::Mention;
-use raft_sim_picture::{Arrangement, Picture, View};
+use raft_sim_picture::{Arrangement, Moment, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -28,8 +28,9 @@ const TARGETS: usize = 60;
 
 /// Draws the present moment. `anew` also updates the names for screen readers.
 pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew: bool) {
-    let Model { playback, stage, logs, highlight, pointed_link, .. } = model;
+    let Model { playback, stage, logs, highlight, pointed_link, telling_replies, .. } = model;
     let mut moment = playback.moment();
+    keep_forms(&mut moment, telling_replies, playback.playing);
     if is_predicting(page, playback) {
         moment.clients.iter_mut().for_each(|client| client.is_wronged = false);
     }
@@ -73,6 +74,15 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     }
 }
 
+/// Lets a reply keep its label while time runs, although another reply has brought its news first.
+fn keep_forms(moment: &mut Moment<'_>, telling: &mut Vec<u64>, is_playing: bool) {
+    if is_playing {
+        moment.messages.iter_mut().for_each(|it| it.is_routine &= telling.binary_search(&it.id).is_err());
+    }
+    telling.clear();
+    telling.extend(moment.messages.iter().filter(|it| is_playing && !it.is_routine).map(|it| it.id));
+}
+
 /// Returns true while a lesson asks a question, whose answer the picture must not give away.
 fn is_predicting(page: Page, playback: &Playback) -> bool {
     let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|lesson| lesson.stop().question.is_some());
@@ -94,6 +104,8 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     view.has_facts = !is_asked && !page.figure.exam && knower.is_none() && !playback.is_won_level();
     view.has_progress = has_tools && knower.is_none_or(|id| playback.world().leader() == Some(id));
     view.has_idle_clients = has_tools && !page.embed || playback.is_staged();
+    view.has_wide_lane = !playback.is_staged();
+    view.is_moving = playback.playing;
     view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
     view

@@ -37,9 +37,6 @@ pub const HOW_TO_DRAW: &str =
 /// The label of a server's clock rate in its menu.
 pub const CLOCK_RATE: &str = "Clock rate";
 
-/// The item that opens the links of a server.
-pub const NEXT: &str = "Its links …";
-
 /// The text beside the sign for fixed times.
 pub const FIXED_TIMES: &str = "fixed times";
 /// The meaning of the sign for set timers.
@@ -58,7 +55,7 @@ pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> 
         (Condition::Paused, role) => common::role(role, Condition::Up),
         _ => "",
     };
-    let seat = match server.members.or(moment.members).and_then(|members| drawn::seat(server.id, members)) {
+    let seat = match moment.members_for(server).and_then(|members| drawn::seat(server.id, members)) {
         Some(voteless @ ("learner" | "outside")) => voteless.into(),
         side => side.map(|side| text!("{side} voter", side)).unwrap_or_default(),
     };

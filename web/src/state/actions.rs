@@ -6,20 +6,21 @@ use leptos::prelude::*;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_engine::world::kv_store::{ClientId, Operation};
+use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::why::Step;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{self as scenario, Action, Change, Heal, Scenario, Scope, Select, Who};
+use raft_sim_scenario::{
+    self as scenario, Action, Change, Heal, MAX_SERVERS, Reconfiguration, Scenario, Scope, Select, Who,
+};
 
 use super::activity::{Layout, RunKind};
 use super::app_state::Page;
-use super::first_run;
 use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
-use crate::scene::ClientScene;
+use super::{first_run, membership};
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -117,9 +118,16 @@ impl Page {
         self.world(|world| world.server(id).map(|server| server.condition()))
     }
 
-    /// Returns the value that the write button writes next.
+    /// Returns the value that the write button writes next. It differs from the present value of x.
     pub fn next_value(&self) -> u32 {
-        self.with(|model| model.written + 1)
+        let present = self.world(|world| world.leading()?.store()?.value("x")?.parse::<u16>().ok());
+        self.with(|model| model.written).max(present.unwrap_or(0).into()) + 1
+    }
+
+    /// Returns the label of the write button, and subscribes to it.
+    pub fn write_label(&self) -> Text {
+        self.moment.track();
+        scenario::text!("Write x={value}", value = self.next_value())
     }
 
     /// Writes the next value, to one server or to the current leader.
@@ -132,19 +140,31 @@ impl Page {
     /// Sends a client's request.
     pub fn request(&self, operation: Operation, to: Option<ServerId>) -> bool {
         let writes = matches!(operation, Operation::Set { .. });
-        let by = self.figure.raftscope.then(|| self.idle_client()).flatten();
+        let value = self.next_value();
+        let by = self.read(|playback| membership::free_client(playback.scenario(), playback.world()));
         let done = self.act(Action::Request { operation, to: to.map(Who::Server), by });
         if done && writes {
-            self.update(|model| model.written += 1);
+            self.update(|model| model.written = value);
             self.tried.update(|tried| tried.write = true);
         }
         done
     }
 
-    /// Returns the first client that does not wait for an answer.
-    fn idle_client(&self) -> Option<ClientId> {
-        let idle = |client: &&ClientScene| !client.is_waiting;
-        self.cluster.with_untracked(|cluster| cluster.clients.iter().find(idle).map(|client| client.id))
+    /// Adds a server to the running cluster.
+    pub fn add_server(&self) {
+        match self.read(|playback| membership::next_server(playback.scenario(), playback.world())) {
+            Some(id) => _ = self.reconfigure(Reconfiguration::Add(Who::Server(id))),
+            None if self.scenario().programs.are_needed() => self.refuse("a program joins only as a spare".into()),
+            None => self.refuse(scenario::text!("a run has at most {count} servers", count = MAX_SERVERS)),
+        }
+    }
+
+    /// Asks the leader for a membership change. Returns false if that is impossible or the leader rejects it.
+    pub fn reconfigure(&self, change: Reconfiguration) -> bool {
+        let action = Action::Reconfigure { change, via: None };
+        let rejection = self.world(|world| membership::rejection(world, &action));
+        rejection.iter().for_each(|why| self.inform("This action is not possible now.", why.clone()));
+        rejection.is_none() && self.act(action)
     }
 
     /// Runs the same scenario without these rules, up to the present moment or to the first violation.
@@ -178,13 +198,14 @@ impl Page {
             return;
         }
         let was = self.scenario();
-        let who = |of: &Scenario| (of.servers.clone(), of.learners.clone(), of.spares.clone(), of.clients);
+        let who =
+            |of: &Scenario| (of.servers.clone(), of.learners.clone(), of.spares.clone(), of.newcomers(), of.clients);
         if who(&was) != who(&scenario) {
             self.forget_choices();
         }
         let now = self.now();
         let there = self.change(|playback| {
-            let pace = |playback: &Playback| Pace::of_scenario(playback.world().settings().speed());
+            let pace = |playback: &Playback| Pace::of_scenario(playback.scenario());
             let before = pace(playback);
             let there = playback.replace(scenario);
             if pace(playback) != before {

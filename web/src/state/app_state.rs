@@ -13,6 +13,7 @@ use std::sync::Arc;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::Rect;
@@ -23,7 +24,7 @@ use raft_sim_scenario::Scenario;
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
 use super::embed_options::{Figure, Part};
 use super::fixed_times::is_arranged;
-use super::layout::{diagram_is_kept, kept_arrangement};
+use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
 use super::lens::Lens;
 use super::navigation::Origin;
 use super::open_game::OpenGame;
@@ -110,17 +111,6 @@ pub enum Dialog {
     GradeExam,
 }
 
-/// The tabs of a narrow page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tab {
-    /// The logs.
-    Logs,
-    /// The side panel.
-    Story,
-    /// The scrub bar and the speed.
-    Time,
-}
-
 /// A message for the reader that stays until it is closed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Notice {
@@ -203,6 +193,8 @@ pub struct Model {
     pub(crate) stage: Screen,
     /// The picture of the logs, beside a ring.
     pub(crate) logs: Screen,
+    /// The replies in flight that had news when they were first drawn, see `stage/paint.rs`.
+    pub(crate) telling_replies: Vec<u64>,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,
     /// The link under the pointer.
@@ -289,7 +281,7 @@ pub struct PageState {
     pub columns: RwSignal<Columns>,
     /// The places of the servers while a menu is open; none while they slide.
     pub seats: RwSignal<Vec<Rect>>,
-    /// The servers and clients of the run. They change only with another run.
+    /// The servers and clients of the present moment.
     pub roster: RwSignal<Roster>,
     /// The arrangement that the reader has chosen for the layout with all tools.
     pub chosen_arrangement: RwSignal<Arrangement>,
@@ -301,8 +293,8 @@ pub struct PageState {
     pub logs_from: RwSignal<Option<u64>>,
     /// True while time runs.
     pub playing: RwSignal<bool>,
-    /// The speed of simulated time.
-    pub pace: RwSignal<Pace>,
+    /// The speed of simulated time; `None` for the automatic pace.
+    pub pace: RwSignal<Option<Pace>>,
     /// The reason why the run waits for the reader.
     pub waits: RwSignal<Option<Halt>>,
     /// The scenario's title.
@@ -333,20 +325,20 @@ pub struct PageState {
     pub dialog: RwSignal<Option<Dialog>>,
     /// The latest content of a dialog whose URL depends on its content.
     pub dialog_content: RwSignal<Option<Overlay>>,
+    /// The setting that the comparison dialog shows or showed last.
+    pub contrast: RwSignal<Option<Contrast>>,
     /// The open card of the control bar.
     pub popover: RwSignal<Option<Popover>>,
     /// The number of other branches.
     pub branches: RwSignal<usize>,
-    /// True if a narrow page shows the menu of faults.
-    pub sheet: RwSignal<bool>,
     /// True if the scenario sets timers or delays.
     pub fixed_times: RwSignal<bool>,
     /// The current notice.
     pub notice: RwSignal<Option<Notice>>,
     /// The current announcement for screen readers.
     pub live: RwSignal<Text>,
-    /// The selected tab of a narrow page.
-    pub tab: RwSignal<Tab>,
+    /// True if the sandbox shows the side panel, and with it the tools of the picture and of time.
+    pub is_panel_open: RwSignal<bool>,
     /// The selected panel.
     pub panel: RwSignal<PanelId>,
     /// True if the space-time diagram is visible.
@@ -393,7 +385,7 @@ impl Page {
             is_drawing: RwSignal::new(false),
             logs_from: RwSignal::new(None),
             playing: RwSignal::new(false),
-            pace: RwSignal::new(Pace::DEFAULT),
+            pace: RwSignal::new(None),
             waits: RwSignal::new(None),
             title: RwSignal::default(),
             about: RwSignal::default(),
@@ -409,13 +401,13 @@ impl Page {
             moment: RwSignal::new((0, Time::ZERO)),
             dialog: RwSignal::new(None),
             dialog_content: RwSignal::new(None),
+            contrast: RwSignal::new(None),
             popover: RwSignal::new(None),
             branches: RwSignal::new(0),
-            sheet: RwSignal::new(false),
             fixed_times: RwSignal::new(false),
             notice: RwSignal::new(None),
             live: RwSignal::default(),
-            tab: RwSignal::new(Tab::Logs),
+            is_panel_open: RwSignal::new(embed || panel_is_kept()),
             panel: RwSignal::new(side_panel::STORY),
             diagram: RwSignal::new(figure.shows(Part::Time) && (embed || diagram_is_kept())),
             language: RwSignal::new(0),
@@ -525,19 +517,21 @@ impl Page {
     /// Updates everything that depends on the run as a whole, if the run has changed. Each picture starts with this, so
     /// an action cannot forget it.
     pub(crate) fn follow_run(&self, playback: &Playback) {
-        if self.version.get_untracked() == playback.version() {
+        let world = playback.world();
+        // A step can start a server.
+        let has_same_servers = self.roster.with_untracked(|(servers, _)| servers.len() == world.servers().len());
+        if self.version.get_untracked() == playback.version() && has_same_servers {
             return;
         }
-        self.version.set(playback.version());
+        self.roster.set_if_new((world.ids().collect(), world.clients().iter().map(|client| client.id).collect()));
+        self.version.set_if_new(playback.version());
         // Another run can have the same numbers of events and marks at the same time.
         self.moment.update(|_| ());
         self.paint.update(|_| ());
-        let (world, scenario) = (playback.world(), playback.scenario());
+        let scenario = playback.scenario();
         self.title.set_if_new(scenario.title.clone());
         self.about.set_if_new(scenario.about.clone());
         self.fixed_times.set_if_new(is_arranged(scenario));
-        let roster: Roster = (world.ids().collect(), world.clients().iter().map(|client| client.id).collect());
-        self.roster.set_if_new(roster);
     }
 
     /// Clears the selection: the selected object may not exist in the new run.

@@ -84,6 +84,8 @@ pub struct Figure {
     pub readonly: bool,
     /// True if every text about the run is hidden, so that a question can be asked about it.
     pub exam: bool,
+    /// True if a caption says what happens.
+    pub has_caption: bool,
     /// True if the figure waits behind a poster.
     pub poster: bool,
     /// True if the figure has the menus, keys and first run of RaftScope.
@@ -98,6 +100,7 @@ impl Figure {
         links: true,
         readonly: false,
         exam: false,
+        has_caption: true,
         poster: false,
         raftscope: false,
     };
@@ -118,6 +121,7 @@ impl Figure {
             links: !exam && !off("links"),
             readonly,
             exam,
+            has_caption: !exam && if raftscope { on("caption") } else { !off("caption") },
             poster: if raftscope { on("poster") } else { !off("poster") },
             raftscope,
         };
@@ -136,6 +140,7 @@ impl Figure {
         }
         // The poster covers the ring.
         figure.poster &= figure.shows(Part::Ring);
+        figure.has_caption &= figure.shows(Part::Ring);
         figure
     }
 

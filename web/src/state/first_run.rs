@@ -2,31 +2,39 @@
 
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::kv_store::Operation;
-use raft_sim_scenario::{Action, Scenario, Start};
+use raft_sim_scenario::{Action, Change, Replication, Scenario, Scope, Set, Start};
 
 use super::activity::RunKind;
 use super::playback::Playback;
 use super::scenarios;
 use crate::scene::history::Sign;
 
+/// A seed with which S1 wins the first election. A client asks S1 first, so its write takes no detour.
+const SEED: u64 = 19;
+
 /// Returns free play with a value to keep: every server has applied x=1 of term 1, and no server leads.
 pub fn with_value() -> Scenario {
     let scenario = scenarios::first();
     let log = vec![(Term(1), Some(Operation::Set { key: "x".into(), value: "1".into() }))];
     let start = |id: &_| Start { server: *id, term: Term(1), vote: None, log: log.clone(), commit: Index(1) };
-    Scenario { starts: scenario.servers.iter().map(start).collect(), ..scenario }
+    let starts = scenario.servers.iter().map(start).collect();
+    // With stop-and-wait, a heartbeat would repeat the visitor's write in a second wave of messages.
+    let settings = vec![Set { change: Change::Replication(Replication::Pipelined), on: Scope::All }];
+    Scenario { starts, settings, seed: SEED, ..scenario }
 }
 
-/// Returns the kind of a run. The home page promises that x is safe, so its run has only faults that Raft survives.
+/// Returns the kind of a run. The home page promises that five servers keep x safe, so its run has only faults
+/// that Raft survives.
 pub fn kind_of(scenario: &Scenario) -> RunKind {
-    let loses_data = |action: &Action| {
-        matches!(action, Action::Wipe(_) | Action::Lose { .. } | Action::ForceNewCluster(_) | Action::ForgetVote(_))
+    let breaks_promise = |action: &Action| {
+        use Action::{ForceNewCluster, ForgetVote, Lose, Reconfigure, Wipe};
+        matches!(action, Wipe(_) | Lose { .. } | ForceNewCluster(_) | ForgetVote(_) | Reconfigure { .. })
     };
     if !scenario.goals.is_empty() {
         RunKind::Exercise
-    } else if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(loses_data) {
+    } else if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(breaks_promise) {
         RunKind::Other
-    } else if *scenario == (Scenario { steps: scenario.steps.clone(), ..with_value() }) {
+    } else if *scenario == (Scenario { steps: scenario.steps.clone(), clients: scenario.clients, ..with_value() }) {
         RunKind::Home
     } else {
         RunKind::Other

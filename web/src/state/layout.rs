@@ -22,9 +22,21 @@ pub fn diagram_is_kept() -> bool {
 /// The name under which the browser stores the arrangement that the reader has chosen.
 const ARRANGEMENT: &str = "arrangement";
 
-/// Returns the arrangement that the reader had chosen.
+/// The width below which rows have no room for messages, so that a ring shows them better.
+const NARROWEST_ROWS: f64 = 600.0;
+
+/// Returns the arrangement that the reader had chosen, or else the one that suits the window.
 pub fn kept_arrangement() -> Arrangement {
-    if browser::stored(ARRANGEMENT).as_deref() == Some("ring") { Arrangement::Ring } else { Arrangement::Rows }
+    let is_ring = browser::stored(ARRANGEMENT).map_or(browser::width() < NARROWEST_ROWS, |name| name == "ring");
+    if is_ring { Arrangement::Ring } else { Arrangement::Rows }
+}
+
+/// The name under which the browser stores that the reader has opened the side panel.
+const PANEL: &str = "panel";
+
+/// Returns true if the reader had opened the side panel.
+pub fn panel_is_kept() -> bool {
+    browser::stored(PANEL).as_deref() == Some("open")
 }
 
 /// Stores whether the next visit begins with all tools.
@@ -56,6 +68,13 @@ impl Page {
         browser::store(ARRANGEMENT, if arrangement == Arrangement::Ring { "ring" } else { "rows" });
         self.menu.set(false);
         self.chosen_arrangement.set(arrangement);
+    }
+
+    /// Opens or closes the side panel, now and at the next visit.
+    pub fn toggle_side_panel(&self) {
+        let opens = !self.is_panel_open.get_untracked();
+        browser::store(PANEL, if opens { "open" } else { "" });
+        if opens { self.open_side_panel() } else { self.is_panel_open.set(false) }
     }
 
     /// Shows or hides the space-time diagram, now and at the next visit.

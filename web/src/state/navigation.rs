@@ -137,10 +137,14 @@ impl Page {
         }
     }
 
-    /// Lets a layout without a choice of speed choose it: slow where something happens, and fast where nothing does.
+    /// Tells the playback what the layout has.
     pub(super) fn choose_pace(&self) {
-        let is_guided = self.layout.get_untracked() != Layout::Tools;
-        self.update(|model| model.playback.guide(is_guided));
+        let layout = self.layout.get_untracked();
+        let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
+        self.update(|model| {
+            model.playback.has_speed_choice = layout == Layout::Tools;
+            model.playback.has_caption = !has_own_texts && self.figure.has_caption;
+        });
     }
 
     /// Returns true if a lesson is open, and does not subscribe to that.

@@ -4,6 +4,7 @@ mod changes;
 mod guide;
 mod lesson;
 mod level;
+mod reading;
 mod texts;
 
 use std::collections::VecDeque;
@@ -22,7 +23,7 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_explain::narration::{Weight, line};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Scenario, Speed, Step, format_action};
+use raft_sim_scenario::{Action, Answers, Change, Scenario, Speed, Step, format_action};
 
 use super::quiz::{Asked, Halt};
 use super::quiz_text;
@@ -31,6 +32,7 @@ use crate::scene::history::History;
 use guide::Guide;
 use lesson::NextStop;
 use level::ShownLevel;
+use reading::{Limit, Reading};
 pub use texts::MarkedMoment;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
@@ -83,10 +85,11 @@ impl Pace {
         Pace::fast(100),
     ];
 
-    /// The default speed. Messages can be followed by eye.
+    /// A speed at which messages can be followed by eye.
     pub const DEFAULT: Pace = Pace::slow(20);
 
-    const fn slow(times: u64) -> Pace {
+    /// Returns the speed that is this many times slower than real time.
+    pub const fn slow(times: u64) -> Pace {
         Pace { of: 1, in_: times }
     }
 
@@ -99,8 +102,16 @@ impl Pace {
         if self.in_ == 1 { format!("{}×", self.of) } else { format!("{}/{}", self.of, self.in_) }
     }
 
-    /// Returns the speed that a scenario sets.
-    pub fn of_scenario(speed: Speed) -> Pace {
+    /// Returns the speed that a scenario names; `None` leaves it to the automatic pace.
+    pub fn of_scenario(scenario: &Scenario) -> Option<Pace> {
+        scenario.settings.iter().rev().find_map(|set| match set.change {
+            Change::Speed(speed) => Some(Pace::of_speed(speed)),
+            _ => None,
+        })
+    }
+
+    /// Returns the speed of a setting or a link.
+    pub fn of_speed(speed: Speed) -> Pace {
         let asked = f64::from(speed.numerator()) / f64::from(speed.denominator().max(1));
         Pace::from_number(asked).unwrap_or(Pace::DEFAULT)
     }
@@ -144,12 +155,16 @@ pub struct Playback {
     pub history: History,
     /// True while time runs.
     pub playing: bool,
-    /// The speed.
-    pub pace: Pace,
+    /// The chosen speed; `None` for the automatic pace.
+    pub pace: Option<Pace>,
+    /// False in a layout that has no control for the speed, and therefore always plays at the automatic pace.
+    pub has_speed_choice: bool,
+    /// True if the layout shows the caption, so that the automatic pace leaves time to read it.
+    pub has_caption: bool,
     /// The remainder of the last frame in fractions of a microsecond.
     carry: u64,
-    /// The guided pace, which replaces the speed.
-    guide: Option<Guide>,
+    guide: Guide,
+    reading: Option<Reading>,
     /// The next stop, if the run is a lesson.
     lesson: Option<NextStop>,
     /// The level, if the run is a game.
@@ -190,12 +205,15 @@ impl Playback {
     /// Creates the playback of a scenario, paused at its start.
     pub fn new(scenario: Scenario) -> Playback {
         let mut playback = Playback {
+            pace: Pace::of_scenario(&scenario),
             timeline: Timeline::new(scenario),
             history: History::default(),
             playing: false,
-            pace: Pace::DEFAULT,
+            has_speed_choice: true,
+            has_caption: true,
             carry: 0,
-            guide: None,
+            guide: Guide::default(),
+            reading: None,
             lesson: None,
             level: None,
             waits: None,
@@ -206,7 +224,6 @@ impl Playback {
             live: false,
             is_recording: false,
         };
-        playback.pace = Pace::of_scenario(playback.world().settings().speed());
         playback.look();
         // The scenario can start with a text or a question.
         playback.halt_at_stop(0);
@@ -270,13 +287,17 @@ impl Playback {
         if !self.playing {
             return false;
         }
-        let step = self.step_of_frame(real.min(LONGEST_FRAME));
+        let Limit { step, last_event } = self.limit_of_frame(real.min(LONGEST_FRAME));
         let (before, to) = (self.place(), self.now() + step);
         // A lesson waits at an event, whatever the frame rate.
         let look = if self.is_lesson() { 1 } else { EVENTS_A_LOOK };
         // The number of iterations is limited, in case the clock does not advance.
         for _ in 0..EVENTS_A_FRAME / EVENTS_A_LOOK {
-            if self.timeline.approach(to, look) || self.is_at_stop() || !has_time() {
+            let allowed = last_event.saturating_sub(self.timeline.events());
+            if allowed == 0 && self.run().next_due().is_some_and(|due| due <= to) {
+                break;
+            }
+            if self.timeline.approach(to, allowed.clamp(1, look as u64) as usize) || self.is_at_stop() || !has_time() {
                 break;
             }
         }
@@ -285,20 +306,21 @@ impl Playback {
         true
     }
 
-    /// Returns the simulated time of a frame.
-    fn step_of_frame(&mut self, real: u64) -> Time {
-        if let Some(guide) = &mut self.guide {
-            return guide.step(self.timeline.run(), real);
+    /// Returns how far a frame of this real time goes.
+    fn limit_of_frame(&mut self, real: u64) -> Limit {
+        if let Some(pace) = self.fixed_pace() {
+            self.carry += real * pace.of;
+            let step = Time(self.carry / pace.in_);
+            self.carry %= pace.in_;
+            return Limit { step, ..Limit::NONE };
         }
-        self.carry += real * self.pace.of;
-        let step = self.carry / self.pace.in_;
-        self.carry %= self.pace.in_;
-        Time(step)
+        let limit = if self.has_caption { self.read_for(real) } else { Limit::NONE };
+        Limit { step: self.guide.step(self.timeline.run(), real).min(limit.step), ..limit }
     }
 
-    /// Plays slowly where something new happens and fast where nothing does, or at the constant speed.
-    pub fn guide(&mut self, on: bool) {
-        self.guide = on.then(Guide::default);
+    /// Returns the speed at which the run plays; `None` for the automatic pace.
+    pub fn fixed_pace(&self) -> Option<Pace> {
+        self.pace.filter(|_| self.has_speed_choice)
     }
 
     /// Waits for the reader if the scenario asked for it since `before`.
@@ -416,6 +438,7 @@ impl Playback {
 
     /// Starts to play.
     pub fn play(&mut self) {
+        self.count_note_as_read();
         self.waits = self.next.pop_front();
         self.playing = self.waits.is_none();
         self.carry = 0;
@@ -711,7 +734,7 @@ mod tests {
         let text = "raft 1\nservers 3\nat 0ms timeout S1\nat 57ms stop Look.\nat 1s write x=1\n";
         let waits_at = |frame| {
             let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
-            playback.pace = Pace::from_number(10.0).expect("a pace");
+            playback.pace = Pace::from_number(10.0);
             playback.play();
             while playback.tick(frame, || true) {}
             assert!(playback.waits.is_some());

@@ -12,6 +12,10 @@ use crate::text::language::t;
 /// The cards of the control bar.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Popover {
+    /// The size of the cluster, and the ways to the other settings.
+    Cluster,
+    /// The voters.
+    Voters,
     /// Requests.
     Write,
     /// Partitions.
@@ -32,12 +36,22 @@ impl Popover {
     /// Returns the id of its button.
     pub fn button(self) -> &'static str {
         match self {
+            Popover::Cluster => "open-cluster",
+            Popover::Voters => "open-voters",
             Popover::Write => "open-write",
             Popover::Partition => "open-partition",
             Popover::Network => "open-network",
             Popover::Protocol | Popover::Timing => "open-protocol",
             Popover::Branches => "open-branches",
             Popover::GoTo => "open-goto",
+        }
+    }
+
+    /// Returns the card whose button stays on the screen while this one is open.
+    fn entrance(self) -> Popover {
+        match self {
+            Popover::Partition | Popover::Branches | Popover::GoTo => self,
+            _ => Popover::Cluster,
         }
     }
 }
@@ -53,9 +67,9 @@ pub fn PopoverButton(
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
+    let is_open = move || page.popover.get().is_some_and(|open| open == popover || open.entrance() == popover);
     let press = move |_| {
-        page.sheet.set(false);
-        page.popover.update(|now| *now = if *now == Some(popover) { None } else { Some(popover) });
+        page.popover.set((!untrack(is_open)).then_some(popover));
         if page.popover.get_untracked().is_some() {
             browser::enter(".pop");
         }
@@ -67,7 +81,7 @@ pub fn PopoverButton(
             title=title.map(t)
             aria-label=move || name.map(|name| t(name.get()))
             aria-haspopup="dialog"
-            aria-expanded=move || (page.popover.get() == Some(popover)).to_string()
+            aria-expanded=move || is_open().to_string()
             on:click=press
         >
             {children()}
@@ -78,7 +92,7 @@ pub fn PopoverButton(
 /// Closes a card, and returns the focus to its button.
 pub fn close(page: Page, popover: Popover) {
     page.popover.set(None);
-    browser::focus(popover.button());
+    browser::focus(popover.entrance().button());
 }
 
 /// A card with a title.

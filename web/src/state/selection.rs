@@ -1,6 +1,6 @@
 //! The selection of an object, and its menu.
 
-use super::app_state::{Chosen, Page, Tab};
+use super::app_state::{Chosen, Page};
 use super::lens::Lens;
 use super::quiz::Halt;
 use super::side_panel::DETAILS;
@@ -35,8 +35,8 @@ impl Page {
             self.pause();
         }
         if let Chosen::Client(_) | Chosen::Link(..) = chosen {
-            // The object has no menu. A narrow page shows its details at once.
-            self.tab.set(Tab::Story);
+            // The object has no menu.
+            self.open_side_panel();
         }
         self.chosen.set(Some(chosen));
         self.panel.set(DETAILS);
@@ -92,13 +92,6 @@ impl Page {
             _ => (None, None),
         };
         if let Some((a, b)) = self.roster.with_untracked(|(servers, _)| next_link(servers, after, of)) {
-            self.choose(Chosen::Link(a, b), false);
-        }
-    }
-
-    /// Selects the first link of a server.
-    pub fn choose_link_of(&self, id: ServerId) {
-        if let Some((a, b)) = self.roster.with_untracked(|(servers, _)| next_link(servers, None, Some(id))) {
             self.choose(Chosen::Link(a, b), false);
         }
     }

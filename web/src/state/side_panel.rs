@@ -2,9 +2,12 @@
 
 use leptos::prelude::*;
 
-use super::app_state::{Page, Tab};
+use super::app_state::Page;
 use super::keymap::Command;
 use crate::dom::{browser, scheduler};
+
+/// The width from which the side panel is beside the picture. `styles/sandbox.css` has the same value.
+const SIDE_BY_SIDE: f64 = 900.0;
 
 /// The name of a panel. The id of its tab is `tab-` and this name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -63,11 +66,22 @@ pub fn from_the_top() {
 }
 
 impl Page {
-    /// Opens a panel, also on a narrow page.
+    /// Opens the side panel with this panel.
     pub fn show_panel(&self, id: PanelId) {
         self.show_tools();
         self.panel.set(id);
-        self.tab.set(Tab::Story);
+        self.open_side_panel();
+    }
+
+    /// Opens the side panel. On a narrow page it is below the picture, so the page scrolls there.
+    pub fn open_side_panel(&self) {
+        if !self.is_panel_open.get_untracked() {
+            self.menu.set(false);
+            self.is_panel_open.set(true);
+        }
+        if !self.embed && browser::width() < SIDE_BY_SIDE {
+            browser::reveal(".tale");
+        }
     }
 
     /// Returns to the story and focuses its tab.

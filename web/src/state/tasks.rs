@@ -36,6 +36,8 @@ pub enum Task {
     CompareBranch(Option<usize>),
     /// Compares two protocol settings.
     CompareProtocols,
+    /// Compares the three replication modes.
+    CompareModes,
     /// Compares Raft with Multi-Paxos.
     CompareWithPaxos,
     /// Asks the reader's program how the run goes on.

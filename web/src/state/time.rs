@@ -69,8 +69,9 @@ impl Model {
         let mut has_time = scheduler::time(if self.rush == Rush::None { PLAY } else { PLAY_IN_A_RUSH });
         let events = self.playback.world().events();
         let mut tick = |real| self.playback.tick(real, &mut has_time);
-        let moved = if self.reduced_motion { (0..5).any(|_| tick(real / 5)) } else { tick(real) };
-        let fast = self.playback.playing && self.playback.pace.is_fast() && !self.reduced_motion;
+        let moved = if self.reduced_motion { (0..5).filter(|_| tick(real / 5)).count() > 0 } else { tick(real) };
+        let fast =
+            self.playback.playing && self.playback.fixed_pace().is_some_and(Pace::is_fast) && !self.reduced_motion;
         let rush = fast && (self.playback.world().events() > events + RUSH || !has_time());
         self.rush = if rush { Rush::Undrawn } else { Rush::None };
         moved && !rush
@@ -211,12 +212,12 @@ impl Page {
         self.change(Playback::next_big);
     }
 
-    /// Sets the speed.
-    pub fn set_pace(&self, pace: Pace) {
+    /// Sets the speed; `None` is the automatic pace.
+    pub fn set_pace(&self, pace: Option<Pace>) {
         self.pace.set(pace);
         self.change(|playback| {
             playback.pace = pace;
-            playback.guide(false);
+            playback.has_speed_choice = true;
         });
     }
 

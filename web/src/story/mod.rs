@@ -7,3 +7,5 @@ pub(crate) mod view;
 pub(crate) mod live_region;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod visible_lines;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod caption_view;

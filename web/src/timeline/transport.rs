@@ -27,7 +27,7 @@ pub fn ControlBar(children: Children) -> impl IntoView {
             {has(Control::Clock).then(|| view! { <span class="clock" id="clock" /> })}
             {slim.then(|| view! { <ScrubBar /> })}
             {has(Control::Speed).then(|| view! { <SpeedChoice /> })}
-            {has(Control::Next).then(|| view! { <NextInStoryButton /> })}
+            {(page.embed && has(Control::Next)).then(|| view! { <NextInStoryButton /> })}
             {(!slim).then(|| view! { <span class="space" /> })}
             {has(Control::Faults).then(children)}
             {(page.embed && page.figure.links).then(|| view! { <PlaygroundLink /> })}
@@ -101,31 +101,32 @@ pub fn ForwardButton() -> impl IntoView {
 
 /// The choice of a speed.
 #[component]
-pub fn SpeedChoice() -> impl IntoView {
+fn SpeedChoice() -> impl IntoView {
     let page = use_page();
     // The speed of a link or an embedding page can be missing in the list.
     let paces = move || {
-        let mut paces = Pace::ALL.to_vec();
+        let mut paces: Vec<Option<Pace>> = [None].into_iter().chain(Pace::ALL.map(Some)).collect();
         let now = page.pace.get();
         if !paces.contains(&now) {
             paces.push(now);
         }
         paces
     };
+    let value_of = |pace: Option<Pace>| pace.map_or_else(|| "auto".into(), Pace::name);
     let pick = move |event| {
         let value = event_target_value(&event);
-        if let Some(pace) = untrack(paces).into_iter().find(|pace| pace.name() == value) {
+        if let Some(pace) = untrack(paces).into_iter().find(|pace| value_of(*pace) == value) {
             page.set_pace(pace);
         }
     };
     let option = move |n: usize| {
         let pace = move || paces().get(n).copied();
-        let name = move || pace().map(Pace::name).unwrap_or_default();
+        let name = move || pace().map(value_of).unwrap_or_default();
         let is_chosen = move || pace() == Some(page.pace.get());
         // After a choice of the reader, the browser follows only the property.
         view! {
             <option value=name selected=is_chosen prop:selected=is_chosen>
-                {move || t(name())}
+                {move || if pace() == Some(None) { t("Automatic") } else { t(name()) }}
             </option>
         }
     };

@@ -101,6 +101,14 @@ pub enum Overlay {
     Grade,
     /// The grading of an exam, without the class list.
     GradeExam,
+    /// The comparison of two clusters that differ in one setting. [`View::compare`] names the setting.
+    CompareSettings,
+    /// The comparison with another branch. A URL contains no branch, but a scenario of the library can have a fix.
+    CompareBranch,
+    /// The comparison of the user's program with the built-in Raft.
+    CompareProgram,
+    /// The three replication modes side by side.
+    CompareModes(Workload),
     /// `#solved=…`: the map with a player's solutions.
     Solved(String),
     /// `#exam=…`: an exam with its key.
@@ -109,6 +117,19 @@ pub enum Overlay {
     Sheet(String),
     /// `#logs=…`: "Could these logs exist?".
     PossibleLogs(String),
+}
+
+/// The writes with which the replication modes are compared.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Workload {
+    /// One entry in each message.
+    SingleWrites,
+    /// Several entries in each message.
+    Batches,
+    /// Entries that occupy a link for longer than an election timeout.
+    LargeEntries,
+    /// A follower that returns and needs a snapshot.
+    Snapshot,
 }
 
 const FRAMES: &[(&str, Frame)] =
@@ -122,6 +143,13 @@ const OVERLAYS: &[(&str, Overlay)] = &[
     ("server-logs", Overlay::ServerLogs),
     ("grade", Overlay::Grade),
     ("grade-exam", Overlay::GradeExam),
+    ("compare-settings", Overlay::CompareSettings),
+    ("compare-branch", Overlay::CompareBranch),
+    ("compare-program", Overlay::CompareProgram),
+    ("modes", Overlay::CompareModes(Workload::SingleWrites)),
+    ("modes-batches", Overlay::CompareModes(Workload::Batches)),
+    ("modes-large-entries", Overlay::CompareModes(Workload::LargeEntries)),
+    ("modes-snapshot", Overlay::CompareModes(Workload::Snapshot)),
 ];
 
 /// The parts that follow a [`View`], in their order, each with an example.

@@ -141,7 +141,7 @@ fn a_lesson_waits_exactly_at_its_stops_at_every_frame_rate() {
             if !playback.is_run_of(&pair[1]) {
                 continue;
             }
-            playback.guide(true);
+            playback.has_caption = false;
             playback.go_to_stop(&pair[1], true);
             while playback.tick(frame, || true) {
                 real += frame;

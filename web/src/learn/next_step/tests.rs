@@ -1,10 +1,9 @@
 //! The path of the deeds, and the truth of the sentences.
 
-use raft_core::Time;
-use raft_sim_engine::world::kv_store::caption;
+use raft_core::{RoleName, Time};
+use raft_sim_engine::world::kv_store::{Operation, caption};
 
 use super::*;
-use crate::state::playback::Playback;
 use crate::state::{first_run, scenarios};
 
 fn write(value: u64) -> Action {
@@ -46,7 +45,7 @@ fn check_truth(says: &str, world: &World) {
         ("“saved”", &|| is_committed && !waits),
         ("still has", &|| is_committed && servers[1].leads()),
         (" waits ", &|| waits),
-        ("has stored", &|| servers[0].log().iter().any(|entry| caption(&entry.payload) == write)),
+        ("must store", &|| waits && servers[0].leads()),
         ("has crashed", &|| role(servers[0]).is_none()),
         ("is down", &|| role(servers[0]).is_none()),
         ("asks for votes", &|| servers.iter().any(|server| role(server) == Some(RoleName::Candidate))),
@@ -67,7 +66,7 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
         let (mut deeds, mut said, mut waited) = (Vec::new(), String::new(), 0);
         while deeds.last() != Some(&Deed::Course) {
             assert!(playback.now() < Time::seconds(20), "{deeds:?}: {said}");
-            let Hint { says, deed, is_due, .. } = hint(playback.world(), tried);
+            let Hint { says, deed, is_due, .. } = hint(&playback, tried);
             check_truth(&says, playback.world());
             said.push_str(&says);
             waited = if is_due { waited + 1 } else { 0 };
@@ -82,7 +81,7 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
         use Deed::*;
         assert!(matches!(deeds[..], [Write, CrashLeader, Restart(_), Wall, Heal, Course]), "{deeds:?}");
         for part in [
-            "has stored x=2",
+            "C1 writes x=2",
             "x=2 is committed",
             "“saved”",
             "still has x=2",
@@ -103,7 +102,7 @@ fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
         for n in 1..600u64 {
             let chance = (seed * 1_000 + n).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40;
             let who = Who::Server(ServerId(1 + (chance / 100 % 5) as u32));
-            let hint = hint(playback.world(), tried);
+            let hint = hint(&playback, tried);
             check_truth(&hint.says, playback.world());
             match chance % 100 {
                 0 => _ = playback.act(Action::Crash(who)),
@@ -125,7 +124,7 @@ fn a_leader_that_nobody_hears_is_not_praised() {
         if let Some(fault) = fault {
             playback.act(fault).expect("an action");
         }
-        hint(playback.world(), Tried::default()).says.replace(&leader.to_string(), "S*")
+        hint(&playback, Tried::default()).says.replace(&leader.to_string(), "S*")
     };
     assert_eq!(says(None), "S* leads: every write goes through it.");
     assert_eq!(says(Some(Action::Pause(Who::Leader))), "The leader S* is paused, so it sends no heartbeats.");
@@ -139,16 +138,6 @@ fn after_all_deeds_come_the_course_and_sharing() {
     let mut playback = Playback::new(scenarios::first());
     playback.seek(Time::seconds(1));
     let tried = Tried { crash: true, write: true, wall: true, ..Tried::default() };
-    assert_eq!(hint(playback.world(), tried).deed, Deed::Course);
-    assert_eq!(hint(playback.world(), Tried { course: true, ..tried }).deed, Deed::Share);
-}
-
-#[test]
-fn a_write_of_an_older_term_is_not_said_to_wait_for_a_majority() {
-    let text = scenarios::find("figure-8").expect("a scenario").text;
-    let mut playback = Playback::new(raft_sim_scenario::parse(text).expect("a scenario").scenario);
-    assert!(playback.seek(Time::millis(400)));
-    let says = hint(playback.world(), Tried::default()).says.to_string();
-    assert_eq!(says, "S1 has x=2 from an older term. C1 waits for its commit.");
-    check_truth(&says, playback.world());
+    assert_eq!(hint(&playback, tried).deed, Deed::Course);
+    assert_eq!(hint(&playback, Tried { course: true, ..tried }).deed, Deed::Share);
 }

@@ -48,6 +48,12 @@ pub const OPTIONS: &[Row] = &[
         "the figure [replaces a frame of RaftScope](old-frames.md#raftscope): it has the parts, menus, keys and speed of RaftScope, and starts to play by itself",
         "off",
     ],
+    &[
+        "caption",
+        "`0`",
+        "no caption under the picture",
+        "a caption with the scenario's notes, and otherwise with what happens; none with `exam` and `like`",
+    ],
     &["poster", "`0`", "no picture with a play button over the ring", "this picture, until the reader presses play"],
     &[
         "channel",

@@ -1,7 +1,8 @@
-//! The guided pace: slow where something new happens, and fast where nothing does.
+//! The automatic pace: slow where something new happens, and fast where nothing does.
 //!
 //! While a message with news is in flight, a message takes about a second. Otherwise, the run speeds up until shortly
-//! before the next news. The pace only decides how far a frame goes, so the run is the same at every frame rate.
+//! before the next news. A load of writes is no news, and plays at a constant speed. The pace only decides how far a frame
+//! goes, so the run is the same at every frame rate. `reading.rs` slows it down further for captions.
 
 use std::sync::Arc;
 
@@ -18,14 +19,23 @@ use raft_sim_scenario::{MessageKind, Scenario};
 /// The real time for which a message with news flies, in microseconds.
 const FLIGHT: f64 = 1_200_000.0;
 
+/// The real time for which a message on a slow link flies at most, while no other message has news.
+const LONGEST_FLIGHT: f64 = 3_000_000.0;
+
+/// The factor by which the messages of clients are faster. They only frame the work of the servers.
+const CLIENT_HASTE: f64 = 1.5;
+
+/// The real time between two steps of a scenario under load.
+const LOADED_WAIT: f64 = 5_000_000.0;
+
 /// The change of the pace in one real microsecond, per simulated microsecond since the last news or until the next.
-const GROWTH: f64 = 5.0 / 1_000_000.0;
+const GROWTH: f64 = 8.0 / 1_000_000.0;
 
 /// The highest pace of a short wait: an eye can still follow the election timers.
 const FAST: f64 = 0.25;
 
 /// The longest real time of a wait at the highest pace, in microseconds. A longer wait is faster.
-const WAIT: f64 = 2_500_000.0;
+const WAIT: f64 = 1_200_000.0;
 
 /// The pace if no news is in sight: heartbeats can be followed.
 const IDLE: f64 = 0.05;
@@ -33,7 +43,7 @@ const IDLE: f64 = 0.05;
 /// The maximum number of events that are simulated in advance to find the next news.
 const EVENTS_AHEAD: usize = 2_000;
 
-/// The guided pace of a run.
+/// The automatic pace of a run.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Guide {
     wait: Option<Wait>,
@@ -66,10 +76,15 @@ impl Guide {
     fn pace(&mut self, run: &Run) -> f64 {
         let (world, now) = (run.world(), run.world().now());
         let latency = &world.settings().all().latency;
-        let slow = ((3 * latency.start.0 + latency.end.0) as f64 / 4.0 / FLIGHT).clamp(0.001, IDLE);
-        if has_news(world) {
+        let slow = ((latency.start.0 + latency.end.0) as f64 / 2.0 / FLIGHT).clamp(0.001, IDLE);
+        if let Some(shortest) = news(world).map(|flight| flight.due.since(flight.sent)).min() {
             self.wait = None;
-            return slow;
+            let is_of_clients = news(world).all(|flight| flight.from.server().and(flight.to.server()).is_none());
+            return (slow * if is_of_clients { CLIENT_HASTE } else { 1.0 }).max(shortest.0 as f64 / LONGEST_FLIGHT);
+        }
+        if has_load(world) && world.leader().is_some() {
+            let until_next_step = run.between_steps().map_or(0.0, |(from, to)| to.since(from).0 as f64 / LOADED_WAIT);
+            return until_next_step.max(if run.is_over() { 2.0 * slow } else { IDLE });
         }
         let known = self
             .wait
@@ -98,11 +113,14 @@ impl Wait {
             }
             // Every record is read, so that the next event starts with an empty list.
             let tells = trace.drain().filter(is_news).count() > 0;
-            if tells || has_news(run.world()) || run.is_over() && !was_over {
+            if tells || news(run.world()).next().is_some() || run.is_over() && !was_over {
                 return Wait { scenario, from, to: run.world().now(), has_news: true };
             }
         }
-        Wait { scenario, from, to: run.world().now(), has_news: false }
+        // Far from its next step, a scenario has only heartbeats.
+        let next_step = run.between_steps().map(|(_, due)| due).filter(|_| run.world().question().is_none());
+        let to = next_step.unwrap_or(run.world().now());
+        Wait { scenario, from, to, has_news: !run.is_over() && run.world().question().is_none() }
     }
 }
 
@@ -114,9 +132,13 @@ fn is_news(record: &Record) -> bool {
     }
 }
 
-/// Returns true if a message is in flight whose arrival changes something.
-fn has_news(world: &World) -> bool {
-    world.flights().into_iter().any(|flight| carries_news(flight, world))
+/// Returns the messages in flight whose arrival changes something.
+fn news(world: &World) -> impl Iterator<Item = &Flight> {
+    world.arrivals().filter(|flight| carries_news(flight, world))
+}
+
+fn has_load(world: &World) -> bool {
+    world.settings().all().load > 0
 }
 
 fn carries_news(flight: &Flight, world: &World) -> bool {
@@ -124,11 +146,15 @@ fn carries_news(flight: &Flight, world: &World) -> bool {
         Place::Server(id) => world.server(id).is_some_and(|server| server.condition() == Condition::Up),
         Place::Client(_) => true,
     };
-    if flight.lost.is_some() || flight.held.is_some() || !reaches {
+    if flight.lost.is_some() || flight.held.is_some() || flight.waited || !reaches {
         return false;
     }
-    if matches!(flight.kind(), MessageKind::Heartbeat | MessageKind::HeartbeatReply) {
-        return false;
+    use MessageKind::{Heartbeat, HeartbeatReply, PreVote, PreVoteReply, TimeoutNow, Vote, VoteReply};
+    match flight.kind() {
+        Heartbeat | HeartbeatReply => return false,
+        PreVote | PreVoteReply | Vote | VoteReply | TimeoutNow => return true,
+        _ if has_load(world) => return false,
+        _ => {}
     }
     let Parcel::Raft(Envelope { from, to, message, .. }) = &flight.parcel else { return true };
     let (Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. }) = message else { return true };
@@ -139,42 +165,4 @@ fn carries_news(flight: &Flight, world: &World) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use super::*;
-    use crate::state::playback::Playback;
-    use crate::state::scenarios;
-
-    /// Plays the first scenario in frames, and returns the real time for which each message with news was in flight,
-    /// and the longest step of simulated time.
-    fn watched(frame: u64, until: Time) -> (Vec<u64>, Time, u64) {
-        let mut playback = Playback::new(scenarios::first());
-        playback.guide(true);
-        playback.play();
-        let (mut flights, mut longest, mut real) = (BTreeMap::new(), Time::ZERO, 0);
-        while playback.now() < until {
-            let before = playback.now();
-            playback.tick(frame, || true);
-            real += frame;
-            longest = longest.max(playback.now().since(before));
-            let world = playback.world();
-            for flight in world.flights().into_iter().filter(|flight| carries_news(flight, world)) {
-                *flights.entry(flight.id).or_insert(0) += frame;
-            }
-        }
-        (flights.into_values().collect(), longest, real)
-    }
-
-    #[test]
-    fn a_message_with_news_flies_for_about_a_second_and_a_wait_is_short() {
-        for frame in [8_333, 16_667, 50_000] {
-            let (flights, longest, real) = watched(frame, Time::millis(500));
-            assert!(flights.len() > 12, "an election and the first entry: {flights:?}");
-            let first = flights.iter().min().copied().unwrap_or_default();
-            assert!(first > 700_000, "frames of {frame} µs: {flights:?}");
-            assert!(longest <= Time(frame / 4 + 1), "a frame of {frame} µs jumps by {longest}");
-            assert!(real < 15_000_000, "{real}");
-        }
-    }
-}
+mod tests;

@@ -1,0 +1,107 @@
+// The screen of a link: few controls, all of them within reach, and a caption at a pace that can be read.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
+import { button, command, until } from "./lib/play.mjs";
+
+const openPage = pages({ before, after });
+
+/** Returns the names of the controls outside the picture, and of those among them that are cut or covered. */
+const controls = (page, within = ".app") =>
+  page.evaluate((within) => {
+    const all = [...document.querySelector(within).querySelectorAll("button, a[href], input, select, [role=slider]")];
+    const shown = all.filter((control) => control.checkVisibility() && !control.closest(".picture"));
+    const isWhole = (control) => {
+      control.closest(".pop, .menu") && control.scrollIntoView({ block: "nearest" });
+      const { left, top, right, bottom } = control.getBoundingClientRect();
+      const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+      const edges = [left + 2, right - 2].map((x) => [x, y]).concat([top + 2, bottom - 2].map((y) => [x, y]));
+      const fits = !control.matches("button") || control.scrollWidth <= control.clientWidth + 1;
+      return fits && edges.every(([x, y]) => control.contains(document.elementFromPoint(x, y)));
+    };
+    const name = (control) => control.ariaLabel ?? control.textContent;
+    return { all: shown.map(name), faulty: shown.filter((control) => !isWhole(control)).map(name) };
+  }, within);
+
+for (const [width, height] of [
+  [390, 844],
+  [844, 390],
+  [1366, 650],
+  [1920, 1080],
+]) {
+  test(`no control is cut or covered at ${width}×${height}`, async (t) => {
+    const page = await openPage(t, {
+      layout: "start",
+      viewport: { width, height },
+      hash: "#demo=leader-crash&at=585ms",
+    });
+    const check = async (what, within) => {
+      await frames(page);
+      assert.deepEqual((await controls(page, within)).faulty, [], what);
+    };
+    await check("a link");
+    const { all } = await controls(page);
+    assert.ok(all.length <= 16, all.join(", "));
+    await axe(page);
+    await page.getByRole("button", { name: /^S1 / }).click();
+    await check("a server's menu", ".menu");
+    await command(page, "seek", { t: 300_000 });
+    await button(page, "Cut all its links").click();
+    await check("with a way back, another branch and a cut");
+    for (const name of ["Change voters …", "Protocol …"]) {
+      await button(page, "Cluster settings").click();
+      await button(page, name).waitFor();
+      await check("the cluster's card", ".pop");
+      await button(page, name).click();
+      await check(name, ".pop");
+      await axe(page);
+      await page.keyboard.press("Escape");
+    }
+    await button(page, "Story and tools").click();
+    await page.getByRole("tab", { name: "Details" }).waitFor();
+    for (const part of [".top", ".bar"]) await check("with the side panel", part);
+  });
+}
+
+test("the speed is automatic unless a link or its scenario names one", async (t) => {
+  const page = await openPage(t, { hash: "#demo=figure-8" });
+  const chosen = page.getByRole("combobox", { name: /speed/i });
+  for (const [link, value] of [
+    ["#demo=figure-8&speed=1/20", "1/20"],
+    ["#text=raft%201%0Aset%20speed%201/2", "1/2"],
+    ["#demo=leader-crash", "auto"],
+  ]) {
+    await command(page, "load", { link });
+    await frames(page);
+    assert.equal(await chosen.inputValue(), value, link);
+  }
+});
+
+for (const query of ["", "?embed=1&poster=0"]) {
+  test(`the caption shows the author's note${query && " in an embed"}`, async (t) => {
+    const page = await openPage(t, { layout: "start", query, hash: "#demo=figure-8&at=30ms" });
+    await page.locator(".says", { hasText: "S1 asks for votes" }).waitFor();
+    await command(page, "play");
+    await page.locator(".says", { hasText: "(a) S1 leads term 2." }).waitFor();
+  });
+}
+
+test("an exam and `caption=0` have no caption", async (t) => {
+  for (const option of ["exam=1", "caption=0"]) {
+    const page = await openPage(t, { query: `?embed=1&${option}`, hash: "#demo=figure-8&at=30ms" });
+    await until(page, "the run", (now) => now.t === 30_000);
+    await frames(page);
+    assert.equal(await page.locator(".says").count(), 0, option);
+  }
+});
+
+test("with reduced motion, neither a new cluster nor the replication modes play by themselves", async (t) => {
+  const page = await openPage(t, { layout: "start", reducedMotion: "reduce", hash: "#tools" });
+  for (const name of ["Cluster settings", "3 servers"]) await button(page, new RegExp(`^${name}$`)).click();
+  assert.equal((await until(page, "three servers", (now) => now.servers.length === 3)).playing, false);
+  for (const name of ["Cluster settings", "Compare replication modes"]) await button(page, name).click();
+  await button(page, "Play all").waitFor();
+});

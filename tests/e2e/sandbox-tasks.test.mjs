@@ -1,0 +1,154 @@
+// What a visitor wants to do in the sandbox, with the controls on the screen and without the Text tab.
+
+import assert from "node:assert/strict";
+import { after, before, describe, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { atRest, wordsOf } from "./lib/picture.mjs";
+import { eventually, fragment, place } from "./lib/place.mjs";
+import { command, leader, speed, state, until } from "./lib/play.mjs";
+
+const openPage = pages({ before, after });
+
+const caption = (page, text) => page.locator(".says").filter({ hasText: text }).waitFor({ timeout: 40_000 });
+
+/** Each task starts with five paused servers, of which S3 leads. `press` clicks buttons by their names. */
+const TASKS = {
+  async "three servers"(page, press) {
+    await press("Cluster settings", "3 servers");
+    await until(page, "a leader of three", (now) => now.servers.length === 3 && leader(now));
+  },
+  async "grow to four"(page, press) {
+    await press("Cluster settings", "3 servers", "Add server");
+    await speed(page, "1/20");
+    await page.locator("#server-4 .seat", { hasText: "learner" }).waitFor();
+    await caption(page, "The new configuration with 4 voters is committed.");
+  },
+  async "replace two servers at once"(page, press) {
+    await press("Cluster settings", "Change voters …");
+    for (const name of ["S4", "S5", "S6", "S7"]) await press(new RegExp(`^${name}( ?new)?$`));
+    await press("Change voters");
+    await caption(page, /old servers \(S1, S2, S3, S4 and S5\).*new servers \(S1, S2, S3, S6 and S7\)/);
+    await atRest(page);
+    assert.deepEqual(await page.locator(".cluster-facts .set").allTextContents(), ["old", "new"]);
+    await speed(page, "1/5");
+    await press("Play");
+    await caption(page, "The new configuration with 5 voters is committed.");
+  },
+  async "a split vote"(page, press) {
+    await press("Crash leader");
+    for (const id of [1, 2, 4, 5]) await press(new RegExp(`^S${id} `), /^Time out now/);
+    await caption(page, "4 candidates compete for the votes of term 2.");
+    await press("Play");
+    await caption(page, "Split vote");
+  },
+  async "drop one message and read another"(page, press) {
+    await press(/^S1 /, /^Time out now/, "Step forward");
+    const messages = page.getByRole("button", { name: /, from S1 to S[2-5]$/ });
+    const before = await messages.count();
+    await messages.last().press("Enter");
+    await press(/^Drop/);
+    assert.equal(await eventually(() => messages.count(), before - 1), before - 1);
+    await messages.last().press("Enter");
+    await press("Show details");
+    await page.getByRole("tabpanel").getByText("RequestVote").first().waitFor();
+  },
+  async "an overwritten entry"(page, press) {
+    await press(/^S3 /, "Cut all its links", /^S3 /, /^Send a write to it/);
+    await speed(page, "1/5");
+    await press("Play");
+    await caption(page, "both lead");
+    await speed(page, "auto");
+    await press("Heal links");
+    await caption(page, "S3 has overwritten its log from entry 2 on");
+    const logs = (await state(page)).servers.map(({ log }) => JSON.stringify(log));
+    assert.equal(logs[2], logs[0]);
+  },
+  async "a follower that needs a snapshot"(page, press) {
+    await speed(page, "1/5");
+    await press(/^S5 /, /^Crash(?! leader)/, "Write x=1", "Play");
+    await page.locator(".client", { hasText: "saved" }).waitFor();
+    await speed(page, "auto");
+    await press(/^S3 /, "Disk and clock …", "Take a snapshot", /^S5 /, /^Restart/);
+    await caption(page, "S3 sends S5 a snapshot");
+    await page.locator("#server-5 .value", { hasText: "x=1" }).waitFor();
+  },
+  async "a one-way link"(page, press) {
+    await press(/^S3 /, "Links …", "Cut the link from S3 to S1", "Slow the link from S2 to S3");
+    await axe(page);
+    await page.locator(".picture .one-way").waitFor({ state: "attached" });
+    assert.deepEqual(await eventually(() => wordsOf(page, "server-2", "slow"), ["slow link"]), ["slow link"]);
+    await press("Close", "Play");
+    await caption(page, "S1 has not heard S3");
+  },
+  async "streaming against stop-and-wait"(page, press) {
+    await press("Cluster settings", "Compare replication modes");
+    const mode = (name) => page.getByRole("region", { name, exact: true });
+    await mode("Streaming").getByText("■■■■ 4/4").waitFor();
+    await mode("Streaming").locator(".stream").first().waitFor({ state: "attached" });
+    await press("Pause all", "End");
+    const rate = async (name) => Math.floor((await mode(name).getByRole("definition").first().textContent()) / 10);
+    assert.deepEqual(await eventually(() => Promise.all(["Stop-and-wait", "Streaming"].map(rate)), [2, 8]), [2, 8]);
+    await axe(page);
+    await press("Large entries");
+    await mode("Streaming").getByText("400 KB").first().waitFor({ state: "attached" });
+  },
+};
+
+for (const viewport of [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+]) {
+  describe(`${viewport.width}×${viewport.height}`, () => {
+    for (const [title, task] of Object.entries(TASKS)) {
+      test(title, async (t) => {
+        const page = await openPage(t, { layout: "start", viewport, hash: "#tools&at=1s" });
+        await task(page, async (...names) => {
+          for (const name of names) await page.getByRole("button", { name, exact: true }).first().click();
+        });
+      });
+    }
+  });
+}
+
+test("a second write takes another client, and the URL reopens both with a new server", async (t) => {
+  const page = await openPage(t, { layout: "start", hash: "#tools&at=1s" });
+  const { digest } = await state(page);
+  for (const name of ["Write x=1", "Write x=2", "Add server"]) await page.getByRole("button", { name }).click();
+  await page.locator(".client", { hasText: /C2.*x=2/ }).waitFor();
+  await command(page, "seek", { t: 1_500_000 });
+  const other = await openPage(t, { layout: "start", hash: await fragment(page) });
+  const shown = await place(page);
+  assert.deepEqual(await eventually(() => place(other), shown), shown);
+  await other.getByRole("button", { name: /^S6 / }).click();
+  await other.getByRole("button", { name: "Remove from the cluster" }).click();
+  await caption(other, "a new configuration with 5 voters");
+  await other.getByRole("button", { name: /^S5 / }).click();
+  await other.getByRole("button", { name: "Remove from the cluster" }).click();
+  await other.getByText(/S3 rejects the configuration change: .* is not committed yet/).waitFor();
+  await command(other, "seek", { t: 999_999 });
+  await other.getByRole("group", { name: "Cluster of 5 servers" }).waitFor();
+  await command(page, "load", { link: "#tools&at=1s" });
+  assert.equal((await state(page)).digest, digest);
+});
+
+test("each comparison has a URL, and Back closes it", async (t) => {
+  const page = await openPage(t, { hash: "#demo=leader-crash&at=300ms" });
+  const reopens = async (pattern) => {
+    assert.match(await fragment(page), pattern);
+    const [other, shown] = [await openPage(t, { hash: await fragment(page) }), await place(page)];
+    assert.deepEqual(await eventually(() => place(other), shown), shown);
+    return other;
+  };
+  await page.keyboard.press("r");
+  await page.getByLabel("Runs to compare").selectOption("pre-vote");
+  const other = await reopens(/compare=pre-vote\.off\.on.*dialog=compare-settings/);
+  assert.equal(await other.getByLabel("Runs to compare").inputValue(), "pre-vote");
+  await page.goBack();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await command(page, "seek", { t: 250_000 });
+  await page.getByRole("button", { name: "Crash leader" }).click();
+  await page.keyboard.press("r");
+  await page.getByRole("region", { name: "This run" }).waitFor();
+  await (await reopens(/dialog=compare-branch/)).getByText("This tab does not have the other branch.").waitFor();
+});

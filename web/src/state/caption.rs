@@ -1,0 +1,102 @@
+//! The caption under the picture: the author's note while it lasts, and otherwise what the cluster does now.
+//!
+//! A caption follows from the present moment and the records before it, so it is the same after playing, stepping and
+//! opening a link. It names a phase and not a single event, because the automatic pace waits for each caption.
+
+mod cluster;
+mod elections;
+mod replication;
+#[cfg(test)]
+mod tests;
+
+use raft_core::{Note, Time};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Trigger, text};
+
+pub use cluster::Cluster;
+
+/// The caption of a moment.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Caption {
+    /// Its sentences.
+    pub text: Text,
+    /// Its subject.
+    pub situation: Situation,
+}
+
+/// The subject of a caption.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Situation {
+    /// The scenario's author explains the moment.
+    Note,
+    /// The cluster is stuck until a server restarts or resumes.
+    TooFewUp,
+    /// The trouble lasts until the network is healed.
+    NeedsHealing,
+    /// Something is under way, such as an election or a write.
+    UnderWay,
+    /// A new leader has not committed an entry of its term yet.
+    Elected,
+    /// Nothing is under way.
+    Calm,
+}
+
+impl Situation {
+    fn says(self, text: impl Into<Text>) -> Caption {
+        Caption { text: text.into(), situation: self }
+    }
+}
+
+impl Caption {
+    /// Returns the caption of a run. `past` has its records without the routine ones, the latest first.
+    pub fn of<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) -> Caption {
+        if let Some(failure) = run.failures().last().filter(|_| run.is_halted()) {
+            return Situation::Note.says(text!("The scenario fails: {reason}.", reason = &failure.text));
+        }
+        if let Some(note) = latest_note(run).filter(|_| !have_roles_changed_since_note(past.clone())) {
+            return Situation::Note.says(note);
+        }
+        let cluster = Cluster::of(run.world());
+        match cluster.leader_or_caption() {
+            Ok(leader) => cluster.replication(leader, past),
+            Err(caption) => caption,
+        }
+    }
+}
+
+/// Returns the notes of the latest step that has any, unless a later step has gone on with the story.
+fn latest_note(run: &Run) -> Option<Text> {
+    for step in run.scenario().steps.iter().take(run.steps_done()).rev() {
+        let notes = step.actions.iter().filter_map(|action| match action {
+            Action::Note(note) if action.reason().is_none() => Some(Text::from(note)),
+            _ => None,
+        });
+        if notes.clone().next().is_some() {
+            return Some(Text::sentences(notes));
+        }
+        let has_effect = |action: &Action| !matches!(action, Action::Expect { .. } | Action::Mark(_));
+        // A note often announces the actions of the same instant.
+        if step.trigger != Trigger::After(Time::ZERO) && step.actions.iter().any(has_effect) {
+            return None;
+        }
+    }
+    None
+}
+
+/// Returns true if a server has changed its role later than the latest note, which may then be false.
+fn have_roles_changed_since_note<'r>(past: impl Iterator<Item = &'r Record>) -> bool {
+    let mut changed_at = None;
+    for record in past {
+        match &record.what {
+            _ if changed_at.is_some_and(|at| record.at < at) => return true,
+            What::Says(_) => return false,
+            What::Decided(_, Note::Campaigns { .. } | Note::Leads { .. } | Note::StepsDown { led: true, .. }) => {
+                changed_at = Some(record.at);
+            }
+            _ => {}
+        }
+    }
+    true
+}
