@@ -189,7 +189,7 @@ fn obey(playback: &mut Playback, request: Request) -> String {
         Request::Pause => playback.pause(),
         Request::Step(events) => return format!("step {}", playback.step(events).min(1)),
         Request::Seek(to) => return format!("seek {}", playback.seek(to)),
-        Request::Speed(pace) => playback.pace = pace,
+        Request::Speed(pace) => playback.pace = Some(pace),
         Request::State => {}
     }
     "done".into()
