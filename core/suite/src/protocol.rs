@@ -135,6 +135,7 @@ pub(crate) fn extended_answer(line: &str, to_start: bool) -> Result<ExtendedAnsw
             match word.as_str()? {
                 "clock" => extended.extensions.clock = true,
                 "timeout" => extended.extensions.timeout = true,
+                "lab" => extended.extensions.lab = true,
                 word => features.push(Feature::ALL.iter().find(|(_, name)| *name == word)?.0),
             }
         }
@@ -145,6 +146,10 @@ pub(crate) fn extended_answer(line: &str, to_start: bool) -> Result<ExtendedAnsw
     }
     extended.wake = fields.may("wake", "a time in milliseconds, such as 362.5, or null", moment_or_null)?.flatten();
     extended.printed = fields.may(PRINTED, "a list of texts", plain_texts)?.unwrap_or_default();
+    let values = "a list of names and values, such as [[\"votedFor\",\"2\"]]";
+    extended.fields = fields.may("fields", values, text_pairs)?.unwrap_or_default();
+    let places = "a list of names and places, such as [[\"votedFor\",\"raft.py:80\"]]";
+    extended.sources = fields.may("sources", places, text_pairs)?.unwrap_or_default();
     fields.end("an answer")?;
     extended.answer = Answer { effects, report, note, supports: supports.unwrap_or_default() };
     Ok(extended)
@@ -253,6 +258,11 @@ fn plain_text(value: &Value) -> Option<Arc<str>> {
 
 fn plain_texts(value: &Value) -> Option<Vec<Arc<str>>> {
     value.as_array()?.iter().map(plain_text).collect()
+}
+
+fn text_pairs(value: &Value) -> Option<Vec<(Arc<str>, Arc<str>)>> {
+    let pair = |value| <[Arc<str>; 2]>::try_from(plain_texts(value)?).ok().map(Into::into);
+    value.as_array()?.iter().map(pair).collect()
 }
 
 /// Reads a time on a clock, and rounds it up to a microsecond: a program that wakes too early has to ask again.
@@ -415,6 +425,10 @@ mod tests {
             "role: expected \"follower\", \"pre-candidate\", \"candidate\" or \"leader\", found \"Leader\"",
         );
         check_mistake(r#"{"effects":[],"supports":[]}"#, "supports: only the answer to \"start\" has this field");
+        check_mistake(
+            r#"{"effects":[],"fields":[["votedFor",2]]}"#,
+            "fields: expected a list of names and values, such as [[\"votedFor\",\"2\"]], found [[\"votedFor\",2]]",
+        );
         let debug = answer("starting server 1", true).expect_err("no JSON");
         assert!(debug.contains("standard error"), "{debug}");
     }

@@ -460,6 +460,11 @@ pub(crate) struct Promise {
 }
 
 impl Checks {
+    /// Returns the server that has led a term.
+    pub(crate) fn leader_of(&self, term: Term) -> Option<ServerId> {
+        self.leaders.get(&term).copied()
+    }
+
     /// Checks a command that a server applies.
     pub(crate) fn apply(
         &mut self,

@@ -77,7 +77,8 @@ impl World {
         let takes = self.leading().filter(|server| {
             // With a broken rule, a leader can lack entries that it has committed. It takes no load.
             let open = server.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0));
-            server.runs() && open.is_some_and(|open| open < MOST_OPEN)
+            // A program that does not report its log only seems to lack them.
+            server.runs() && (self.hides_log(server.id) || open.is_some_and(|open| open < MOST_OPEN))
         });
         let taker = takes.map(|server| (server.id, server.log().last_index().0 - server.log().base().index.0));
         let Some((id, entries)) = taker else { return self.metrics.loaded(false) };

@@ -18,7 +18,7 @@ use alloc::sync::Arc;
 use raft_core::{Command, Image, Index, Payload, Position, ServerId, Time};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::programs::answers::{Answers, Question};
-use raft_sim_scenario::programs::contract::Feature;
+use raft_sim_scenario::programs::contract::{Feature, Report};
 use raft_sim_scenario::programs::extensions::{ELECTION, ExtendedReply, Extensions, InputContext};
 
 use super::event_log::Trace;
@@ -28,6 +28,7 @@ use super::participant::Program;
 use super::voter_changes::Changes;
 use crate::programs::checks::{ApplyProgress, Checks, Problem};
 use crate::programs::elections::Elections;
+use crate::programs::fields::ProgramFields;
 use crate::programs::majority::Majority;
 use crate::programs::storm::Storms;
 use crate::world::World;
@@ -73,6 +74,8 @@ pub(crate) struct Outside {
     entries: Arc<BTreeMap<Position, Payload>>,
     /// The state machines that the programs got as snapshots.
     snapshots: Arc<Snapshots>,
+    /// The variables that each program shows. They outlast a crash, so that a restart can be compared with them.
+    fields: BTreeMap<ServerId, Arc<ProgramFields>>,
 }
 
 impl Outside {
@@ -146,6 +149,24 @@ impl World {
     #[doc(hidden)]
     pub fn hides_log(&self, id: ServerId) -> bool {
         self.program(id).is_some_and(|program| program.report.log.is_none())
+    }
+
+    /// Returns the variables that the program of a server shows.
+    #[doc(hidden)]
+    pub fn program_fields(&self, id: ServerId) -> Option<&ProgramFields> {
+        self.outside.as_ref()?.fields.get(&id).map(Arc::as_ref)
+    }
+
+    /// Returns the state that the running program of a server has reported.
+    #[doc(hidden)]
+    pub fn program_report(&self, id: ServerId) -> Option<&Report> {
+        self.program(id).map(|program| &program.report)
+    }
+
+    /// Returns true if the servers are programs.
+    #[doc(hidden)]
+    pub fn has_programs(&self) -> bool {
+        self.outside.is_some()
     }
 
     /// Returns the running servers, in ascending order.

@@ -1,4 +1,4 @@
-//! The parts of the contract for programs that keep their own time, and the log lines of a step.
+//! The parts of the contract for programs that keep their own time, and what a step shows to a person.
 //!
 //! The types of [`contract`](super::contract) are released and do not grow, so these types stand beside and around them.
 //! A wake-up is the timer [`WAKE`], and a timeout is the timer [`ELECTION`].
@@ -16,7 +16,7 @@ pub const WAKE: &str = "wake";
 /// The timer that the action `timeout` of a scenario fires.
 pub const ELECTION: &str = "election";
 
-/// The words of `supports` that change how a program learns the time.
+/// The words of `supports` that are no optional input.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[non_exhaustive]
 pub struct Extensions {
@@ -24,6 +24,9 @@ pub struct Extensions {
     pub clock: bool,
     /// True if the program starts an election on request, without a running timer.
     pub timeout: bool,
+    /// True if the program is the adapter around the Raft of a Go lab, whose author knows no effects.
+    #[doc(hidden)]
+    pub lab: bool,
 }
 
 impl Extensions {
@@ -64,6 +67,11 @@ pub struct ExtendedAnswer {
     pub wake: Option<Time>,
     /// The program's own log lines of this step. They may differ between two runs.
     pub printed: Vec<Arc<str>>,
+    /// The program's own variables that this step has changed, each with its name and its new value. No check reads them.
+    pub fields: Vec<(Arc<str>, Arc<str>)>,
+    /// The places in the program's code that changed a field or caused an effect, in their order. Each one follows the
+    /// name of the field, or the type of the effect in parentheses.
+    pub sources: Vec<(Arc<str>, Arc<str>)>,
 }
 
 impl From<Answer> for ExtendedAnswer {

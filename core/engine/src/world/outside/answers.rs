@@ -37,6 +37,12 @@ impl World {
             program.supports.clone_from(&answer.supports);
             (program.context.extensions, outside.extensions) = (extended.extensions, extended.extensions);
         }
+        if let Some(fields) = outside.fields.get_mut(&id).filter(|_| matches!(input, Input::Start(_))) {
+            Arc::make_mut(fields).restart(self.now);
+        }
+        if !extended.fields.is_empty() {
+            Arc::make_mut(outside.fields.entry(id).or_default()).update(self.now, extended);
+        }
         program.effects.extend(answer.effects.iter().cloned());
         let promised = program.promise;
         let checked = outside.checks.report(id, &mut program.promise, &program.report, &answer.report);

@@ -14,6 +14,7 @@ use raft_sim_scenario::text::Text;
 use super::MOST_INPUTS;
 use super::clock::ProgramClock;
 use crate::programs::checks::Problem;
+use crate::programs::lab_words::in_lab_words;
 use crate::programs::storm::{Repeated, Storm};
 use crate::world::World;
 use crate::world::event_log::{Failure, Trace, What};
@@ -197,7 +198,10 @@ impl World {
     /// Stops the programs because of a mistake.
     fn fail(&mut self, problem: Problem, trace: &mut Trace) {
         let Some(outside) = self.outside.as_mut().filter(|outside| outside.problem.is_none()) else { return };
-        let text = problem.to_string();
+        let text = match outside.extensions.lab {
+            true => in_lab_words(&problem, |term| outside.checks.leader_of(term)),
+            false => problem.to_string(),
+        };
         outside.problem = Some(problem);
         // The further lines, such as a traceback, are too long for the story.
         let sentence = text.lines().next().unwrap_or_default().trim_end_matches('.');

@@ -1,0 +1,85 @@
+//! The variables that a program shows, with their latest changes. They serve a person, and no check reads them.
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_scenario::programs::extensions::ExtendedAnswer;
+
+/// The number of variables that are kept for one server.
+const MAX_FIELDS: usize = 100;
+
+/// The variables of one server.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[non_exhaustive]
+pub struct ProgramFields {
+    /// The variables, in the order in which the program first reported them.
+    pub fields: Vec<ProgramField>,
+    /// The time of the latest restart.
+    pub restarted: Option<Time>,
+    /// The variables whose first value after this restart differs from their last one before the crash.
+    pub lost: Vec<LostValue>,
+    /// The variables from before the crash.
+    before_crash: Vec<ProgramField>,
+}
+
+/// A variable of a program.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct ProgramField {
+    /// Its name.
+    pub name: Arc<str>,
+    /// Its value.
+    pub value: Arc<str>,
+    /// The value before, unless this is the first one since the start of the program.
+    pub previous: Option<Arc<str>>,
+    /// The time since which it has its value.
+    pub since: Time,
+    /// The place in the code that set the value.
+    pub source: Option<Arc<str>>,
+    /// True if the latest step that changed any variable changed this one.
+    pub is_new: bool,
+}
+
+/// A value that a restart did not bring back.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct LostValue {
+    /// The variable before the crash.
+    pub before: ProgramField,
+    /// Its first value after the restart.
+    pub after: Arc<str>,
+}
+
+impl ProgramFields {
+    /// Begins the variables of a new program.
+    pub fn restart(&mut self, now: Time) {
+        let before_crash = core::mem::take(&mut self.fields);
+        *self = ProgramFields { restarted: Some(now), before_crash, ..ProgramFields::default() };
+    }
+
+    /// Takes the values of an answer.
+    pub fn update(&mut self, now: Time, answer: &ExtendedAnswer) {
+        let mut has_changes = false;
+        for (name, value) in &answer.fields {
+            let known = self.fields.iter().position(|field| field.name == *name);
+            let previous = known.map(|index| self.fields[index].value.clone());
+            if previous.as_ref() == Some(value) || known.is_none() && self.fields.len() == MAX_FIELDS {
+                continue;
+            }
+            if !core::mem::replace(&mut has_changes, true) {
+                self.fields.iter_mut().for_each(|field| field.is_new = false);
+            }
+            let source = answer.sources.iter().find(|(of, _)| of == name).map(|(_, place)| place.clone());
+            let is_new = previous.is_some();
+            let field = ProgramField { name: name.clone(), value: value.clone(), previous, since: now, source, is_new };
+            if let Some(index) = known {
+                self.fields[index] = field;
+                continue;
+            }
+            let before = self.before_crash.iter().find(|before| before.name == *name && before.value != *value);
+            self.lost.extend(before.map(|before| LostValue { before: before.clone(), after: value.clone() }));
+            self.fields.push(field);
+        }
+    }
+}
