@@ -60,6 +60,25 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         after 1s heal
         after 2s expect one leader",
     ),
+    // S2 learns the term from S5, whose log is too short for a vote. So the vote for S3 is the only change of its request.
+    (
+        "a vote in a term that the server knows already survives a crash",
+        "servers 5
+        at 0ms timeout S1
+        when S1 is leader within 1s
+        after 200ms isolate S5
+        write x=1 to S1
+        when C1 got ok within 5s
+        after 30ms partition S5 S2 | S1 | S3 | S4
+        timeout S5
+        after 45ms partition S3 S2 | S1 | S5 | S4
+        timeout S3
+        after 45ms crash S2
+        restart S2
+        partition S4 S2 | S1 | S5 | S3
+        timeout S4
+        after 50ms expect safe",
+    ),
     (
         "a vote counts only after it is on disk",
         "servers 3
