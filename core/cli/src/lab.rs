@@ -4,6 +4,8 @@
 //! `adapter` of this crate), and with an overlay that makes Go's runtime deterministic.
 
 mod source;
+mod hooks;
+mod manifest;
 mod folder;
 mod parts;
 mod copy;
@@ -11,25 +13,28 @@ mod toolchain;
 mod cache;
 pub mod stacks;
 
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-
-use raft_sim_scenario::{Action, Change, Scenario, Set};
 
 use cache::BuildFolder;
 use copy::{Extent, LabCopy};
 use folder::LabFolder;
-pub use parts::LabParts;
+pub use parts::{LabPart, LabParts};
 use toolchain::Toolchain;
+
+use crate::output::note;
 
 /// A lab that is built.
 pub struct Lab {
     /// The program, with the habits of the lab's tester as its arguments.
-    command: Vec<OsString>,
+    pub command: Vec<OsString>,
     /// The parts that the student has written.
     pub parts: LabParts,
     /// The folders of its packages.
     pub folders: Vec<PathBuf>,
+    /// The file and line of each method of the Raft, by its name.
+    methods: BTreeMap<String, String>,
 }
 
 impl Lab {
@@ -40,9 +45,15 @@ impl Lab {
         let go = Toolchain::find()?;
         let cache = BuildFolder::lock(&folder.root.join(&folder.raft))?;
         let overlay = go.overlay(&cache)?;
+        overlay.warning.iter().for_each(note);
         let build = |extent| -> Result<_, String> {
             let copy = LabCopy::of(&folder, extent, &go)?;
             let module = cache.fill("module", &copy.files)?;
+            #[cfg(unix)]
+            if let Some(vendor) = &copy.vendor {
+                std::os::unix::fs::symlink(vendor, module.join("vendor"))
+                    .map_err(|error| format!("{}: {error}", module.display()))?;
+            }
             let program = cache.program(&(&copy.files, &overlay));
             Ok(go.build(&module, &overlay, &program)?.map(|()| (program, copy.folders)))
         };
@@ -63,27 +74,30 @@ impl Lab {
             [("ask-before-install", asks || tester.is_empty()), ("ignore-old-entries", asks && !has("ingestSnap"))];
         let habits = habits.into_iter().filter(|(_, holds)| *holds).map(|(habit, _)| habit.into());
         let command = std::iter::once(program.into()).chain(habits).collect();
-        Ok(Lab { command, parts: LabParts::of(&own), folders })
+        let mut methods = BTreeMap::new();
+        for file in &own {
+            let place =
+                |(name, line): (&str, usize)| (name.to_owned(), format!("{}/{}:{line}", folder.raft, file.name));
+            methods.extend(file.methods().map(place));
+        }
+        Ok(Lab { command, parts: LabParts::of(&own), folders, methods })
     }
 
-    /// Returns the command line of a server in a scenario.
-    pub fn command(&self, scenario: &Scenario) -> Vec<OsString> {
-        let sets = |set: &Set| matches!(set.change, Change::SnapshotEvery(1..));
-        let takes =
-            |action: &Action| matches!(action, Action::Snapshot(_)) || matches!(action, Action::Set(set) if sets(set));
-        let has_snapshots =
-            scenario.settings.iter().any(sets) || scenario.steps.iter().flat_map(|step| &step.actions).any(takes);
-        self.command.iter().cloned().chain(has_snapshots.then(|| "snapshots".into())).collect()
+    /// Returns the first line of a method of the Raft, such as `raft/raft.go:80 in Start`.
+    pub fn place_of(&self, method: &str) -> Option<String> {
+        Some(format!("{} in {method}", self.methods.get(method)?))
     }
 }
 
-/// Returns the errors of the compiler, with the paths of the student's files.
+/// Returns the errors of the compiler, with the paths of the student's files. The copy has other columns.
 fn compile_error(folder: &LabFolder, errors: &str) -> String {
-    let lines = errors.lines().filter(|line| !line.starts_with('#')).map(|line| match line.split_once(':') {
-        Some((file, rest)) if folder.root.join(file).is_file() => {
-            format!("\n{}:{rest}", folder.root.join(file).display())
+    let lines = errors.lines().filter(|line| !line.starts_with('#')).map(|line| {
+        match line.splitn(4, ':').collect::<Vec<_>>()[..] {
+            [file, number, column, text] if folder.root.join(file).is_file() && column.parse::<u32>().is_ok() => {
+                format!("\n{}:{number}:{text}", folder.root.join(file).display())
+            }
+            _ => format!("\n{line}"),
         }
-        _ => format!("\n{line}"),
     });
     format!("the lab does not compile:{}", lines.collect::<String>())
 }

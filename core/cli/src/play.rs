@@ -11,10 +11,11 @@ use std::sync::{Mutex, PoisonError};
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
+use raft_sim_engine::programs::checks::Problem;
 use raft_sim_engine::share_link::{self, View};
 use raft_sim_scenario::{Scenario, format, parse};
-use raft_sim_suite::refused;
 use raft_sim_suite::run::Until;
+use raft_sim_suite::{Played, What, refused};
 
 use crate::input::load;
 use crate::outcome::Outcome;
@@ -31,7 +32,7 @@ const ELSEWHERE: &str = "raftlab play opens only at the address that it printed.
 
 /// See your own Raft on the page
 ///
-/// The servers of the page run this program: crash them, cut their links, go back in time. When a file of the program changes, the same run starts again with the new program.
+/// The servers of the page run this program: crash them, cut their links, go back in time. When a file of the program changes, the same run starts again with the new program. A scenario in which a lab fails opens at the failure.
 #[derive(Args)]
 pub struct Play {
     /// The scenario to start with: a file, a link, or - for standard input [default: three servers]
@@ -58,9 +59,10 @@ impl Play {
         };
         self.program.build()?;
         // A program that cannot start is a mistake of the command line.
-        play_until(&self.program, &scenario, &mut Until(Time::ZERO))?;
+        let played = play_until(&self.program, &scenario, &mut Until(Time::ZERO))?.played;
+        let view = if self.program.lab.is_some() { view_of_failure(&played) } else { View::default() };
         let key = format!("{:016x}{:016x}", random(), random());
-        let (first, link) = (format(&scenario), share_link::encode(&scenario, &View::default()));
+        let (first, link) = (format(&scenario), share_link::encode(&scenario, &view));
         let element = format!("<script data-play=\"{key}\" data-scenario=\"{link}\"></script>");
         let page = with_element(&self.page.read()?, &element)?;
         // The page may ask this command, and nobody else.
@@ -90,7 +92,7 @@ impl Play {
                     let run = parse(text).map_err(|mistake| mistake.to_string());
                     let run = run
                         .and_then(|parsed| play_until(watched.current(&files)?, &parsed.scenario, &mut Until(until)));
-                    Some(("text/plain", run.unwrap_or_else(|mistake| mistake).into_bytes()))
+                    Some(("text/plain", run.map_or_else(|mistake| mistake, |run| run.recording()).into_bytes()))
                 }
                 "GET /changed" => Some(("text/plain", files.changed(&request.query).into_bytes())),
                 _ => None,
@@ -98,6 +100,20 @@ impl Play {
         };
         self.page.serve("", out, &answer)
     }
+}
+
+/// Returns the moment at which a run fails, with the server of its last step selected.
+fn view_of_failure(played: &Played) -> View {
+    let Some(problem) = played.problem.as_ref().filter(|problem| !problem.is_of_scenario()) else {
+        return View::default();
+    };
+    let last = played.records.iter().rev().find_map(|record| match record.what {
+        What::Step { server, .. } => Some(server),
+        _ => None,
+    });
+    // A missed expectation is not the fault of the last step.
+    let select = last.filter(|_| !matches!(problem, Problem::Expected { .. }));
+    View { at: Some(played.end), select, ..View::default() }
 }
 
 /// A program that is built again when its files have changed.

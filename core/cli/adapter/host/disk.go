@@ -28,11 +28,18 @@ type persister interface {
 	ReadSnapshot() []byte
 }
 
+type olderPersister interface {
+	SaveRaftState([]byte)
+	SaveSnapshot([]byte)
+}
+
 type labDisk struct {
 	persister persister
 	// state and snapshot are the content after the last write.
 	state, snapshot []byte
-	writes          int
+	// snapshotIndex is the index of this snapshot, or 0.
+	snapshotIndex int
+	writes        int
 }
 
 var disk labDisk
@@ -46,11 +53,18 @@ func (d *labDisk) open(pointer reflect.Type) reflect.Value {
 		save = methods.Save
 	case interface{ SaveStateAndSnapshot(_, _ []byte) }:
 		save = methods.SaveStateAndSnapshot
+	case olderPersister:
+		save = func(state, snapshot []byte) {
+			methods.SaveRaftState(state)
+			methods.SaveSnapshot(snapshot)
+		}
 	}
 	if d.persister, _ = made.Interface().(persister); d.persister == nil || save == nil {
-		fail("%v lacks methods of the lab's Persister: ReadRaftState, ReadSnapshot, and Save or SaveStateAndSnapshot.", pointer)
+		fail("%v lacks methods of the lab's Persister: ReadRaftState, ReadSnapshot, and one of "+
+			"Save, SaveStateAndSnapshot, or SaveRaftState with SaveSnapshot.", pointer)
 	}
 	d.state, d.snapshot = start.Disk.State.Opaque.Bytes, start.Disk.Snapshot.Opaque.Bytes
+	d.snapshotIndex, _, _ = decodeSnapshot(d.snapshot)
 	if len(d.state)+len(d.snapshot) > 0 {
 		save(bytes.Clone(d.state), bytes.Clone(d.snapshot))
 	}
@@ -59,7 +73,7 @@ func (d *labDisk) open(pointer reflect.Type) reflect.Value {
 
 // flush writes what the lab has saved. Later effects wait for this write.
 func (d *labDisk) flush() {
-	if raft == nil {
+	if raft == nil || d.persister == nil {
 		return
 	}
 	state, snapshot := d.persister.ReadRaftState(), d.persister.ReadSnapshot()
@@ -69,6 +83,11 @@ func (d *labDisk) flush() {
 	}
 	data := map[string]diskValue{"raftstate": {len(state), opaqueValue{state, raftLog.dummies}}}
 	if !isSameSnapshot {
+		if len(snapshot) == 0 && d.snapshotIndex > 0 {
+			fail("A save erased the snapshot at index %d from the Persister, so a crash would lose these entries. "+
+				"Pass the current snapshot to each save (§7).%s", d.snapshotIndex, lastSave.asLine("saves no snapshot"))
+		}
+		d.snapshotIndex, _, _ = decodeSnapshot(snapshot)
 		data["snapshot"] = diskValue{len(snapshot), opaqueValue{Bytes: snapshot}}
 	}
 	addEffect(`{"type":"write","data":%s}`, asJSON(data))

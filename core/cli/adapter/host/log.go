@@ -5,6 +5,7 @@ package host
 import (
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -12,13 +13,19 @@ type logView struct {
 	// slice is the path from the Raft to the entries, or nil, and term the path from an entry to its term.
 	slice, term []int
 	// dummies is the number of entries before index 1.
-	dummies        int
+	dummies int
+	// first is the index of the first term, and head the command there.
+	first          int
+	head           string
 	terms, scratch []int
 	changes        int
 	isUnreported   bool
+	// indexes has the index of each applied command, and measured the last result, while the log is measured.
+	indexes  map[string]int
+	measured string
 }
 
-var raftLog logView
+var raftLog = logView{first: 1, indexes: map[string]int{}}
 
 // find looks for the log, right after Make.
 func (l *logView) find() {
@@ -28,12 +35,12 @@ func (l *logView) find() {
 			open.note = "raftlab does not see the logs, because " + doubt
 		}
 	}
-	l.isUnreported = l.slice != nil
+	l.isUnreported = l.slice != nil && !measuresLog
 }
 
 func (l *logView) locate() (doubt string) {
-	if hasSnapshots {
-		return "only your code knows their first index after a snapshot"
+	if hasSnapshots && keptEntries < 0 && !measuresLog {
+		return "their slices do not begin at the snapshot in the Persister"
 	}
 	root := reflect.TypeOf(raft)
 	found, length := entrySlices(root, nil)
@@ -57,6 +64,10 @@ func (l *logView) locate() (doubt string) {
 // entrySlices returns the slices of entries in a struct and in the lab's structs inside it, and the name of a field
 // beside them that looks like a length.
 func entrySlices(of reflect.Type, path []int) (found []reflect.StructField, length string) {
+	// A part of the Raft can point back to it.
+	if len(path) > 0 && of == reflect.TypeOf(raft) {
+		return nil, ""
+	}
 	if of.Kind() == reflect.Pointer {
 		of = of.Elem()
 	}
@@ -83,7 +94,7 @@ func termOfEntry(entry reflect.Type) []int {
 	var terms []reflect.StructField
 	hasCommand := false
 	for _, field := range fieldsOf(entry) {
-		if field.Name == "CommandValid" {
+		if field.Name == "CommandValid" || field.Name == "UseSnapshot" {
 			return nil
 		}
 		hasCommand = hasCommand || field.Type.Kind() == reflect.Interface
@@ -106,40 +117,90 @@ func (l *logView) look() {
 	if err != nil {
 		return
 	}
+	if measuresLog {
+		l.measure(entries)
+		return
+	}
+	first, skipped := 1, l.dummies
+	if hasSnapshots && disk.snapshotIndex > 0 {
+		first, skipped = disk.snapshotIndex+1, keptEntries
+	}
+	head := commandAt(entries, skipped)
+	if hasSnapshots && l.isHalfCompacted(first, head, entries.Len()-skipped) {
+		return
+	}
 	terms := l.scratch[:0]
-	for place := l.dummies; place < entries.Len(); place++ {
+	for place := skipped; place < entries.Len(); place++ {
 		term, entry := 0, reflect.Indirect(entries.Index(place))
 		if entry.IsValid() {
 			term = max(integer(entry.FieldByIndex(l.term)), 0)
 		}
 		// Some labs add their dummy entry after Make, and in some the first leader has term 0.
-		if term > 0 || place > 0 || entry.IsValid() && hasClientCommand(entry) {
+		if term > 0 || place > 0 || commandAt(entries, place) != "" {
 			terms = append(terms, term)
 		}
 	}
-	if l.scratch = terms; !slices.Equal(terms, l.terms) {
+	if l.scratch, l.head = terms, head; first != l.first || !slices.Equal(terms, l.terms) {
 		// The simulator judges a vote by the log beside it.
 		if state.hasUnreportedVote() {
 			closeAnswer()
 		}
-		l.terms, l.scratch, l.isUnreported = terms, l.terms, true
+		l.first, l.terms, l.scratch, l.isUnreported = first, terms, l.terms, true
 		l.changes++
 	}
 }
 
-func hasClientCommand(entry reflect.Value) bool {
-	for place := range entry.NumField() {
-		if isClientCommand(entry.Field(place)) {
-			return true
+// isHalfCompacted returns true between the two halves of a compaction: only one of slice and Persister has changed.
+func (l *logView) isHalfCompacted(first int, head string, length int) bool {
+	if l.head == "" {
+		return false
+	}
+	if first == l.first {
+		return head != l.head && first <= service.applied
+	}
+	return first > l.first && head == l.head && length >= len(l.terms)
+}
+
+func (l *logView) noteApplied(index int, command string) {
+	if measuresLog {
+		l.indexes[command] = index
+	}
+}
+
+// measure tells raftlab in a note how many elements of the slice precede the entry after the snapshot. Only the
+// student's code knows this, but an applied command shows it. The commands of this run are all different.
+func (l *logView) measure(entries reflect.Value) {
+	for place := 0; place < entries.Len() && disk.snapshotIndex > 0; place++ {
+		if index, isApplied := l.indexes[commandAt(entries, place)]; isApplied {
+			if kept := "kept=" + strconv.Itoa(place-(index-disk.snapshotIndex-1)); kept != l.measured {
+				closeAnswer()
+				l.measured, open.note = kept, kept
+			}
 		}
 	}
-	return false
+}
+
+// commandAt returns the client's command in an element of the log, or an empty text.
+func commandAt(entries reflect.Value, place int) string {
+	if place >= entries.Len() {
+		return ""
+	}
+	entry := reflect.Indirect(entries.Index(place))
+	for field := 0; entry.IsValid() && field < entry.NumField(); field++ {
+		if isClientCommand(entry.Field(field)) {
+			return entry.Field(field).Elem().String()
+		}
+	}
+	return ""
 }
 
 // report adds the log to the open answer, if it has changed.
 func (l *logView) report() {
 	if l.isUnreported {
 		addField("log", append([]int{}, l.terms...))
+		if l.first > 1 {
+			addField("log_first", l.first)
+		}
 		l.isUnreported = false
 	}
 }

@@ -72,6 +72,9 @@ func Call(end any, name string, args, reply any) bool {
 		}
 	}
 	calls = append(calls, this)
+	if isInspected {
+		addSource(sendSource, callers())
+	}
 	state.requests(summarize(this.method, args))
 	send(this.to, this.method, args, packet{this.number, this.method, encode(args)})
 	data, isAnswered := <-this.reply
@@ -117,7 +120,9 @@ func serve(from int, message packet) {
 	request := summarize(message.Method, args.Interface())
 	state.hears(request)
 	term, logChanges := state.term, raftLog.changes
-	watch(wait{function: message.Method, isHandler: true}, func() { handler.Call([]reflect.Value{args.Elem(), reply}) })
+	proposals.serve(func() {
+		watch(wait{function: message.Method, isHandler: true}, func() { handler.Call([]reflect.Value{args.Elem(), reply}) })
+	})
 	// A delayed handler can return a vote when term or log have moved on. A report of the vote beside this later state
 	// would accuse the server wrongly, so the network loses the reply.
 	if request.isVote && (state.term > max(term, request.term) || state.vote == 0 && raftLog.changes != logChanges) {

@@ -8,10 +8,9 @@ import (
 	"slices"
 )
 
-// labRaft has the methods that all skeletons share.
+// labRaft has the method whose type is the same in all skeletons.
 type labRaft interface {
 	GetState() (term int, isLeader bool)
-	Start(command any) (index, term int, isLeader bool)
 }
 
 // raft is nil until Make returns.
@@ -37,21 +36,26 @@ func Serve(labMake any) {
 // boot calls Make. The types of its arguments differ between the skeletons.
 func boot(labMake reflect.Value) {
 	takes := labMake.Type()
-	if takes.NumIn() != 4 || takes.NumOut() != 1 || takes.In(0).Kind() != reflect.Slice || takes.In(3).Kind() != reflect.Chan {
-		fail("Make is a %v. The lab's tests call Make(peers, me, persister, applyCh).", takes)
+	last := takes.NumIn() - 1
+	if last < 2 || last > 3 || takes.NumOut() != 1 || takes.In(0).Kind() != reflect.Slice || takes.In(last).Kind() != reflect.Chan {
+		fail("Make is a %v. The lab's tests call Make(peers, me, persister, applyCh) or Make(peers, me, applyCh).", takes)
 	}
 	me := slices.Index(start.Voters, start.Server)
 	if me < 0 {
 		fail("The Raft of a lab has fixed members, so the scenario cannot have spares.")
 	}
-	addField("supports", []string{"clock", "timeout", "snapshot"})
-	peers, persister := connect(takes.In(0)), disk.open(takes.In(2))
-	applyCh := service.begin(takes.In(3).Elem())
+	addField("supports", []string{"clock", "timeout", "snapshot", "lab"})
+	arguments := []reflect.Value{connect(takes.In(0)), reflect.ValueOf(me)}
+	if last == 3 {
+		arguments = append(arguments, disk.open(takes.In(2)))
+	}
+	arguments = append(arguments, service.begin(takes.In(last).Elem()))
 	goWatched("Make", func() {
-		made := labMake.Call([]reflect.Value{peers, reflect.ValueOf(me), persister, applyCh})[0].Interface()
+		made := labMake.Call(arguments)[0].Interface()
 		if raft, _ = made.(labRaft); raft == nil {
-			fail("Make returns a %T, which lacks the lab's methods GetState and Start.", made)
+			fail("Make returns a %T, which lacks the lab's method GetState() (int, bool).", made)
 		}
+		proposals.begin(reflect.ValueOf(made))
 		raftLog.find()
 		state.begin()
 	})
@@ -63,7 +67,7 @@ func step(in input) {
 	case "message":
 		receive(in.From, in.Message.Opaque)
 	case "command":
-		goWatched("Start", func() { propose(in.ID, in.Command) })
+		goWatched("Start", func() { proposals.propose(in.ID, in.Command) })
 	case "snapshot":
 		service.takeSnapshot(in.Index, in.Data)
 	case "timeout":
@@ -75,16 +79,6 @@ func step(in input) {
 		}
 	}
 	clock.settle()
-}
-
-// propose gives the command of a client to Start.
-func propose(request uint64, command string) {
-	if raft != nil {
-		if _, _, isLeader := raft.Start(command); isLeader {
-			return
-		}
-	}
-	addEffect(`{"type":"reject","id":%d,"leader":%s}`, request, asJSON(serverOrNil(state.leader)))
 }
 
 func serverOrNil(server int) any {

@@ -12,6 +12,10 @@ import (
 type labService struct {
 	// restored is the index of the last snapshot that replaced the state machine.
 	restored int
+	// applied is the index of the last entry or snapshot in the state machine.
+	applied int
+	// applyCh is the address of the channel.
+	applyCh uintptr
 	// isPaused is true after an entry, until the simulator has had the chance to ask for a snapshot.
 	isPaused bool
 	// jobs has what the goroutine does between two entries.
@@ -26,13 +30,14 @@ func (s *labService) begin(message reflect.Type) reflect.Value {
 		s.restore(readSnapshot(disk.snapshot, "The Persister has"))
 	}
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), 0)
-	sources := []reflect.SelectCase{
+	s.applyCh = applyCh.Pointer()
+	cases := []reflect.SelectCase{
 		{Dir: reflect.SelectRecv, Chan: applyCh},
 		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.jobs)},
 	}
 	go func() {
 		for {
-			switch source, value, isOpen := reflect.Select(sources); {
+			switch source, value, isOpen := reflect.Select(cases); {
 			case !isOpen:
 				return
 			case source == 0:
@@ -47,26 +52,47 @@ func (s *labService) begin(message reflect.Type) reflect.Value {
 
 // receive takes an ApplyMsg.
 func (s *labService) receive(message reflect.Value) {
-	field := message.FieldByName
+	field, sender := message.FieldByName, takeSender()
 	if isSnapshot := field("SnapshotValid"); hasSnapshots && isSnapshot.IsValid() && isSnapshot.Bool() {
 		s.install(integer(field("SnapshotTerm")), integer(field("SnapshotIndex")), field("Snapshot").Bytes())
 		return
 	}
-	command, index := field("Command"), integer(field("CommandIndex"))
-	if !field("CommandValid").Bool() || !isClientCommand(command) || ignoresOldEntries && 0 < index && index <= s.restored {
+	command := field("Command")
+	index, isValid := commandIndex(message)
+	if !isValid || !isClientCommand(command) || ignoresOldEntries && 0 < index && index <= s.restored {
 		return
 	}
+	proposals.applies(index, command.Elem().String(), sender)
+	raftLog.noteApplied(index, command.Elem().String())
 	disk.flush()
 	raftLog.look()
+	s.applied = index
 	addEffect(`{"type":"apply","index":%d,"command":%s}`, index, asJSON(command.Interface()))
 	if s.isPaused = hasSnapshots; s.isPaused {
 		(<-s.jobs)()
 	}
 }
 
-// isClientCommand returns true for a string of several words. Any other command is the lab's own: a dummy or a no-op.
+// commandIndex returns the index of an ApplyMsg, and false if it has no command. Older skeletons have other fields.
+func commandIndex(message reflect.Value) (index int, isValid bool) {
+	field := message.FieldByName
+	switch {
+	case field("CommandValid").IsValid() && field("CommandIndex").IsValid():
+		return integer(field("CommandIndex")), field("CommandValid").Bool()
+	case field("UseSnapshot").IsValid() && field("Index").IsValid():
+		return integer(field("Index")), !field("UseSnapshot").Bool()
+	}
+	fail("%v lacks fields of the lab: CommandValid and CommandIndex, or UseSnapshot and Index.", message.Type())
+	return 0, false
+}
+
+// isClientCommand returns true for a string of several words, and for a write of the scenario's load. Any other command
+// is the lab's own: a dummy or a no-op.
 func isClientCommand(field reflect.Value) bool {
-	return field.Kind() == reflect.Interface && field.Elem().Kind() == reflect.String && strings.Contains(field.Elem().String(), " ")
+	if field.Kind() != reflect.Interface || field.Elem().Kind() != reflect.String {
+		return false
+	}
+	return strings.Contains(field.Elem().String(), " ") || strings.HasPrefix(field.Elem().String(), "load=")
 }
 
 // resume ends the pause after an entry that the simulator has seen. It returns false if there is none.
@@ -112,17 +138,28 @@ func (s *labService) install(term, index int, snapshot []byte) {
 }
 
 func (s *labService) restore(index int, data string) {
-	s.restored = index
+	s.restored, s.applied = index, index
 	addEffect(`{"type":"restore","index":%d,"data":%s}`, index, asJSON(data))
 }
 
 func readSnapshot(snapshot []byte, source string) (index int, data string) {
-	var values []any
-	decoder := gob.NewDecoder(bytes.NewReader(snapshot))
-	if decoder.Decode(&index) != nil || decoder.Decode(&values) != nil || len(values) != 1 {
+	index, data, isValid := decodeSnapshot(snapshot)
+	if !isValid {
 		fail("%s a snapshot of %d bytes that no call of Snapshot got. A server keeps the bytes of its snapshot unchanged, "+
 			"also in each later save and after a restart (§7).", source, len(snapshot))
 	}
-	data, _ = values[0].(string)
 	return index, data
+}
+
+func decodeSnapshot(snapshot []byte) (index int, data string, isValid bool) {
+	if len(snapshot) == 0 {
+		return 0, "", false
+	}
+	var values []any
+	decoder := gob.NewDecoder(bytes.NewReader(snapshot))
+	if decoder.Decode(&index) != nil || decoder.Decode(&values) != nil || len(values) != 1 {
+		return 0, "", false
+	}
+	data, _ = values[0].(string)
+	return index, data, true
 }

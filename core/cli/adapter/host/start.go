@@ -22,6 +22,12 @@ var (
 	ignoresOldEntries = slices.Contains(os.Args, "ignore-old-entries")
 	// asksBeforeInstall is true if the lab's tester calls CondInstallSnapshot.
 	asksBeforeInstall = slices.Contains(os.Args, "ask-before-install")
+	// isInspected is true if the answers have the fields of the Raft, and the lines that changed them.
+	isInspected = slices.Contains(os.Args, "inspect")
+	// measuresLog is true in the run that finds out where a log continues after a snapshot.
+	measuresLog = slices.Contains(os.Args, "measure-log")
+	// keptEntries is the result of that run: the number of elements before the entry after the snapshot, or -1.
+	keptEntries = slices.IndexFunc([]string{"kept=0", "kept=1"}, func(word string) bool { return slices.Contains(os.Args, word) })
 )
 
 // init runs before the student's variables exist, which may read the clock or draw random numbers.

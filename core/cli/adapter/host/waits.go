@@ -75,7 +75,7 @@ func waitingPlaces() (places []string) {
 	for _, stack := range stacks[:count] {
 		frames, activity, place := runtime.CallersFrames(stack.Stack()), "waits", ""
 		for frame, _ := frames.Next(); frame.PC != 0; frame, _ = frames.Next() {
-			if file, isOfLab := strings.CutPrefix(frame.File, "lab/"); isOfLab && !strings.Contains(file, "raftlab") {
+			if file, isOfLab := labFile(frame); isOfLab {
 				if place != "" {
 					place += fmt.Sprintf(", called at %s:%d", file, frame.Line)
 					break

@@ -95,7 +95,7 @@ func sendAnswer(wake float64) {
 		next, closed = closed[0], closed[1:]
 	}
 	effects := bytes.TrimPrefix(next.effects, []byte(","))
-	writeLine(fmt.Appendf(nil, `{"effects":[%s]%s,"wake":%v}`, effects, next.fields, wake))
+	writeLine(fmt.Appendf(nil, `{"effects":[%s]%s%s,"wake":%v}`, effects, next.fields, inspect(), wake))
 }
 
 // fail ends the test with a sentence.

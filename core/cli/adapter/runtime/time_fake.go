@@ -85,6 +85,13 @@ func RaftlabSeed(number uint64) {
 	raftlab.random = raftlabRandom() ^ number
 }
 
+// RaftlabKeepRandom calls a function, and then takes back the random numbers that it has drawn.
+func RaftlabKeepRandom(call func()) {
+	random := raftlab.random
+	call()
+	raftlab.random = random
+}
+
 // RaftlabObserve makes this goroutine the observer, whose calls of GetState leave no trace.
 func RaftlabObserve() {
 	raftlab.observer.set(getg())

@@ -5,6 +5,7 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use super::folder::LabFolder;
+use super::hooks::hooks;
 use super::source::GoFile;
 use super::toolchain::{OLDEST, Toolchain};
 
@@ -16,14 +17,17 @@ macro_rules! adapter {
 }
 
 /// The files of the adapter that each lab gets.
-const ADAPTER: [(&str, &str); 13] = [
+const ADAPTER: [(&str, &str); 16] = [
     adapter!("host/clock.go"),
     adapter!("host/disk.go"),
+    adapter!("host/fields.go"),
     adapter!("host/log.go"),
+    adapter!("host/proposals.go"),
     adapter!("host/rpc.go"),
     adapter!("host/scheduling.go"),
     adapter!("host/server.go"),
     adapter!("host/service.go"),
+    adapter!("host/sources.go"),
     adapter!("host/start.go"),
     adapter!("host/state.go"),
     adapter!("host/summary.go"),
@@ -48,6 +52,8 @@ pub struct LabCopy {
     pub files: BTreeMap<String, String>,
     /// The student's folders that it comes from.
     pub folders: Vec<PathBuf>,
+    /// The student's folder `vendor`, if the copy imports from it.
+    pub vendor: Option<PathBuf>,
     /// The packages that are imported so far.
     wanted: Vec<String>,
     loops: usize,
@@ -57,7 +63,11 @@ pub struct LabCopy {
 impl LabCopy {
     /// Copies the Raft and all packages of the lab that it imports.
     pub fn of(lab: &LabFolder, extent: Extent, go: &Toolchain) -> Result<LabCopy, String> {
-        let mut copy = LabCopy { wanted: vec!["labgob".into(), lab.raft.clone()], ..LabCopy::default() };
+        let mut copy = LabCopy { wanted: vec![lab.raft.clone()], ..LabCopy::default() };
+        match lab.root.join("labgob").is_dir() {
+            true => copy.wanted.insert(0, "labgob".into()),
+            false => copy.add("labgob/labgob.go".into(), adapter!("added/labgob.go").1),
+        }
         while let Some(package) = copy.wanted.pop() {
             if !copy.folders.contains(&lab.root.join(&package)) {
                 copy.folders.push(lab.root.join(&package));
@@ -101,13 +111,16 @@ impl LabCopy {
                 edits.push((body..body, format!("raftlabLoop({});", self.loops)));
                 self.loops += 1;
             }
+            if is_scheduled {
+                edits.extend(hooks(file).into_iter().map(|(place, call)| (place..place, call)));
+            }
             let call = file.function(Some("ClientEnd"), "Call").filter(|_| package == "labrpc");
             edits.extend(call.map(|name| (name..name, "replaced".into())));
             self.files.insert(format!("{package}/{}", file.name), edited(&file.text, edits));
         }
         let (_, added) = match package {
             "labrpc" => adapter!("added/call.go"),
-            _ if is_of_student => adapter!("added/loop.go"),
+            _ if is_of_student => adapter!("added/hooks.go"),
             _ if is_tester && extent == Extent::WithoutTester => adapter!("added/annotations.go"),
             _ => return Ok(()),
         };
@@ -127,12 +140,13 @@ impl LabCopy {
     /// Adds `go.mod`. It keeps the lab's version of the language, which decides what a variable of a loop means. Up to
     /// 1.21, the versions only add features.
     fn add_manifest(&mut self, lab: &LabFolder, go: &Toolchain) {
-        let language = lab.directive("go").and_then(super::toolchain::minor_version).unwrap_or(0).clamp(21, go.minor);
+        let language =
+            lab.manifest.directive("go").and_then(super::toolchain::minor_version).unwrap_or(0).clamp(21, go.minor);
         let mut manifest = format!("module lab\ngo 1.{language}\n");
         if self.needs_modules {
-            let is_kept = |line: &&str| !matches!(line.split_whitespace().next(), Some("module" | "go" | "toolchain"));
-            manifest.extend(lab.manifest.split_inclusive('\n').filter(is_kept));
-            self.files.insert("go.sum".into(), lab.checksums.clone());
+            manifest += &lab.manifest.dependencies();
+            self.files.insert("go.sum".into(), lab.manifest.checksums.clone());
+            self.vendor = lab.manifest.vendor();
         }
         self.files.insert("go.mod".into(), manifest);
     }

@@ -3,10 +3,14 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::manifest::Manifest;
 use super::source::GoFile;
 
 /// The places of the Raft below the folder that the user names. A newer skeleton comes first.
 const PLACES: [&str; 5] = ["", "raft1", "raft", "src/raft1", "src/raft"];
+
+/// The levels of folders in which a Raft is looked for if it is in none of these places.
+const SEARCH_DEPTH: usize = 4;
 
 /// A folder with the packages of the labs.
 pub struct LabFolder {
@@ -14,38 +18,23 @@ pub struct LabFolder {
     pub root: PathBuf,
     /// The name of the Raft's folder in it.
     pub raft: String,
-    /// The text of `go.mod`, or an empty one.
-    pub manifest: String,
-    /// The text of `go.sum`, or an empty one.
-    pub checksums: String,
+    /// Its module.
+    pub manifest: Manifest,
 }
 
 impl LabFolder {
-    /// Finds the lab in a repository, in its `src`, or in the folder of the Raft.
+    /// Finds the lab of a Go file, or in or below a folder.
     pub fn find(given: &Path) -> Result<LabFolder, String> {
-        let folder = given.canonicalize().map_err(|error| format!("{}: {error}", given.display()))?;
-        let has_make = |files: Vec<GoFile>| files.iter().any(|file| file.function(None, "Make").is_some());
-        let raft = PLACES.iter().map(|place| folder.join(place)).find(|raft| go_files(raft).is_ok_and(has_make));
-        let Some((root, raft)) = raft.as_ref().and_then(|raft| raft.parent().zip(raft.file_name())) else {
-            return Err(format!(
-                "{}: no lab here: no Go file has `func Make(`, in this folder or in {}. Name the folder of your raft.go",
-                given.display(),
-                PLACES[1..].join(", ")
-            ));
-        };
-        if let Some(missing) = ["labrpc", "labgob"].into_iter().find(|name| !root.join(name).is_dir()) {
-            return Err(format!("{}: the lab's folder {missing} is missing beside {}", root.display(), raft.display()));
+        let mut folder = given.canonicalize().map_err(|error| format!("{}: {error}", given.display()))?;
+        if folder.is_file() {
+            folder.pop();
         }
-        let module = root.ancestors().find(|folder| folder.join("go.mod").is_file()).unwrap_or(root);
-        let [manifest, checksums] =
-            ["go.mod", "go.sum"].map(|name| fs::read_to_string(module.join(name)).unwrap_or_default());
-        Ok(LabFolder { root: root.to_owned(), raft: raft.to_string_lossy().into(), manifest, checksums })
-    }
-
-    /// Returns the value of a line of `go.mod`, such as `module`.
-    pub fn directive(&self, name: &str) -> Option<&str> {
-        let mut lines = self.manifest.lines().map(str::split_whitespace);
-        lines.find_map(|mut words| (words.next()? == name).then(|| words.next())?).map(|value| value.trim_matches('"'))
+        let raft = find_raft(&folder).map_err(|error| format!("{}: {error}", given.display()))?;
+        let (root, name) = (raft.parent().unwrap_or(&raft), raft.file_name().unwrap_or_default());
+        if !root.join("labrpc").is_dir() {
+            return Err(format!("{}: the lab's folder labrpc is missing beside {}", root.display(), name.display()));
+        }
+        Ok(LabFolder { root: root.to_owned(), raft: name.to_string_lossy().into(), manifest: Manifest::find(&raft) })
     }
 
     /// Returns the files of a package, without its tests.
@@ -68,7 +57,11 @@ impl LabFolder {
             }
             return Some(path.join("/")).filter(exists);
         }
-        let inside = match self.directive("module") {
+        let of_module = self.manifest.folder_of(import);
+        if let Some(inside) = of_module.as_ref().and_then(|folder| folder.strip_prefix(&self.root).ok()) {
+            return Some(inside.to_string_lossy().into_owned()).filter(exists);
+        }
+        let inside = match self.manifest.directive("module") {
             Some(module) => import.strip_prefix(module)?.strip_prefix('/')?,
             None => import,
         };
@@ -76,6 +69,47 @@ impl LabFolder {
         let parts: Vec<&str> = inside.split('/').filter(|part| !["", ".."].contains(part)).collect();
         (0..parts.len()).map(|skipped| parts[skipped..].join("/")).find(exists)
     }
+}
+
+/// Returns the folder with the function `Make`.
+fn find_raft(folder: &Path) -> Result<PathBuf, String> {
+    let declares = |raft: &PathBuf, name| {
+        go_files(raft).is_ok_and(|files| files.iter().any(|file| file.function(None, name).is_some()))
+    };
+    if let Some(raft) = PLACES.iter().map(|place| folder.join(place)).find(|raft| declares(raft, "Make")) {
+        return Ok(raft);
+    }
+    let candidates = raft_folders(folder, SEARCH_DEPTH);
+    match &candidates.iter().filter(|raft| declares(raft, "Make")).collect::<Vec<_>>()[..] {
+        [raft] => Ok(raft.to_path_buf()),
+        [] if candidates.iter().chain([&folder.to_owned()]).any(|raft| declares(raft, "NewPeer")) => Err(
+            "this Raft has `func NewPeer(`, as in CMU 15-440. --lab does not support this interface, only `func Make(` \
+             with labrpc. To test it, write a small program around it: see `raftlab new go`"
+                .into(),
+        ),
+        [] => Err(format!(
+            "no lab here: no Go file has `func Make(`, in this folder or in one below it such as {}. Name your raft.go",
+            PLACES[1..].join(", ")
+        )),
+        several => {
+            let names = several.iter().map(|raft| raft.strip_prefix(folder).unwrap_or(raft).to_string_lossy());
+            Err(format!("there are several labs: name one of {}", names.collect::<Vec<_>>().join(", ")))
+        }
+    }
+}
+
+/// Returns the folders below a folder whose names begin with `raft`, in the order of their paths.
+fn raft_folders(folder: &Path, depth: usize) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten().filter(|_| depth > 0) {
+        let name = entry.file_name().to_string_lossy().to_lowercase();
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) && !name.starts_with('.') && name != "vendor" {
+            found.extend(name.starts_with("raft").then(|| entry.path()));
+            found.extend(raft_folders(&entry.path(), depth - 1));
+        }
+    }
+    found.sort();
+    found
 }
 
 fn go_files(folder: &Path) -> Result<Vec<GoFile>, String> {

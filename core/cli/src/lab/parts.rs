@@ -6,14 +6,19 @@ use raft_sim_suite::Feature;
 use raft_sim_suite::run::Director;
 use raft_sim_suite::stages::Stage;
 
+use super::hooks::SAVES;
 use super::source::GoFile;
 
-/// A part of the lab.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum LabPart {
+/// A part of the lab. Each one needs those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LabPart {
+    /// Part A.
     Election,
+    /// Part B.
     Log,
+    /// Part C.
     Persistence,
+    /// Part D.
     Snapshots,
 }
 
@@ -33,8 +38,8 @@ impl LabPart {
 pub struct LabParts {
     /// The parts that the code shows no sign of, in the order of the course.
     missing: Vec<LabPart>,
-    /// False for a skeleton without a common interface for snapshots.
-    has_snapshot_method: bool,
+    /// The parts that the skeleton has no interface for.
+    absent: Vec<LabPart>,
 }
 
 impl LabParts {
@@ -47,23 +52,31 @@ impl LabParts {
         let parts = [
             // The skeleton has one call, in a function that nothing uses.
             (LabPart::Election, count(".Call(") > usize::from(count("sendRequestVote(") == 1)),
-            (LabPart::Log, has(&["ApplyMsg{", "ApplyMsg {", "CommandValid:", ".CommandValid"])),
-            (LabPart::Persistence, has(&[".Save(", ".SaveRaftState(", ".SaveStateAndSnapshot("])),
+            (LabPart::Log, has(&["ApplyMsg{", "ApplyMsg {", "CommandValid:", ".CommandValid", ".Command ="])),
+            (LabPart::Persistence, has(&SAVES)),
             (LabPart::Snapshots, snapshot.is_none_or(|(_, body)| !body.trim_start().starts_with('}'))),
         ];
         let missing = parts.into_iter().filter(|(_, is_written)| !is_written).map(|(part, _)| part).collect();
-        LabParts { missing, has_snapshot_method: snapshot.is_some() }
+        let interfaces = [(LabPart::Persistence, has(&["Persister"])), (LabPart::Snapshots, snapshot.is_some())];
+        let absent = interfaces.into_iter().filter(|(_, exists)| !exists).map(|(part, _)| part).collect();
+        LabParts { missing, absent }
+    }
+
+    /// Returns true if the skeleton has a part, written or not.
+    pub fn asks_for(&self, part: LabPart) -> bool {
+        !self.absent.contains(&part)
     }
 
     /// Returns the sentence about the part to write next.
     pub fn next(&self) -> Option<String> {
-        let (name, sign) = self.missing.first()?.words();
+        let (name, sign) = self.missing.iter().find(|part| self.asks_for(**part))?.words();
         Some(format!("Next comes {name}: {sign}."))
     }
 
     /// Returns true if a stage tests something that the lab asks for.
     pub fn covers(&self, stage: &Stage) -> bool {
-        stage.needs.iter().all(|feature| *feature == Feature::Snapshot && self.has_snapshot_method)
+        stage.needs.iter().all(|feature| *feature == Feature::Snapshot && self.asks_for(LabPart::Snapshots))
+            && (stage.name != "persistence" || self.asks_for(LabPart::Persistence))
     }
 
     /// Returns the reason why the lab skips a whole stage. The first stage always runs.
@@ -89,8 +102,10 @@ impl LabParts {
         })
     }
 
-    fn lacks(&self, is_needed: impl Fn(LabPart) -> bool) -> Option<String> {
-        self.missing.iter().find(|part| is_needed(**part)).map(|part| format!("needs {}", part.words().0))
+    /// Returns the reason why the lab skips a test that needs these parts.
+    pub fn lacks(&self, is_needed: impl Fn(LabPart) -> bool) -> Option<String> {
+        let part = *self.missing.iter().find(|part| is_needed(**part))?;
+        Some(if self.asks_for(part) { format!("needs {}", part.words().0) } else { "the lab has no Persister".into() })
     }
 
     /// Returns a director with only those faults of another one that the lab can survive.

@@ -70,6 +70,14 @@ impl GoFile {
         })
     }
 
+    /// Returns the name and the line of each method of the type `Raft`.
+    pub fn methods(&self) -> impl Iterator<Item = (&str, usize)> {
+        self.code.lines().zip(1..).filter_map(|(line, number)| {
+            let (receiver, rest) = line.strip_prefix("func")?.trim_start().strip_prefix('(')?.split_once(')')?;
+            receiver.trim_end().ends_with("Raft").then_some((rest.split('(').next()?.trim(), number))
+        })
+    }
+
     /// Returns true if the file declares the lab's disk.
     pub fn has_persister(&self) -> bool {
         self.code.contains("type Persister struct")
@@ -83,7 +91,7 @@ impl GoFile {
     }
 
     /// Returns the lines of the code, each with its place.
-    fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
+    pub fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
         self.code.split_inclusive('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len()), line)))
     }
 }

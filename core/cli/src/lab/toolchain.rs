@@ -16,18 +16,14 @@ pub const OLDEST: u32 = 22;
 const NEWEST: u32 = 26;
 
 /// A file of the standard library, a text that it has exactly once, and the new text, in which `@` is the old one.
-const REPLACEMENTS: [(&str, &str, &str); 11] = [
+type Replacement = (&'static str, &'static str, &'static str);
+
+/// The replacements without which the adapter does not work.
+const REQUIRED: [Replacement; 6] = [
     // One processor, and no thread that preempts goroutines by the real clock.
     ("runtime/proc.go", "if procresize(procs) != nil {", "procs = 1; @"),
     ("runtime/proc.go", "newm(sysmon, nil, -1)", ""),
     ("runtime/proc.go", "beforeIdle(now, pollUntil)", "raftlabIdle(pollUntil)"),
-    // All chance comes from the seed. A new thread draws no number.
-    ("runtime/rand.go", "globalRand.state.Init(*seed)", "clear(seed[:]); @"),
-    ("runtime/rand.go", "func rand() uint64 {", "@ if true { return raftlabRandom() };"),
-    ("runtime/rand.go", "mp.cheaprand = rand()", ""),
-    ("runtime/select.go", "cheaprandn(uint32(norder + 1))", "randn(uint32(norder + 1))"),
-    // In the lab's tests, the servers share one generator, so the same seed does not give them the same timeouts.
-    ("math/rand/rand.go", "func Seed(seed int64) {", "@ if true { return };"),
     // A handler of signals needs threads of its own.
     ("os/signal/signal.go", "func Notify(c chan<- os.Signal, sig ...os.Signal) {", "@ if true { return };"),
     // A file that a lab creates is a log. Its lines belong beside their steps, and all processes would share it.
@@ -38,6 +34,17 @@ const REPLACEMENTS: [(&str, &str, &str); 11] = [
     ),
     // A panic shows the file and the line.
     ("os/proc.go", "func Exit(code int) {", "@ if true { panic(\"os.Exit or log.Fatal\") };"),
+];
+
+/// The replacements that only make a run repeat.
+const FOR_REPEATS: [Replacement; 5] = [
+    // All chance comes from the seed. A new thread draws no number.
+    ("runtime/rand.go", "globalRand.state.Init(*seed)", "clear(seed[:]); @"),
+    ("runtime/rand.go", "func rand() uint64 {", "@ if true { return raftlabRandom() };"),
+    ("runtime/rand.go", "mp.chacha8.Init64(seed)", "@; if true { return }"),
+    ("runtime/select.go", "cheaprandn(uint32(norder + 1))", "randn(uint32(norder + 1))"),
+    // In the lab's tests, the servers share one generator, so the same seed does not give them the same timeouts.
+    ("math/rand/rand.go", "func Seed(seed int64) {", "@ if true { return };"),
 ];
 
 /// An installed Go.
@@ -56,6 +63,8 @@ pub struct Overlay {
     /// The file for `go build -overlay`.
     list: PathBuf,
     files: BTreeMap<String, String>,
+    /// The warning if this Go lacks a line that makes a run repeat.
+    pub warning: Option<String>,
 }
 
 /// Fails on an operating system on which Go has no simulated clock.
@@ -77,10 +86,9 @@ pub fn minor_version(version: &str) -> Option<u32> {
 impl Toolchain {
     /// Finds the command `go`.
     pub fn find() -> Result<Toolchain, String> {
-        let output = go()
-            .args(["env", "GOVERSION", "GOROOT"])
-            .output()
-            .map_err(|error| unusable(&format!("cannot start `go`: {error}")))?;
+        let output = go().args(["env", "GOVERSION", "GOROOT"]).output().map_err(|error| {
+            format!("cannot start `go`: {error}\n{}: install one of them from https://go.dev/dl", tested())
+        })?;
         if !output.status.success() {
             return Err(unusable(&format!("`go env` fails: {}", String::from_utf8_lossy(&output.stderr).trim())));
         }
@@ -104,13 +112,14 @@ impl Toolchain {
     pub fn overlay(&self, cache: &BuildFolder) -> Result<Overlay, String> {
         let clock = include_str!("../../adapter/runtime/time_fake.go");
         let mut files = BTreeMap::from([("runtime/time_fake.go".to_owned(), clock.to_owned())]);
-        for (path, old, new) in REPLACEMENTS {
-            let read = || fs::read_to_string(self.library.join(path)).unwrap_or_default();
-            let text = files.entry(path.into()).or_insert_with(read);
-            if text.matches(old).count() != 1 {
-                return Err(self.unknown(&format!("{path} does not have `{old}` exactly once")));
+        for replacement in REQUIRED {
+            self.replace(&mut files, replacement).map_err(|reason| self.unknown(&reason))?;
+        }
+        let mut warning = None;
+        for replacement in FOR_REPEATS {
+            if let Err(reason) = self.replace(&mut files, replacement) {
+                warning.get_or_insert_with(|| format!("runs may not repeat, because {}", self.unknown(&reason)));
             }
-            *text = text.replace(old, &new.replace('@', old));
         }
         let folder = cache.fill("overlay", &files)?;
         let pair = |path| (self.library.join(path).display().to_string(), folder.join(path).display().to_string());
@@ -118,14 +127,25 @@ impl Toolchain {
         let list = folder.join("list.json");
         fs::write(&list, json!({"Replace": pairs}).to_string())
             .map_err(|error| format!("{}: {error}", list.display()))?;
-        Ok(Overlay { list, files })
+        Ok(Overlay { list, files, warning })
+    }
+
+    fn replace(&self, files: &mut BTreeMap<String, String>, (path, old, new): Replacement) -> Result<(), String> {
+        let read = || fs::read_to_string(self.library.join(path)).unwrap_or_default();
+        let text = files.get(path).cloned().unwrap_or_else(read);
+        if text.matches(old).count() != 1 {
+            return Err(format!("{path} does not have `{old}` exactly once"));
+        }
+        files.insert(path.into(), text.replace(old, &new.replace('@', old)));
+        Ok(())
     }
 
     /// Builds the adapter in a module. The inner error has the mistakes in the lab.
     pub fn build(&self, module: &Path, overlay: &Overlay, program: &Path) -> Result<Result<(), String>, String> {
         let mut build = go();
         build.args(["build", "-tags=faketime", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay"]);
-        build.arg(&overlay.list).arg("-o").arg(program).arg("./raftlab").current_dir(module);
+        build.arg(&overlay.list).args(module.join("vendor").is_dir().then_some("-mod=vendor"));
+        build.arg("-o").arg(program).arg("./raftlab").current_dir(module);
         let output = build.output().map_err(|error| format!("cannot start `go`: {error}"))?;
         let errors = String::from_utf8_lossy(&output.stderr).into_owned();
         match errors.strip_prefix("# runtime\n") {
@@ -140,9 +160,18 @@ impl Toolchain {
     }
 }
 
+fn tested() -> String {
+    format!("--lab is tested with Go 1.{OLDEST} and Go 1.{NEWEST}")
+}
+
+/// Adds the command that installs a tested Go beside the user's. `GOTOOLCHAIN` cannot select one, because Go refuses an
+/// overlay for a library in its module cache.
 fn unusable(reason: &str) -> String {
+    let release = format!("go1.{NEWEST}.0");
     format!(
-        "{reason}\n--lab is tested with Go 1.{OLDEST} and Go 1.{NEWEST}: install one of them from https://go.dev/dl"
+        "{reason}\n{}. To use Go 1.{NEWEST} in this terminal:\n    \
+         go run golang.org/dl/{release}@latest download && export PATH=\"$HOME/sdk/{release}/bin:$PATH\"",
+        tested()
     )
 }
 

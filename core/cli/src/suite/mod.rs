@@ -6,6 +6,7 @@ mod both_ways;
 mod second_paxos;
 #[cfg(test)]
 mod bugs;
+mod lab;
 mod pipes;
 mod process;
 mod program;
@@ -17,7 +18,7 @@ mod standard_error;
 mod story;
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
 use std::path::PathBuf;
@@ -27,11 +28,11 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_scenario::{Scenario, format};
+use raft_sim_scenario::{Change, Scenario, format};
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::{Answered, difference};
 use raft_sim_suite::run::{Director, Until};
@@ -45,9 +46,12 @@ use crate::lab::LabParts;
 use crate::outcome::{Outcome, verdict};
 use crate::output::files::{refuse_foreign, write_file};
 use crate::output::{Output, note};
+use lab::contract::{self, Rule};
+use lab::diagnosis::Diagnosis;
+use lab::summary;
 use process::Pool;
 pub use program::Program;
-use report::{Failure, Report, TestResult};
+use report::{Failure, Report, StageResult, TestResult};
 
 /// The longest real time to shorten a failure.
 const SHORTENING: Duration = Duration::from_secs(20);
@@ -65,7 +69,7 @@ const SEEDS: Range<u64> = 1..31;
 pub struct TestSuite {
     /// Run only this stage; repeat the option for more stages
     #[arg(long = "stage", value_name = "NAME", value_parser = stages())]
-    stages: Vec<&'static Stage>,
+    stages: Vec<String>,
     /// Search with the seeds from A up to B, without B [default: 1..31]
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     seeds: Option<Range<u64>>,
@@ -78,7 +82,7 @@ pub struct TestSuite {
     /// Set the number of clusters that run at the same time [default: one for each core]
     #[arg(long, value_name = "N", value_parser = count)]
     jobs: Option<u64>,
-    /// Print every message of a failed run
+    /// Print every message of a failed run, and for a lab every test and every failure
     #[arg(long)]
     all: bool,
     /// Write the results to this file as JUnit XML
@@ -92,29 +96,37 @@ pub struct TestSuite {
     json: bool,
     #[command(flatten)]
     program: Program,
+    /// The kinds of problems that have been shortened.
+    #[arg(skip)]
+    shortened: Mutex<BTreeSet<&'static str>>,
 }
 
-/// Plays a scenario with a program and returns the recording. A director can add steps.
-pub fn play_until(program: &Program, scenario: &Scenario, director: &mut dyn Director) -> Result<String, String> {
+/// Plays a scenario with a program, for the page. A director can add steps.
+pub fn play_until(program: &Program, scenario: &Scenario, director: &mut dyn Director) -> Result<Answered, String> {
     process::end_with_signals();
-    let run = program.play(scenario, director, None);
+    let run = program.inspect(scenario, director);
     check_start(&run)?;
-    Ok(run.recording())
+    Ok(run)
 }
 
 /// Reads the name of a stage.
-fn stages() -> impl TypedValueParser<Value = &'static Stage> {
-    PossibleValuesParser::new(STAGES.iter().map(|stage| stage.name))
-        .map(|name| STAGES.iter().find(|stage| stage.name == name).expect("the parser accepts only names of stages"))
+fn stages() -> PossibleValuesParser {
+    PossibleValuesParser::new(STAGES.iter().map(|stage| stage.name).chain([contract::STAGE]))
 }
 
 /// A run of a stage that is over, with its real time.
 type TimedRun = (Answered, Range<Instant>);
 
+/// The receiver of the results of a stage.
+type AddTest<'a> = dyn FnMut(TestResult) -> io::Result<()> + 'a;
+
 impl TestSuite {
     /// Runs the stages, or one scenario, and prints the results.
     pub fn run(mut self, out: &mut Output) -> Outcome {
         self.program.build()?;
+        if self.program.lab.is_none() && self.stages.iter().any(|name| name == contract::STAGE) {
+            return Err("--stage lab checks the rules of a Go lab: name its folder with --lab".into());
+        }
         process::end_with_signals();
         let report = match &self.replay {
             Some(file) => self.replay(file, out)?,
@@ -128,9 +140,35 @@ impl TestSuite {
         if self.json {
             writeln!(out, "{}", serde_json::to_string(&report)?)?;
         } else {
-            writeln!(out, "{}", report.summary())?;
+            self.print_end(&report, out)?;
         }
         Ok(verdict(report.failed == 0))
+    }
+
+    fn print_end(&self, report: &Report, out: &mut Output) -> io::Result<()> {
+        let Some(parts) = self.lab_parts() else { return writeln!(out, "{}", report.summary()) };
+        if self.is_brief() {
+            summary::print_problems(report, out)?;
+        }
+        writeln!(out, "{}", report.summary())?;
+        if self.replay.is_none() {
+            parts.next().iter().try_for_each(|next| writeln!(out, "{next}"))?;
+        }
+        summary::print_end(report, out)
+    }
+
+    /// Returns true if the output has one run for each problem.
+    fn is_brief(&self) -> bool {
+        self.program.lab.is_some() && !self.all && !self.json
+    }
+
+    /// Returns true if the output has each test.
+    fn lists_tests(&self) -> bool {
+        !self.json && !self.is_brief()
+    }
+
+    fn is_chosen(&self, stage: &str, by_default: bool) -> bool {
+        if self.stages.is_empty() { by_default } else { self.stages.iter().any(|name| name == stage) }
     }
 
     fn lab_parts(&self) -> Option<&LabParts> {
@@ -159,28 +197,25 @@ impl TestSuite {
             "" => file.to_owned(),
             title => title.to_owned(),
         };
-        let result = Verdict::of(&run, |problem| {
-            self.failure(&run, problem, difference(&run, &self.play(&parsed.scenario)), None)
+        let result = Verdict::of(&run, |problem| Failure {
+            play: self.program.play_command(file).filter(|_| file != "-"),
+            ..self.failure(&run, problem, difference(&run, &self.play(&parsed.scenario)), None)
         });
         let test = TestResult { title, ms: began.elapsed().as_millis(), result };
-        if !self.json {
+        if self.lists_tests() {
             test.print(out)?;
         }
-        let ms = test.ms;
-        Ok(Report::new(vec![report::StageResult {
-            name: "replay",
-            about: "a scenario of a file",
-            ms,
-            tests: vec![test],
-        }]))
+        let stage = StageResult { name: "replay", about: "a scenario of a file", ms: test.ms, tests: vec![test] };
+        if self.is_brief() {
+            summary::print_stage(&stage, out)?;
+        }
+        Ok(Report::new(vec![stage]))
     }
 
     /// Runs the stages in their order.
     fn suite(&self, out: &mut Output) -> Result<Report, Box<dyn std::error::Error>> {
-        let is_chosen = |stage: &&Stage| match self.stages.is_empty() {
-            true => self.lab_parts().is_none_or(|parts| parts.covers(stage)),
-            false => self.stages.iter().any(|chosen| chosen.name == stage.name),
-        };
+        let is_chosen =
+            |stage: &&Stage| self.is_chosen(stage.name, self.lab_parts().is_none_or(|parts| parts.covers(stage)));
         // The shortest possible run shows which optional inputs the program handles.
         let first = self.play(&Scenario::default());
         check_start(&first)?;
@@ -189,35 +224,63 @@ impl TestSuite {
         let pools: Vec<Option<Pool>> = (0..threads(self.jobs).min(256)).map(|_| restarts.then(Pool::default)).collect();
         let mut stages = Vec::new();
         for stage in STAGES.iter().filter(is_chosen) {
-            if !self.json {
-                writeln!(out, "{}: {} ({})", stage.name, stage.about, stage.section)?;
-            }
-            let began = Instant::now();
-            let mut tests = Vec::new();
-            let mut add = |test: TestResult| {
-                if !self.json {
-                    test.print(out)?;
-                    out.flush()?;
-                }
-                tests.push(test);
-                Ok(())
-            };
             let reason = match self.lab_parts() {
                 Some(parts) => parts.reason_to_skip_stage(stage),
                 None => reason_to_skip(stage, &first.supports),
             };
-            match reason {
-                Some(reason) if self.random => add(skipped("random faults".into(), &reason))?,
-                Some(reason) => stage.scenarios().map(|scenario| skipped(scenario.title, &reason)).try_for_each(add)?,
-                None => self.stage(stage, &pools, &mut add)?,
-            }
-            let ms = began.elapsed().as_millis();
-            stages.push(report::StageResult { name: stage.name, about: stage.about, ms, tests });
+            stages.push(self.report_stage(stage.name, stage.about, stage.section, out, |add| match reason {
+                Some(reason) if self.random => add(skipped("random faults".into(), &reason)),
+                Some(reason) => stage.scenarios().map(|scenario| skipped(scenario.title, &reason)).try_for_each(add),
+                None => self.stage(stage, &pools, add),
+            })?);
         }
-        if let Some(next) = self.lab_parts().and_then(LabParts::next).filter(|_| !self.json) {
-            writeln!(out, "{next}")?;
+        if let Some(parts) = self.lab_parts().filter(|_| !self.random && self.is_chosen(contract::STAGE, true)) {
+            let rules = Rule::ALL.into_iter().filter(|rule| parts.asks_for(rule.part()));
+            let run = |add: &mut AddTest| rules.map(|rule| self.contract_test(rule, parts)).try_for_each(add);
+            stages.push(self.report_stage(contract::STAGE, contract::ABOUT, "not in the paper", out, run)?);
         }
         Ok(Report::new(stages))
+    }
+
+    /// Collects and prints the tests of a stage, which `run` passes on as soon as their results are known.
+    fn report_stage(
+        &self,
+        name: &'static str,
+        about: &'static str,
+        section: &str,
+        out: &mut Output,
+        run: impl FnOnce(&mut AddTest) -> io::Result<()>,
+    ) -> io::Result<StageResult> {
+        if self.lists_tests() {
+            writeln!(out, "{name}: {about} ({section})")?;
+        }
+        let (began, mut tests) = (Instant::now(), Vec::new());
+        run(&mut |test: TestResult| {
+            if self.lists_tests() {
+                test.print(out)?;
+                out.flush()?;
+            }
+            tests.push(test);
+            Ok(())
+        })?;
+        let stage = StageResult { name, about, ms: began.elapsed().as_millis(), tests };
+        if self.is_brief() {
+            summary::print_stage(&stage, out)?;
+            out.flush()?;
+        }
+        Ok(stage)
+    }
+
+    /// Runs the scenario of a rule of the lab's contract. Each of its steps is needed, so a failure is not shortened.
+    fn contract_test(&self, rule: Rule, parts: &LabParts) -> TestResult {
+        let title = rule.title().to_owned();
+        if let Some(reason) = parts.lacks(|part| part <= rule.part()) {
+            return skipped(title, &reason);
+        }
+        let (began, name) = (Instant::now(), format!("{} {title}", contract::STAGE));
+        let run = self.play(&rule.scenario());
+        let result = Verdict::of(&run, |problem| self.failure(&run, problem, None, Some(&name)));
+        TestResult { title, ms: began.elapsed().as_millis(), result }
     }
 
     /// Returns true if a process that ran before answers like a new one.
@@ -232,12 +295,7 @@ impl TestSuite {
     ///
     /// A fixed scenario has new processes for each start, so that a program cannot hide state in its memory.
     /// There is one job for each place in `pools`.
-    fn stage(
-        &self,
-        stage: &'static Stage,
-        pools: &[Option<Pool>],
-        add: &mut dyn FnMut(TestResult) -> io::Result<()>,
-    ) -> io::Result<()> {
+    fn stage(&self, stage: &'static Stage, pools: &[Option<Pool>], add: &mut AddTest) -> io::Result<()> {
         let search = Test::search(stage, self.seeds.clone().unwrap_or(SEEDS));
         let fixed = Test::fixed(stage).zip(stage.scenarios()).filter(|_| !self.random).map(|(test, scenario)| {
             let reason = self.lab_parts().and_then(|parts| parts.reason_to_skip(&scenario));
@@ -258,6 +316,7 @@ impl TestSuite {
                 let Some((place, (test, number))) = next else { return };
                 let (began, pool) = (Instant::now(), pools[job].as_ref().filter(|_| test.is_search()));
                 let run = test.play(number, |scenario, director| self.program.play(scenario, director, pool));
+                let run = self.retry_with_fast_disk(&run).unwrap_or(run);
                 // The lowest seed that fails counts, so the result does not depend on the number of jobs.
                 if test.is_search() && run.fails() {
                     last_needed.fetch_min(place, Ordering::Relaxed);
@@ -287,6 +346,16 @@ impl TestSuite {
         })
     }
 
+    /// Repeats the run of a lab that made no progress on slow disks. The lab's Persister takes no time, so a lab may
+    /// give up on a reply sooner than such a disk allows.
+    fn retry_with_fast_disk(&self, run: &Answered) -> Option<Answered> {
+        let Some(Problem::Expected { condition, .. }) = &run.played.problem else { return None };
+        let mut scenario = run.played.scenario.clone();
+        scenario.settings.retain(|set| !matches!(set.change, Change::Fsync(_)));
+        let is_too_slow = scenario != run.played.scenario && !condition.starts_with("not ");
+        (self.program.lab.is_some() && is_too_slow).then(|| self.play(&scenario))
+    }
+
     /// Judges a test by the next runs, and shortens its failure.
     fn judge(&self, stage: &Stage, test: &Test, done: impl Iterator<Item = TimedRun>) -> TestResult {
         let (mut span, mut shortening) = (None::<Range<Instant>>, Duration::ZERO);
@@ -299,7 +368,10 @@ impl TestSuite {
         let (title, result) = test.judge(runs, |run, problem, name| {
             let began = Instant::now();
             let answers = Cell::new(0);
+            // A brief output shows only one run of a problem.
+            let is_first = self.shortened.lock().unwrap_or_else(PoisonError::into_inner).insert(problem.kind());
             let has_time = || match self.program.lab {
+                Some(_) if self.is_brief() && self.junit.is_none() && !is_first => false,
                 Some(_) => answers.get() < LAB_SHORTENING,
                 None => began.elapsed() < SHORTENING,
             };
@@ -317,18 +389,38 @@ impl TestSuite {
     }
 
     fn failure(&self, run: &Answered, problem: &Problem, difference: Option<String>, name: Option<&str>) -> Failure {
-        let played = &run.played;
-        let scenario = format(&played.scenario);
+        let inspected = self.inspected(run, problem);
+        let run = inspected.as_ref().unwrap_or(run);
+        let scenario = format(&run.played.scenario);
         let files = name.and_then(|name| self.save(name, &scenario, &recording::recording(run, problem)));
-        Failure {
-            problem: problem.to_string(),
+        let failure = Failure {
             raft: expected(problem).map(String::from),
             difference,
-            story: story::story(run, self.all),
             scenario,
             replay: files.as_ref().map(|(file, _)| self.program.replay_command(file)),
+            play: files.as_ref().and_then(|(file, _)| self.program.play_command(file)),
             recording: files.map(|(_, recording)| recording),
+            ..Failure::default()
+        };
+        let Some(lab) = &self.program.lab else {
+            return Failure { problem: problem.to_string(), story: story::story(run, self.all), ..failure };
+        };
+        let diagnosis = Diagnosis::of(lab, run, problem);
+        let places = diagnosis.suspects.iter().filter(|suspect| !suspect.action.is_empty());
+        Failure {
+            problem: diagnosis.text.clone(),
+            story: story::story_of(diagnosis.events.clone(), self.all),
+            places: places.map(|suspect| format!("{}: {}", suspect.place, suspect.action)).collect(),
+            diagnosis: Some(diagnosis),
+            ..failure
         }
+    }
+
+    /// Repeats the failed run of a lab with the fields of its Raft. A hang would only cost its time again.
+    fn inspected(&self, run: &Answered, problem: &Problem) -> Option<Answered> {
+        let is_quick = self.program.lab.is_some() && problem.kind() != process::LATE;
+        let again = is_quick.then(|| self.program.inspect(&run.played.scenario, &mut Until(Time::ZERO)))?;
+        (again.played.problem.as_ref() == Some(problem)).then_some(again)
     }
 
     /// Writes the scenario and the recording of a failure to files and returns their paths.

@@ -33,7 +33,7 @@ const LONGEST_KEPT: usize = 1_024;
 const ENDED: &str = "ended";
 
 /// The kind of fault of a program that does not answer in time.
-const LATE: &str = "no answer";
+pub const LATE: &str = "no answer";
 
 /// The limits of one program.
 #[derive(Clone, Copy, Debug)]

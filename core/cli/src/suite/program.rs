@@ -2,13 +2,17 @@
 
 use std::ffi::{OsStr, OsString};
 use std::path::PathBuf;
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use clap::{Args, ValueHint};
+use raft_core::Time;
 use raft_sim_scenario::Scenario;
 use raft_sim_suite::failure::Answered;
-use raft_sim_suite::run::{Director, play_on};
+use raft_sim_suite::run::{Director, Until, play_on};
 
+use super::lab::contract::{ContractWatch, Rule};
+use super::lab::log_layout;
 use super::process::{self, Cluster, Limits, Pool};
 use crate::arguments::{count, duration};
 use crate::lab::{Lab, stacks};
@@ -17,7 +21,7 @@ use crate::source::{extension, protect};
 /// A program with the limits of its processes.
 #[derive(Args)]
 pub struct Program {
-    /// Build and run the Go code of a Raft lab in this folder, in place of a program
+    /// Build and run the Go code of a Raft lab in or below this folder, in place of a program
     #[arg(long = "lab", value_name = "FOLDER", value_hint = ValueHint::DirPath, conflicts_with = "command")]
     lab_folder: Option<PathBuf>,
     /// Limit the real time for one answer of the program
@@ -37,12 +41,16 @@ pub struct Program {
     /// The lab, after [`Program::build`].
     #[arg(skip)]
     pub lab: Option<Lab>,
+    /// The argument that tells the lab's adapter how to read a log after a snapshot, once a run has needed it.
+    #[arg(skip)]
+    log_layout: OnceLock<Option<&'static str>>,
 }
 
 impl Program {
     /// Builds a lab from its files as they are now. Any other program is built by its author.
     pub fn build(&mut self) -> Result<(), String> {
         self.lab = self.lab_folder.as_deref().map(Lab::build).transpose()?;
+        self.log_layout.take();
         let lab_files = self.lab.iter().flat_map(|lab| &lab.folders).flat_map(std::fs::read_dir).flatten().flatten();
         let sources = lab_files.map(|entry| entry.path()).filter(|path| extension(path) == "go");
         for path in sources.chain(self.command.iter().map(PathBuf::from)).filter(|path| path.is_file()) {
@@ -67,20 +75,55 @@ impl Program {
         format!("raftlab test --replay {} {program}", shell_word(file))
     }
 
+    /// Returns the command that opens the scenario of a file on the page, if the program is a lab.
+    pub(super) fn play_command(&self, file: &str) -> Option<String> {
+        Some(format!("raftlab play {} --lab {}", shell_word(file), shell_word(self.lab_folder.as_ref()?)))
+    }
+
     /// Plays a scenario, and then the steps of a director. Without a pool, each start has a new process.
     pub(super) fn play(&self, scenario: &Scenario, director: &mut dyn Director, pool: Option<&Pool>) -> Answered {
-        let limits = Limits { answer: self.answer_time, memory: self.memory.saturating_mul(1024 * 1024) };
-        let play = |director: &mut dyn Director, mut cluster: Cluster| {
-            let played = play_on(scenario, director, &mut cluster);
-            Answered { played, answers: cluster.answers }
-        };
         match &self.lab {
-            None => play(director, Cluster::new(&self.command, limits, pool)),
-            Some(lab) => play(
-                &mut lab.parts.survivable(director),
-                Cluster::new(&lab.command(scenario), limits, pool).with_stack_reader(&stacks::read),
-            ),
+            Some(lab) => self.play_lab(lab, &self.lab_arguments(lab, scenario), scenario, director),
+            None => {
+                let mut cluster = Cluster::new(&self.command, self.limits(), pool);
+                Answered { played: play_on(scenario, director, &mut cluster), answers: cluster.answers }
+            }
         }
+    }
+
+    /// Plays the same run. The answers of a lab also have the fields of its Raft, which is slower.
+    pub(super) fn inspect(&self, scenario: &Scenario, director: &mut dyn Director) -> Answered {
+        let Some(lab) = &self.lab else { return self.play(scenario, director, None) };
+        self.play_lab(lab, &[self.lab_arguments(lab, scenario), vec!["inspect"]].concat(), scenario, director)
+    }
+
+    fn limits(&self) -> Limits {
+        Limits { answer: self.answer_time, memory: self.memory.saturating_mul(1024 * 1024) }
+    }
+
+    /// Returns the arguments of the adapter that depend on the scenario.
+    fn lab_arguments(&self, lab: &Lab, scenario: &Scenario) -> Vec<&'static str> {
+        if !log_layout::has_snapshots(scenario) {
+            return Vec::new();
+        }
+        let layout = self.log_layout.get_or_init(|| {
+            let arguments = ["snapshots", log_layout::MEASURE];
+            log_layout::argument(
+                &self.play_lab(lab, &arguments, &log_layout::scenario(), &mut Until(Time::ZERO)).played,
+            )
+        });
+        ["snapshots"].into_iter().chain(*layout).collect()
+    }
+
+    fn play_lab(&self, lab: &Lab, arguments: &[&str], scenario: &Scenario, director: &mut dyn Director) -> Answered {
+        let command: Vec<OsString> = lab.command.iter().cloned().chain(arguments.iter().map(OsString::from)).collect();
+        let mut cluster = Cluster::new(&command, self.limits(), None).with_stack_reader(&stacks::read);
+        let director = &mut lab.parts.survivable(director);
+        let played = match Rule::with_title(&scenario.title) {
+            Some(rule) => play_on(scenario, director, &mut ContractWatch::new(rule, &mut cluster)),
+            None => play_on(scenario, director, &mut cluster),
+        };
+        Answered { played, answers: cluster.answers }
     }
 }
 

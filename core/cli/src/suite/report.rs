@@ -8,6 +8,7 @@ use raft_sim_scenario::characters::without_escape_codes;
 use raft_sim_suite::runner::Verdict;
 use serde::Serialize;
 
+use super::lab::diagnosis::Diagnosis;
 use super::program::shell_word;
 use crate::output::Output;
 use crate::page;
@@ -51,7 +52,7 @@ pub struct TestResult {
 }
 
 /// A failed run.
-#[derive(Clone, Serialize)]
+#[derive(Clone, Default, Serialize)]
 pub struct Failure {
     /// The problem.
     pub problem: String,
@@ -71,6 +72,15 @@ pub struct Failure {
     /// The file with the run in the trace format.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recording: Option<String>,
+    /// The lines of a lab's code that led to the problem, each with what it did.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub places: Vec<String>,
+    /// The command that opens the run of a lab on the page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub play: Option<String>,
+    /// The facts by which the failures of a lab are grouped.
+    #[serde(skip)]
+    pub diagnosis: Option<Diagnosis>,
 }
 
 impl Report {
@@ -160,21 +170,30 @@ impl TestResult {
 }
 
 impl Failure {
-    /// Returns the description: the problem, the story and the scenario.
-    pub fn text(&self) -> String {
+    /// Returns the problem, and what is known about its cause.
+    pub fn explanation(&self) -> String {
         let mut text = format!("{}\n", self.problem);
         if let Some(raft) = &self.raft {
             let _ = writeln!(text, "Raft does this instead: {raft}");
         }
+        self.places.iter().for_each(|place| _ = writeln!(text, "Look at {place}."));
         if let Some(difference) = &self.difference {
             let _ = write!(text, "\n{difference}\n");
         }
+        text
+    }
+
+    /// Returns the description: the problem, the story and the scenario.
+    pub fn text(&self) -> String {
+        let mut text = self.explanation();
         let _ = write!(text, "\nThe run:\n{}\n\nThe scenario:\n", self.story.join("\n"));
         self.scenario.lines().for_each(|line| _ = writeln!(text, "    {line}"));
         if let Some(replay) = &self.replay {
             let _ = write!(text, "\nTo repeat it:         {replay}\n");
         }
-        if let Some(recording) = &self.recording {
+        if let Some(play) = &self.play {
+            let _ = writeln!(text, "To see it in the page: {play}");
+        } else if let Some(recording) = &self.recording {
             let _ = match page::has_page() {
                 true => writeln!(text, "To see it in the page: raftlab open {}", shell_word(recording)),
                 false => writeln!(text, "To see it in the page: drop {recording} on the Raft Playground"),
@@ -190,15 +209,7 @@ mod tests {
 
     #[test]
     fn junit_has_a_case_for_each_test_and_escapes_its_text() {
-        let failure = Failure {
-            problem: "S1: \"a\" < \"b\" & \u{7}".into(),
-            raft: None,
-            difference: None,
-            story: Vec::new(),
-            scenario: String::new(),
-            replay: None,
-            recording: None,
-        };
+        let failure = Failure { problem: "S1: \"a\" < \"b\" & \u{7}".into(), ..Failure::default() };
         let test = |title: &str, result| TestResult { title: title.into(), ms: 1_500, result };
         let tests = vec![test("one", Verdict::Passed), test("two", Verdict::Failed(failure))];
         let xml = Report::new(vec![StageResult { name: "election", about: "", ms: 2_000, tests }]).junit();

@@ -27,39 +27,97 @@ const STALL: Time = Time::seconds(1);
 /// The number of similar events in a stall from which one line stands for all.
 const REPEATS: usize = 3;
 
+/// The beginning of the line of an action.
+const ACTION: &str = "scenario: ";
+
+/// The log lines of a program in an excerpt, and those of one step.
+const EXCERPT_PRINTS: usize = 8;
+const EXCERPT_PRINTS_OF_A_STEP: usize = 3;
+
 /// An event of the story.
-struct StoryLine {
-    at: Time,
-    text: String,
+#[derive(Clone, Default)]
+pub struct StoryLine {
+    /// The simulated time.
+    pub at: Time,
+    /// The sentence.
+    pub text: String,
     /// The program's own log lines of a step.
-    printed: Vec<String>,
+    pub printed: Vec<String>,
     /// The text that similar events share. Only steps of programs and retries of clients have one.
-    shape: Option<String>,
+    pub shape: Option<String>,
     /// True for a step that changes nothing.
-    is_quiet: bool,
+    pub is_quiet: bool,
     /// True for an action of the scenario, and for a step that applies a command for the first time on its server.
-    is_progress: bool,
+    pub is_progress: bool,
+    /// True for a step that the report names, and that each excerpt therefore keeps.
+    pub is_key: bool,
+}
+
+impl StoryLine {
+    /// Returns the line of an action or of a client.
+    pub fn of_scenario(Record { at, what }: &Record) -> Option<StoryLine> {
+        let line = |text| StoryLine { at: *at, text, ..StoryLine::default() };
+        match what {
+            What::Act(action) => Some(StoryLine { is_progress: true, ..line(format!("{ACTION}{}", action.trim())) }),
+            What::Client(text) => {
+                Some(StoryLine { shape: text.contains(" (attempt ").then(|| shape(text)), ..line(text.clone()) })
+            }
+            _ => None,
+        }
+    }
+
+    fn render(&self) -> impl Iterator<Item = String> {
+        let printed = self.printed.iter().map(|text| format!("{:>12}      | {text}", ""));
+        [format!("{:>12}  {}", millis(self.at), self.text)].into_iter().chain(printed)
+    }
 }
 
 /// Returns the story of a run, one line for each event. `all` keeps the steps that changed nothing, and all lines.
 pub fn story(run: &Answered, all: bool) -> Vec<String> {
-    let mut lines = events(&readable(run));
+    story_of(events(&readable(run)), all)
+}
+
+/// Returns the story of these events.
+pub fn story_of(mut lines: Vec<StoryLine>, all: bool) -> Vec<String> {
     let mut surplus = 0;
     if !all {
-        lines.iter_mut().rev().take(LAST).for_each(|line| line.is_quiet = false);
-        fold_stall(&mut lines);
-        lines.retain(|line| !line.is_quiet);
-        if lines.len() > MOST_LINES {
-            keep_last_rounds(&mut lines);
-        }
+        condense(&mut lines);
         surplus = lines.len().saturating_sub(MOST_LINES);
     }
     let earlier = (surplus > 0).then(|| format!("{:>12}  {surplus} earlier lines: --all prints them", "…"));
-    let lines = lines[surplus..].iter().flat_map(|line| {
-        let printed = line.printed.iter().map(|text| format!("{:>12}      | {text}", ""));
-        [format!("{:>12}  {}", millis(line.at), line.text)].into_iter().chain(printed)
+    earlier.into_iter().chain(lines[surplus..].iter().flat_map(StoryLine::render)).collect()
+}
+
+/// Returns a heading and a number of events: the key steps, the last steps, the last actions, and then other late ones.
+pub fn excerpt(events: &[StoryLine], count: usize) -> Vec<String> {
+    let mut lines = events.to_vec();
+    condense(&mut lines);
+    let total = lines.len();
+    let mut ranked: Vec<(usize, StoryLine)> = lines.into_iter().enumerate().collect();
+    ranked.sort_by_key(|(index, line)| {
+        let age = total - index;
+        (!line.is_key, age > count / 2, !line.text.starts_with(ACTION), age)
     });
-    earlier.into_iter().chain(lines).collect()
+    ranked.truncate(count);
+    let mut prints = EXCERPT_PRINTS;
+    for (_, line) in &mut ranked {
+        let kept = line.printed.len().min(EXCERPT_PRINTS_OF_A_STEP).min(prints);
+        line.printed.drain(..line.printed.len() - kept);
+        prints -= kept;
+    }
+    ranked.sort_by_key(|(index, _)| *index);
+    let heading = if total > count { format!("The run, {count} of {total} events:") } else { "The run:".into() };
+    [heading].into_iter().chain(ranked.iter().flat_map(|(_, line)| line.render())).collect()
+}
+
+/// Removes the steps that change nothing, and repetitions.
+fn condense(lines: &mut Vec<StoryLine>) {
+    lines.iter_mut().rev().take(LAST).for_each(|line| line.is_quiet = false);
+    fold_stall(lines);
+    lines.retain(|line| !line.is_quiet);
+    if lines.len() > MOST_LINES {
+        keep_last_rounds(lines);
+    }
 }
 
 /// Returns a line for each event.
@@ -67,21 +125,9 @@ fn events(records: &[ReadableRecord]) -> Vec<StoryLine> {
     let mut reports: BTreeMap<ServerId, Report> = BTreeMap::new();
     let mut applied = BTreeSet::new();
     let mut lines = Vec::new();
-    for ReadableRecord { record: Record { at, what }, printed, .. } in records {
-        let line = |text| StoryLine {
-            at: *at,
-            text,
-            printed: printed.clone(),
-            shape: None,
-            is_quiet: false,
-            is_progress: false,
-        };
-        lines.push(match what {
-            What::Act(action) => StoryLine { is_progress: true, ..line(format!("scenario: {}", action.trim())) },
-            What::Client(text) => {
-                StoryLine { shape: text.contains(" (attempt ").then(|| shape(text)), ..line(text.clone()) }
-            }
-            What::Sends { .. } | What::Arrives(_) | What::Crashes(_) => continue,
+    for ReadableRecord { record, printed, .. } in records {
+        let line = |text| StoryLine { at: record.at, text, printed: printed.clone(), ..StoryLine::default() };
+        lines.extend(match &record.what {
             What::Step { server, input, answer } => {
                 let before = reports.entry(*server).or_default();
                 if matches!(input, Input::Start(_)) {
@@ -104,8 +150,9 @@ fn events(records: &[ReadableRecord]) -> Vec<StoryLine> {
                     Input::Message { from, body } => &format!("{server} {from} {what} {}", with_sorted_fields(body)),
                     _ => &text,
                 };
-                StoryLine { shape: Some(shape(whole)), is_quiet, is_progress, ..line(text) }
+                Some(StoryLine { shape: Some(shape(whole)), is_quiet, is_progress, ..line(text) })
             }
+            _ => StoryLine::of_scenario(record),
         });
     }
     lines
@@ -142,7 +189,7 @@ fn keep_last_rounds(lines: &mut Vec<StoryLine>) {
 }
 
 /// Returns a line without its numbers and lists. The names of servers and clients stay.
-fn shape(text: &str) -> String {
+pub fn shape(text: &str) -> String {
     let (mut before, mut depth) = (' ', 0_usize);
     let stays = |c: &char| {
         depth = (depth + usize::from(*c == '[')).saturating_sub(usize::from(*c == ']'));

@@ -1,5 +1,9 @@
 //! `--lab`, with the small programs of `tests/labs`, none of which is a Raft. `cargo xtask test lab` installs Go.
 
+mod contract;
+mod layouts;
+mod reports;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,6 +13,7 @@ use crate::page::{ask, get, serve_from};
 
 const MONARCH: &str = include_str!("../labs/monarch.go");
 const BALLOT: &str = include_str!("../labs/ballot.go");
+const HEIR: &str = include_str!("../labs/heir.go");
 const PERSISTER: &str = include_str!("../labs/persister.go");
 
 /// The steps of a run in which a command must survive a crash of all servers.
@@ -76,7 +81,11 @@ fn check(answer: &Answer, code: i32, parts: &[&str]) {
 
 /// Returns the place of the monarch's line with this comment.
 fn place_of(habit: &str) -> String {
-    let line = MONARCH.lines().position(|line| line.ends_with(&format!("// {habit}"))).expect("a marked line");
+    place_in(MONARCH, habit)
+}
+
+fn place_in(program: &str, habit: &str) -> String {
+    let line = program.lines().position(|line| line.ends_with(&format!("// {habit}"))).expect("a marked line");
     format!("raft/raft.go:{}", line + 1)
 }
 
@@ -100,9 +109,10 @@ fn a_missing_old_or_unknown_go_gets_the_versions_of_the_docs() {
     check(&test(), 2, &["cannot start `go`", tested]);
     // `go env` runs the script `env`. A program that was just written can be busy while other tests start processes.
     std::os::unix::fs::symlink("/bin/sh", desk.0.join("go")).expect("a link");
+    let command = "go run golang.org/dl/go1.26.0@latest download && export PATH=";
     for (version, error) in [("go1.17.2", "go1.17.2 is too old"), ("go1.99", "does not know the runtime of go1.99")] {
         fs::write(desk.0.join("env"), format!("echo {version}; pwd")).expect("a file");
-        check(&test(), 2, &[error, tested]);
+        check(&test(), 2, &[error, tested, command]);
     }
 }
 
@@ -156,7 +166,7 @@ fn a_run_repeats_with_its_log_lines_and_all_chance_comes_from_the_seed() {
     let dice: Vec<&str> = first.lines().filter(|line| line.contains("| dice")).collect();
     assert!(dice.len() == 6 && dice.iter().all(|line| !other.contains(line)), "{first}{other}");
     let (before, _) = first.split_once("| obeys [{1 C1#1 x=1}]").expect("a log line");
-    assert!(before.trim_end().lines().last().is_some_and(|step| step.contains("S2: ")), "{first}");
+    assert!(before.trim_end().lines().last().is_some_and(|step| step.contains("S2 (me=1): ")), "{first}");
     assert!(!first.contains("asked for the state") && !first.contains("gob"), "{first}");
 }
 
@@ -184,7 +194,7 @@ fn the_checks_see_the_log_and_the_snapshots_of_a_lab() {
     let desk = Desk::with("checks", MONARCH);
     check(&desk.replay("hasty", SURVIVES), 1, &["S1 applied index 1 (term 1) before it was committed"]);
     let steps = "set snapshot-every 2\nat 10ms write x=1\nwrite x=2\nwrite x=3\nat 2s expect safe";
-    check(&desk.replay("rewinds", steps), 1, &["restored the snapshot at index 2 after it had applied index 3"]);
+    check(&desk.replay("rewinds", steps), 1, &["sent the snapshot at index 2 on applyCh after index 3"]);
 }
 
 #[test]
@@ -203,9 +213,9 @@ fn a_vote_is_judged_at_its_moment_and_a_delayed_lock_shows_a_second_one() {
 fn a_half_finished_lab_hears_what_comes_next_and_can_paste_the_command_of_a_failure() {
     let desk = Desk::with("half", BALLOT);
     let suite = answer(&mut desk.test(&["--seeds", "1..2", "--failures", "Ada's runs"]));
-    let skipped = ["a crashed leader: needs part C, persistence", "apply a command: needs part B, the log"];
+    let skipped = ["skipped: needs part C, persistence", "agreement    3 skipped: needs part B, the log"];
     check(&suite, 1, &[skipped[0], skipped[1], "Next comes part B, the log"]);
-    assert!(!suite.out.contains("membership") && !suite.out.contains("crash S"), "{}", suite.out);
+    assert!(!suite.out.contains("membership") && !suite.out.contains(" crashes"), "{}", suite.out);
     check(&answer(&mut desk.test(&["--random", "--stage", "failures"])), 0, &["0 failed, 1 skipped"]);
     let pasted = suite.out.lines().find_map(|line| line.split_once("raftlab test --replay")).expect("a command").1;
     let line = format!("\"$0\" test --replay{pasted}");

@@ -16,20 +16,20 @@ type Entry struct {
 	Command interface{}
 }
 
-type Plea struct{ MyTerm int }
+type Plea struct{ MyTerm, Me int }
 
 type Verdict struct{ Yes bool }
 
 type Raft struct {
 	sync.Mutex
-	term int
-	log  []Entry
+	term, votedFor int
+	log            []Entry
 }
 
 func Make(peers []*labrpc.ClientEnd, me int, _ *Persister, _ chan ApplyMsg) *Raft {
-	r := &Raft{}
+	r := &Raft{votedFor: -1}
 	time.AfterFunc(2*time.Second, func() {
-		plea := Plea{r.term + 1}
+		plea := Plea{r.term + 1, me}
 		r.term = plea.MyTerm
 		for other, peer := range peers {
 			if other != me {
@@ -55,7 +55,7 @@ func (r *Raft) Snapshot(int, []byte) {
 func (r *Raft) BegForVote(plea Plea, verdict *Verdict) {
 	if term, _ := r.GetState(); term < plea.MyTerm {
 		r.Lock()
-		r.term, verdict.Yes = plea.MyTerm, true
+		r.term, r.votedFor, verdict.Yes = plea.MyTerm, plea.Me, true // votes
 		r.Unlock()
 		go func() { r.log = append(r.log, Entry{Term: r.term}) }()
 	}

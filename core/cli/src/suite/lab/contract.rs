@@ -1,0 +1,306 @@
+//! The lab's contract: what its own tester demands beyond Raft. A correct Raft can break each of these rules.
+//!
+//! Each rule has one scenario, and is checked in every run with the title of this scenario. So a saved failure repeats
+//! with `--replay` and `play`. The adapter checks the results of `Start` in all runs: `adapter/host/proposals.go`.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use raft_core::{Index, RoleName, ServerId, Time};
+use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
+use raft_sim_scenario::{Scenario, parse};
+use raft_sim_suite::{Answer, Effect, Fault, Input, Programs};
+use serde_json::Value;
+
+use super::message::LabMessage;
+use crate::lab::LabPart;
+
+/// The name of the stage.
+pub const STAGE: &str = "lab";
+
+/// The subject of the stage.
+pub const ABOUT: &str = "the code keeps the rules that the lab's tester adds to Raft";
+
+/// The beginning of the adapter's errors about `Start`.
+pub const WRONG_START: &str = "Start returned ";
+
+// The limits of the lab's tester, for three servers.
+const MAX_ELECTION_RPCS: usize = 30;
+const MAX_IDLE_RPCS: usize = 60;
+const MAX_BURST_RPCS: usize = 42;
+const MAX_STATE_BYTES: u64 = 2_000;
+
+/// The commands of the burst. The tester sends 12, and a lab that exceeds its limit with fewer also does so there.
+const BURST: u64 = 8;
+
+/// The number of different requests after which a follower has certainly been searched entry by entry.
+const MAX_ATTEMPTS: usize = 100;
+
+/// A rule of the contract.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Rule {
+    /// The commands have the indexes 1, 2, 3, and `Start` returns them.
+    Indexes,
+    /// An election and an idle second need few calls.
+    IdleRpcs,
+    /// Commands need few calls.
+    BurstRpcs,
+    /// A leader skips many conflicting entries at once.
+    Backtracking,
+    /// A snapshot makes the saved state small.
+    Trimming,
+}
+
+impl Rule {
+    /// All rules, in the order of the course.
+    pub const ALL: [Rule; 5] = [Rule::IdleRpcs, Rule::Indexes, Rule::BurstRpcs, Rule::Backtracking, Rule::Trimming];
+
+    /// Returns the title of its test, which is also the kind of its faults.
+    pub fn title(self) -> &'static str {
+        match self {
+            Rule::Indexes => "the first command has index 1, and Start returns each index",
+            Rule::IdleRpcs => "an election and an idle second need few RPCs",
+            Rule::BurstRpcs => "a burst of commands needs few RPCs",
+            Rule::Backtracking => "a leader backs up over many entries at once",
+            Rule::Trimming => "Snapshot trims the log",
+        }
+    }
+
+    /// Returns the rule with a title.
+    pub fn with_title(title: &str) -> Option<Rule> {
+        Rule::ALL.into_iter().find(|rule| rule.title() == title)
+    }
+
+    /// Returns the part of the lab whose tests demand it.
+    pub fn part(self) -> LabPart {
+        match self {
+            Rule::IdleRpcs => LabPart::Election,
+            Rule::Indexes | Rule::BurstRpcs => LabPart::Log,
+            Rule::Backtracking => LabPart::Persistence,
+            Rule::Trimming => LabPart::Snapshots,
+        }
+    }
+
+    /// Returns its scenario. The tester's network has almost no latency.
+    pub fn scenario(self) -> Scenario {
+        let steps = match self {
+            Rule::IdleRpcs => {
+                "set latency 1ms
+                when leader within 5s
+                after 2500ms expect safe"
+            }
+            Rule::Indexes => {
+                "when leader within 5s
+                after 300ms write x=1
+                write x=2
+                write x=3
+                when C1 got ok within 10s"
+            }
+            Rule::BurstRpcs => {
+                "set latency 0.1ms
+                when leader within 5s
+                after 300ms set load 10000/s
+                after 0.85ms set load off
+                after 500ms expect safe"
+            }
+            // S1 gets 120 entries that nobody else has, and misses 240. Then a new leader has to find the common entry.
+            Rule::Backtracking => {
+                "at 0ms timeout S1
+                when S1 is leader within 1s write x=1
+                when C1 got ok within 5s
+                after 300ms isolate S1
+                set load 2000/s
+                after 60ms set load off
+                when S2 is leader or S3 is leader within 10s set load 2000/s
+                after 120ms set load off
+                after 1s heal
+                isolate leader
+                write x=2
+                expect S1 x = 2 within 40s"
+            }
+            Rule::Trimming => {
+                "set snapshot-every 10
+                when leader within 5s set load 200/s
+                after 1s set load off
+                after 3s write x=1
+                when C1 got ok within 5s"
+            }
+        };
+        let text = format!("raft 1\ntitle {}\nservers 3\n{steps}\n", self.title());
+        parse(&text).expect("the contract has valid scenarios").scenario
+    }
+}
+
+/// The programs of a run, whose first step against a rule becomes a fault.
+pub struct ContractWatch<'a> {
+    rule: Rule,
+    programs: &'a mut dyn Programs,
+    /// The leader that was reported last.
+    leader: Option<ServerId>,
+    /// The times of the requests that count against the current limit.
+    requests: VecDeque<Time>,
+    commands: u64,
+    applied: BTreeMap<ServerId, Index>,
+    /// The different requests that each server has got from each other one since it last applied a command.
+    attempts: BTreeMap<(ServerId, ServerId), BTreeSet<String>>,
+    state_bytes: BTreeMap<ServerId, u64>,
+}
+
+impl<'a> ContractWatch<'a> {
+    /// Watches programs that have not started yet.
+    pub fn new(rule: Rule, programs: &'a mut dyn Programs) -> ContractWatch<'a> {
+        ContractWatch {
+            rule,
+            programs,
+            leader: None,
+            requests: VecDeque::new(),
+            commands: 0,
+            applied: BTreeMap::new(),
+            attempts: BTreeMap::new(),
+            state_bytes: BTreeMap::new(),
+        }
+    }
+
+    /// Takes a step. No server of these scenarios restarts, so all clocks show the same time.
+    fn check(&mut self, server: ServerId, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
+        match self.rule {
+            Rule::Indexes => self.check_first_index(answer)?,
+            Rule::IdleRpcs => self.check_idle(server, answer, now)?,
+            Rule::BurstRpcs => self.check_burst(input, answer, now)?,
+            Rule::Backtracking => self.check_backtracking(server, input, answer)?,
+            Rule::Trimming => self.check_trimming(server, input, answer)?,
+        }
+        self.applied.extend(applied_indexes(answer).map(|index| (server, index)));
+        Ok(())
+    }
+
+    fn applied_by(&self, server: ServerId) -> Index {
+        self.applied.get(&server).copied().unwrap_or_default()
+    }
+
+    fn check_first_index(&self, answer: &Answer) -> Result<(), String> {
+        match applied_indexes(answer).next() {
+            Some(index) if self.applied.is_empty() && index > Index(1) => Err(format!(
+                "The first command has index {index}, and the lab's tester expects it at index 1. Raft allows a new \
+                 leader to append a no-op (§8), but the lab does not."
+            )),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_idle(&mut self, server: ServerId, answer: &Answer, now: Time) -> Result<(), String> {
+        if answer.report.role == Some(RoleName::Leader) && self.leader.replace(server).is_none() {
+            self.requests.clear();
+        }
+        self.requests.extend(requests(answer).map(|_| now));
+        if self.leader.is_some() {
+            self.requests.retain(|sent| now.since(*sent) < Time::seconds(1));
+        }
+        // The first heartbeats of a leader can come in addition to its regular ones.
+        match (self.leader, self.requests.len()) {
+            (None, count) if count > MAX_ELECTION_RPCS => Err(format!(
+                "The servers have sent {count} RPCs and have no leader yet. The lab's tester allows {MAX_ELECTION_RPCS} \
+                 for the first election."
+            )),
+            (Some(_), count) if count > MAX_IDLE_RPCS + 2 => Err(format!(
+                "The idle servers sent {count} RPCs within {} ms. The lab's tester allows {MAX_IDLE_RPCS} in a second, \
+                 and its handout ten heartbeats per second.",
+                now.since(self.requests[0]).0 / 1_000
+            )),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_burst(&mut self, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
+        self.commands += u64::from(matches!(input, Input::Command { .. }));
+        let is_done = self.applied.values().filter(|index| index.0 >= BURST).count() == 3;
+        if self.commands > 0 && !is_done {
+            self.requests.extend(requests(answer).map(|_| now));
+        }
+        match self.requests.len() {
+            count if count > MAX_BURST_RPCS => Err(format!(
+                "The servers needed {count} RPCs for {} commands. The lab's tester allows {MAX_BURST_RPCS} for 12 \
+                 commands, so one AppendEntries has to carry several entries.",
+                self.commands
+            )),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_backtracking(&mut self, server: ServerId, input: &Input, answer: &Answer) -> Result<(), String> {
+        if applied_indexes(answer).next().is_some() || answer.report.log.is_some() {
+            self.attempts.retain(|(to, _), _| *to != server);
+        }
+        // Only the old leader lags. The others get many different requests during the load.
+        let (ServerId(1), Input::Message { from, body }) = (server, input) else { return Ok(()) };
+        let (message, attempts) = (LabMessage::read(body), self.attempts.entry((server, *from)).or_default());
+        attempts.extend((message.is_request && !message.is_vote()).then(|| message.content()));
+        match attempts.len() {
+            MAX_ATTEMPTS.. => Err(format!(
+                "After {MAX_ATTEMPTS} different requests, the leader {from} still looks for the last entry that it shares \
+                 with {server}. That is too slow for the lab's unreliable Figure 8 test: let a rejection name the \
+                 conflicting term and its first index, or the length of the log (§5.3)."
+            )),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_trimming(&mut self, server: ServerId, input: &Input, answer: &Answer) -> Result<(), String> {
+        // The command of the client comes when the servers have been idle for a while.
+        let is_last = matches!(input, Input::Command { command, .. } if command.starts_with('C'));
+        let (bytes, applied) = (self.state_bytes.get(&server).copied().unwrap_or_default(), self.applied_by(server));
+        if is_last && bytes >= MAX_STATE_BYTES && applied.0 >= 150 {
+            return Err(format!(
+                "The Raft state in the Persister has {bytes} bytes after {applied} applied entries and a call of \
+                 Snapshot for every ten. The lab's tester allows less than {MAX_STATE_BYTES}: Snapshot removes the \
+                 entries up to its index, and saves the shorter log (§7)."
+            ));
+        }
+        self.state_bytes.extend(saved_states(answer).last().and_then(bytes_of).map(|bytes| (server, bytes)));
+        Ok(())
+    }
+}
+
+impl Programs for ContractWatch<'_> {
+    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
+        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
+    }
+
+    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
+        let extended = self.programs.extended_step(server, input, context)?;
+        let kind = self.rule.title();
+        self.check(server, input, &extended.answer, context.now).map_err(|text| Fault { kind, text })?;
+        Ok(extended)
+    }
+
+    fn stop(&mut self, server: ServerId) {
+        self.programs.stop(server);
+    }
+}
+
+/// Returns the indexes of the commands that an answer applies.
+pub fn applied_indexes(answer: &Answer) -> impl Iterator<Item = Index> {
+    answer.effects.iter().filter_map(|effect| match effect {
+        Effect::Apply { index, .. } => Some(*index),
+        _ => None,
+    })
+}
+
+/// Returns each Raft state that an answer writes to the disk.
+pub fn saved_states(answer: &Answer) -> impl Iterator<Item = &str> {
+    answer.effects.iter().filter_map(|effect| match effect {
+        Effect::Write { data, .. } => data.iter().find(|(key, _)| &**key == "raftstate")?.1.as_deref(),
+        _ => None,
+    })
+}
+
+/// Returns the size of a value on the disk.
+pub fn bytes_of(value: &str) -> Option<u64> {
+    serde_json::from_str::<Value>(value).ok()?["bytes"].as_u64()
+}
+
+fn requests(answer: &Answer) -> impl Iterator<Item = &Effect> {
+    answer
+        .effects
+        .iter()
+        .filter(|effect| matches!(effect, Effect::Send { body, .. } if LabMessage::read(body).is_request))
+}

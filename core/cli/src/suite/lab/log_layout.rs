@@ -1,0 +1,43 @@
+//! The place at which the slice of a lab's log continues after a snapshot.
+//!
+//! Some labs keep the last entry of the snapshot as a dummy, and others do not. One calm run measures this, and all later
+//! runs with snapshots report their logs by the result.
+
+use std::collections::BTreeSet;
+
+use raft_sim_scenario::{Action, Change, Scenario, Set, parse};
+use raft_sim_suite::{Played, What};
+
+/// The argument with which the adapter measures.
+pub const MEASURE: &str = "measure-log";
+
+/// Returns the run in which servers take a snapshot, restart from one, and get one from the leader.
+pub fn scenario() -> Scenario {
+    let text = "raft 1
+        servers 3
+        set snapshot-every 4
+        at 0ms timeout S1
+        when leader within 5s set load 20/s
+        after 500ms crash S3
+        after 700ms restart S3
+        after 800ms expect safe";
+    parse(text).expect("a valid scenario").scenario
+}
+
+/// Returns the argument for later runs, if all servers have always measured the same usual layout.
+pub fn argument(measured: &Played) -> Option<&'static str> {
+    let notes = measured.records.iter().filter_map(|record| match &record.what {
+        What::Step { answer, .. } => answer.as_ref()?.note.as_deref().filter(|note| note.starts_with("kept=")),
+        _ => None,
+    });
+    let notes: BTreeSet<&str> = notes.collect();
+    ["kept=0", "kept=1"].into_iter().find(|layout| notes.iter().eq([layout]))
+}
+
+/// Returns true if servers take snapshots in a scenario.
+pub fn has_snapshots(scenario: &Scenario) -> bool {
+    let sets = |set: &Set| matches!(set.change, Change::SnapshotEvery(1..));
+    let takes =
+        |action: &Action| matches!(action, Action::Snapshot(_)) || matches!(action, Action::Set(set) if sets(set));
+    scenario.settings.iter().any(sets) || scenario.steps.iter().flat_map(|step| &step.actions).any(takes)
+}

@@ -1,0 +1,84 @@
+//! A request or reply of a lab, as `adapter/host/rpc.go` writes it.
+
+use raft_sim_suite::protocol::shown;
+use serde_json::{Map, Value};
+
+/// The elements of a list that are shown.
+const MAX_ELEMENTS: usize = 2;
+
+/// The characters of a text that are shown.
+const MAX_CHARACTERS: usize = 24;
+
+/// A message between two servers of a lab.
+pub struct LabMessage {
+    /// The name of the handler.
+    pub method: String,
+    /// True for the arguments of a call, false for its reply.
+    pub is_request: bool,
+    /// The number that the caller gave to the call.
+    pub call: u64,
+    /// The fields of the student's struct.
+    fields: Map<String, Value>,
+}
+
+impl LabMessage {
+    /// Reads the body of a message.
+    pub fn read(body: &str) -> LabMessage {
+        let mut fields: Map<String, Value> = serde_json::from_str(body).unwrap_or_default();
+        let (kind, packet) = (fields.remove("type").unwrap_or_default(), fields.remove("opaque").unwrap_or_default());
+        let (kind, is_request) = (kind.as_str().unwrap_or_default(), packet["method"].is_string());
+        let method = if is_request { kind } else { kind.strip_suffix("Reply").unwrap_or(kind) };
+        LabMessage { method: method.into(), is_request, call: packet["call"].as_u64().unwrap_or_default(), fields }
+    }
+
+    /// Returns true for a message of an election.
+    pub fn is_vote(&self) -> bool {
+        self.method.to_lowercase().contains("vote")
+    }
+
+    /// Returns true for a reply that certainly rejects entries.
+    pub fn is_rejection(&self) -> bool {
+        let denies = |(name, value): (&String, &Value)| name.to_lowercase().contains("success") && *value == false;
+        !self.is_request && !self.is_vote() && self.fields.iter().any(denies)
+    }
+
+    /// Returns the fields as Go prints them. Long lists and texts are cut, so that each field appears.
+    pub fn content(&self) -> String {
+        let mut fields: Vec<_> = self.fields.iter().collect();
+        fields.sort_by_key(|(name, value)| (*name != "Term", value.is_array() || value.is_null()));
+        let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name}:{}", describe(value))).collect();
+        format!("{{{}}}", fields.join(" "))
+    }
+}
+
+fn describe(value: &Value) -> String {
+    match value {
+        Value::Null => "nil".into(),
+        Value::String(text) => format!("\"{}\"", shown(text, MAX_CHARACTERS).escape_debug()),
+        Value::Array(all) => {
+            let more = (all.len() > MAX_ELEMENTS).then(|| format!("and {} more", all.len() - MAX_ELEMENTS));
+            format!("[{}]", all.iter().take(MAX_ELEMENTS).map(describe).chain(more).collect::<Vec<_>>().join(" "))
+        }
+        Value::Object(fields) => {
+            let fields: Vec<String> =
+                fields.iter().map(|(name, value)| format!("{name}:{}", describe(value))).collect();
+            format!("{{{}}}", fields.join(" "))
+        }
+        _ => value.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_message_shows_all_its_fields_and_its_first_entries() {
+        let body = r#"{"Entries":[{"Term":1},{"Term":2},{"Term":2}],"Prev":7,"Term":2,"type":"Append","opaque":{"call":5,"method":"Append"}}"#;
+        let message = LabMessage::read(body);
+        assert_eq!(message.content(), "{Term:2 Prev:7 Entries:[{Term:1} {Term:2} and 1 more]}");
+        assert!(message.is_request && message.call == 5);
+        let reply = LabMessage::read(r#"{"Success":false,"type":"AppendReply","opaque":{"call":5}}"#);
+        assert!(reply.is_rejection() && reply.method == "Append");
+    }
+}
