@@ -9,8 +9,8 @@ use clap::builder::PossibleValuesParser;
 
 use crate::engines::{Engine, FIREFOX, WEBKIT};
 use crate::node::{e2e, missing, node, with_web_sockets};
-use crate::run::{Outcome, run, target_dir};
-use crate::{dist, native, serve};
+use crate::run::{Outcome, run, target_dir, with_path};
+use crate::{dist, go, native, serve};
 
 /// The ending of a test file.
 const TEST: &str = ".test.mjs";
@@ -21,11 +21,14 @@ const MAIN_PATHS: &str = "browsers";
 /// The test file that finds each part of the page in the result of `trunk build`.
 const TRUNK_BUILD: &str = "trunk";
 
+/// The test file that needs Go.
+const LAB: &str = "lab";
+
 const TEST_RUNNER: [&str; 2] = ["--test", "--test-reporter=spec"];
 
 /// Runs all browser tests on the release folder, in Chromium.
 pub fn tests() -> Outcome {
-    run(test_runner()?.env("RAFTLAB", native::raftlab()?).args(test_files().iter().map(path)))
+    run(with_go(&mut test_runner()?)?.env("RAFTLAB", native::raftlab()?).args(test_files().iter().map(path)))
 }
 
 /// Runs the tests of the main paths and of the parts in Chromium, on the page that trunk builds.
@@ -63,8 +66,20 @@ fn main_paths(engine: &Engine) -> Outcome {
 /// Runs the browser tests of a feature, or of one test file, on the page that `serve` builds.
 pub fn feature(name: &str, title: Option<&str>) -> Outcome {
     let mut tests = on_draft()?;
+    if name == LAB {
+        with_go(&mut tests)?;
+    }
     tests.args(title.map(|title| format!("--test-name-pattern={title}")));
     run(tests.args(test_files().iter().filter(|file| *file == name || feature_of(file) == name).map(path)))
+}
+
+/// Gives the tests the newest tested Go. Without micromamba, they take the installed one or skip the lab.
+fn with_go(tests: &mut Command) -> Outcome<&mut Command> {
+    if go::missing().is_none() {
+        let [_, newest] = go::VERSIONS;
+        with_path(tests, &[go::install(newest)?]).env_remove("GOROOT");
+    }
+    Ok(tests)
 }
 
 /// A test runner for the page that `trunk build` or a running `serve` writes.

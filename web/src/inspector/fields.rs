@@ -1,6 +1,7 @@
 //! The fields of a server or a message, each with its name, its value and its meaning.
 
 use raft_core::{Entry, Index, Message, RoleName, ServerId, State, Time};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::network::{Flight, Loss, Parcel, Reply};
 use raft_sim_engine::world::node_host::Server;
@@ -9,6 +10,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, text};
 use raft_sim_suite::readable::readable_value;
 
+use super::program_fields;
 use crate::text::common;
 
 /// A field of a server or a message.
@@ -22,12 +24,18 @@ pub struct Field {
     pub why: &'static str,
 }
 
-fn field(name: &'static str, value: impl Into<Text>, why: &'static str) -> Field {
+pub(super) fn field(name: &'static str, value: impl Into<Text>, why: &'static str) -> Field {
     Field { name, value: value.into(), why }
 }
 
 /// Returns the state of a server: memory, disk and timers.
-pub fn of_server(server: &Server, now: Time) -> Vec<Field> {
+pub fn of_server(world: &World, server: &Server, now: Time) -> Vec<Field> {
+    let mut fields = if world.has_programs() { program_fields::reported(world, server) } else { state(server) };
+    add_timers(server, now, &mut fields);
+    fields
+}
+
+fn state(server: &Server) -> Vec<Field> {
     let vote = server.voted_for().map_or("none".into(), Text::from);
     let log = server.log().last();
     let mut fields = vec![
@@ -46,6 +54,10 @@ pub fn of_server(server: &Server, now: Time) -> Vec<Field> {
     } else {
         fields.push(field("in memory", "nothing", "a crash loses everything that is not on disk"));
     }
+    fields
+}
+
+fn add_timers(server: &Server, now: Time, fields: &mut Vec<Field>) {
     if server.pace() != Pace::TRUE {
         fields.push(field("clock", Text::verbatim(server.pace()), "its timers use this clock"));
     }
@@ -67,7 +79,6 @@ pub fn of_server(server: &Server, now: Time) -> Vec<Field> {
     {
         fields.push(field("next heartbeat", text!("in {time}", time = common::length(due.since(now))), ""));
     }
-    fields
 }
 
 /// Returns the leader's state of each follower: server, `nextIndex`, `matchIndex`, unanswered messages.

@@ -6,6 +6,9 @@ pub mod link_text;
 
 pub mod clients;
 pub mod fields;
+pub mod program_fields;
+#[cfg(target_arch = "wasm32")]
+mod program_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod clients_view;
 #[cfg(target_arch = "wasm32")]

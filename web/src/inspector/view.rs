@@ -10,6 +10,7 @@ use super::clients_view::{ClientCard, StoreContents};
 use super::fields;
 use super::fields::Field;
 use super::link_panel::LinkCard;
+use super::program_view::ProgramVariables;
 use crate::dom::flow::{Anew, Repeat, When};
 use crate::dom::signal::WithSome as _;
 use crate::scene::{ServerScene, tint};
@@ -78,7 +79,14 @@ fn ServerCard() -> impl IntoView {
         let id = chosen.get()?;
         page.cluster.with(|cluster| cluster.server(id).cloned())
     });
-    let facts = of_server(page, chosen, fields::of_server);
+    let facts = Memo::new(move |_| {
+        let of = |id| {
+            page.watch(|playback| {
+                Some(fields::of_server(playback.world(), playback.world().server(id)?, playback.now()))
+            })
+        };
+        chosen.get().and_then(of).unwrap_or_default()
+    });
     let followers = of_server(page, chosen, |server, _| fields::followers(server));
     let store = of_server(page, chosen, |server, _| {
         Some(server.store()?.sessions().map(common::session).collect::<Vec<Text>>())
@@ -91,6 +99,7 @@ fn ServerCard() -> impl IntoView {
         <When holds=move || chosen.with(Option::is_some)>
             <FieldList facts />
         </When>
+        <ProgramVariables chosen />
         <When holds=move || !followers.with(Vec::is_empty)>
             <h4>{t("Replication to its followers")}</h4>
             <FollowerTable followers />

@@ -1,0 +1,53 @@
+//! The variables of the reader's own program, in the details of a server.
+
+use leptos::prelude::*;
+use raft_core::ServerId;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::text::Text;
+
+use super::program_fields::{self, VariableRow, VariableTable};
+use crate::dom::flow::{Repeat, When};
+use crate::state::app_state::use_page;
+use crate::text::language::t;
+
+/// What the latest restart of the selected server lost, and its variables now.
+#[component]
+pub fn ProgramVariables(chosen: Memo<Option<ServerId>>) -> impl IntoView {
+    let page = use_page();
+    let table = move |read: fn(&World, ServerId) -> VariableTable| {
+        Memo::new(move |_| chosen.get().map(|id| page.watch(|playback| read(playback.world(), id))).unwrap_or_default())
+    };
+    view! {
+        <Variables table=table(program_fields::lost) />
+        <Variables table=table(program_fields::variables) />
+    }
+}
+
+/// A list of variables under its heading, unless it is empty.
+#[component]
+fn Variables(table: Memo<VariableTable>) -> impl IntoView {
+    let heading = move || t(table.with(|table| table.heading.clone()));
+    let part =
+        move |n: usize, of: fn(&VariableRow) -> Text| table.with(|table| table.rows.get(n).map(of).unwrap_or_default());
+    let has = move |n: usize, holds: fn(&VariableRow) -> bool| table.with(|table| table.rows.get(n).is_some_and(holds));
+    view! {
+        <When holds=move || table.with(|table| !table.rows.is_empty())>
+            <section aria-label=heading>
+                <h4>{heading}</h4>
+                <dl class="facts variables">
+                    <Repeat count=move || table.with(|table| table.rows.len()) let:n>
+                        <dt>{move || t(part(n, |row| row.name.clone()))}</dt>
+                        <dd>
+                            {move || t(part(n, |row| row.value.clone()))} <When holds=move || has(n, |row| row.is_new)>
+                                <mark>{t("just changed")}</mark>
+                            </When>
+                        </dd>
+                        <When holds=move || has(n, |row| row.change != Text::default())>
+                            <dd class="why">{move || t(part(n, |row| row.change.clone()))}</dd>
+                        </When>
+                    </Repeat>
+                </dl>
+            </section>
+        </When>
+    }
+}
