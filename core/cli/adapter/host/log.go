@@ -40,7 +40,7 @@ func (l *logView) find() {
 
 func (l *logView) locate() (doubt string) {
 	if hasSnapshots && keptEntries < 0 && !measuresLog {
-		return "their slices do not begin at the snapshot in the Persister"
+		return "the index of the snapshot in the Persister does not show where their slices begin"
 	}
 	root := reflect.TypeOf(raft)
 	found, length := entrySlices(root, nil)
@@ -170,12 +170,16 @@ func (l *logView) noteApplied(index int, command string) {
 // measure tells raftlab in a note how many elements of the slice precede the entry after the snapshot. Only the
 // student's code knows this, but an applied command shows it. The commands of this run are all different.
 func (l *logView) measure(entries reflect.Value) {
-	for place := 0; place < entries.Len() && disk.snapshotIndex > 0; place++ {
-		if index, isApplied := l.indexes[commandAt(entries, place)]; isApplied {
-			if kept := "kept=" + strconv.Itoa(place-(index-disk.snapshotIndex-1)); kept != l.measured {
-				closeAnswer()
-				l.measured, open.note = kept, kept
-			}
+	for place := range entries.Len() {
+		index, isApplied := l.indexes[commandAt(entries, place)]
+		kept := "kept=" + strconv.Itoa(place-(index-disk.snapshotIndex-1))
+		if disk.snapshotIndex == 0 {
+			// Some labs hide their no-ops from the service. The index of a snapshot is then no position in the log.
+			isApplied, kept = isApplied && place-l.dummies+1 != index, "kept=unknown"
+		}
+		if isApplied && kept != l.measured {
+			closeAnswer()
+			l.measured, open.note = kept, kept
 		}
 	}
 }

@@ -63,6 +63,17 @@ fn a_delayed_handler_appears_with_its_request() {
 
 #[test]
 #[ignore = "needs Go"]
+fn a_log_whose_no_ops_are_hidden_from_the_service_is_not_judged_after_a_snapshot() {
+    let raft = HEIR
+        .replace("Index: r.applied", "Index: r.applied - 1")
+        .replace(":= r.last(), r.book.Term", ":= r.last()-1, r.book.Term")
+        .replace("{ // Snapshot", "{ index++");
+    let run = Desk::with("hidden no-ops", &raft).replay("no-op", &format!("{LAGS}\nafter 3s expect no leader"));
+    check(&run, 1, &["does not see the logs", "expects \"no leader\""]);
+}
+
+#[test]
+#[ignore = "needs Go"]
 fn the_recording_of_a_failure_has_the_fields_and_the_logs_after_a_snapshot() {
     let desk = Desk::with("fields", HEIR);
     let steps = format!("raft 1\nservers 3\n{LAGS}\nafter 200ms expect no leader\n");
