@@ -15,7 +15,8 @@ import { serveCommand } from "./lib/program.mjs";
 
 const openPage = pages({ before, after });
 const inRepository = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const skip = process.platform === "win32" || spawnSync("go", ["version"]).status !== 0 ? "needs Go for Linux or macOS" : false;
+const skip =
+  process.platform === "win32" || spawnSync("go", ["version"]).status !== 0 ? "needs Go for Linux or macOS" : false;
 
 describe("a lab on the page", { skip }, () => {
   let folder;
@@ -37,7 +38,12 @@ describe("a lab on the page", { skip }, () => {
     writeFileSync(join(folder, program, "go.mod"), "module course\ngo 1.21\n");
     writeFileSync(join(folder, "run.raft"), `raft 1\nservers 3\n${steps}\n`);
     // The tests of the command line have compiled Go's library into this cache.
-    const env = { ...process.env, HABIT: habit, XDG_CACHE_HOME: join(folder, "cache"), GOCACHE: inRepository("target/tmp/go-cache") };
+    const env = {
+      ...process.env,
+      HABIT: habit,
+      XDG_CACHE_HOME: join(folder, "cache"),
+      GOCACHE: inRepository("target/tmp/go-cache"),
+    };
     const words = ["play", "run.raft", "--lab", program, "--page", "page.html"];
     const { child, address } = await serveCommand(raftlabPath(), words, { cwd: folder, env });
     const page = await openPage(t, { url: address });
@@ -50,12 +56,21 @@ describe("a lab on the page", { skip }, () => {
   const valueIn = (list, name) => list.locator(`dt:text-is("${name}") + dd`);
   const noteIn = (list, name) => list.locator(`dt:text-is("${name}") + dd + dd`);
 
-  test("a failure opens at its moment, with what the restart lost and the line that set it", { timeout: 300_000 }, async (t) => {
-    const page = await play(t, "ballot", "", "at 0ms timeout S1\nat 100ms crash S2\nat 200ms restart S2\nat 1s expect safe");
+  test("a failure opens at its moment, with what the restart lost and the line that set it", {
+    timeout: 300_000,
+  }, async (t) => {
+    const page = await play(
+      t,
+      "ballot",
+      "",
+      "at 0ms timeout S1\nat 100ms crash S2\nat 200ms restart S2\nat 1s expect safe",
+    );
     await until(page, "the failure", (now) => now.t === 200_000);
     const lost = page.getByRole("region", { name: /^Lost in the restart at 200/ });
     await valueIn(lost, "votedFor").filter({ hasText: "0 → -1" }).waitFor();
-    await noteIn(lost, "votedFor").filter({ hasText: /raft\/raft\.go:\d+ in BegForVote/ }).waitFor();
+    await noteIn(lost, "votedFor")
+      .filter({ hasText: /raft\/raft\.go:\d+ in BegForVote/ })
+      .waitFor();
     await axe(page);
 
     await command(page, "seek", { t: 150_000 });
@@ -63,17 +78,24 @@ describe("a lab on the page", { skip }, () => {
     await command(page, "seek", { t: 90_000 });
     await until(page, "the vote", (now) => now.t === 90_000);
     const fields = page.getByRole("region", { name: "Your fields", exact: true });
-    await valueIn(fields, "votedFor").filter({ hasText: /^0.*just changed/s }).waitFor();
+    await valueIn(fields, "votedFor")
+      .filter({ hasText: /^0.*just changed/s })
+      .waitFor();
     await noteIn(fields, "votedFor").filter({ hasText: "was -1 until" }).waitFor();
     assert.doesNotMatch(await page.locator(".inspect").textContent(), /on disk/);
   });
 
   test("a run with snapshots has logs, snapshots and applied entries", { timeout: 300_000 }, async (t) => {
-    const steps = "set snapshot-every 2\nat 300ms crash S3\nwrite x=1\nwrite x=2\nwrite x=3\nwhen C1 got ok within 3s restart S3\nafter 2s expect safe";
+    const steps =
+      "set snapshot-every 2\nat 300ms crash S3\nwrite x=1\nwrite x=2\nwrite x=3\nwhen C1 got ok within 3s restart S3\nafter 2s expect safe";
     const page = await play(t, "heir", "skips", steps);
     await valueIn(page.locator(".inspect"), "snapshot").filter({ hasText: "up to 2" }).waitFor();
     await page.getByRole("tab", { name: "Story" }).click();
     await page.getByRole("tabpanel").getByText("S3 sent index 3 on applyCh and skipped index 1").first().waitFor();
-    await until(page, "the leader's log after its snapshot", ({ servers }) => servers[0].log.length === 1 && servers[0].commit === 3);
+    await until(
+      page,
+      "the leader's log after its snapshot",
+      ({ servers }) => servers[0].log.length === 1 && servers[0].commit === 3,
+    );
   });
 });
