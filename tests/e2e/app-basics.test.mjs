@@ -53,6 +53,7 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   t.after(host.close);
   const page = await openPage(t, { url: host.url, wait: null });
   const frame = page.frameLocator("iframe");
+  await frame.getByRole("button", { name: "Story and tools" }).click();
   await clusterCard(frame, "Write or read …");
   const card = frame.getByRole("dialog", { name: "Write" });
   const field = card.getByRole("textbox", { name: "Key and value" });
@@ -63,6 +64,7 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   await field.press("Enter");
   await frame.getByRole("tabpanel").getByText(/sends a=1/).first().waitFor();
 
+  await card.getByRole("button", { name: "Close" }).click();
   await frame.getByRole("button", { name: "Go to …" }).click();
   const condition = frame.getByRole("combobox", { name: "Condition" });
   await condition.fill("commit >= 3 on all");

@@ -89,11 +89,11 @@ test("elect, write, partition, heal, step back, branch, compare and share", { ti
   const compare = page.getByRole("dialog", { name: "Compare two runs" });
   await compare.getByText(/^Identical for \d+ events, until/).waitFor();
   await tabTo(page, /^Runs to compare/);
-  await tabTo(page, /^Play both$/);
+  await tabTo(page, /^Play all$/);
   await press("Enter");
-  await compare.getByRole("button", { name: "Pause both" }).waitFor();
+  await compare.getByRole("button", { name: "Pause all" }).waitFor();
   await press(" ");
-  await compare.getByRole("button", { name: "Play both" }).waitFor();
+  await compare.getByRole("button", { name: "Play all" }).waitFor();
   await tabTo(page, /^End$/);
   await press("Enter");
   await press("Escape");

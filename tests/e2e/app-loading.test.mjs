@@ -129,7 +129,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
   const loadText = (text) => (page) => page.evaluate((text) => postMessage({ raftPlayground: 1, type: "load", text }, "*"), text);
   const LESSON = "raft 1\ntitle Mine\nshow copies\nat 0ms stop Look here.\n";
   const needs = {
-    "the details of a server": ["details", (page) => page.locator("#server-2").click(), ".inspect .facts"],
+    "the details of a server": ["details", (page) => page.locator("#server-2").click().then(() => button(page, "Show details").click()), ".inspect .facts"],
     "the details of a client": ["details", (page) => page.locator("#client-1").click(), ".inspect .of-client"],
     "a text as it stood in a mail": ["details", loadText("> Raft 1;\n> Servers 7;\n"), "#server-7"],
     "a text with a mistake": ["details", loadText("raft 1\nat 1s crush S1\n"), ".notice:has-text('crush')"],
@@ -190,7 +190,7 @@ describe("the tools", { skip: DRAFT }, () => {
   const doors = {
     "a dialog": [(page) => button(page, "Share").click(), "dialog[open]"],
     "a card": [(page) => button(page, "Cluster settings").click(), ".pop"],
-    "a panel": [(page) => page.getByRole("tab", { name: "Text" }).click(), "#pane textarea"],
+    "a panel": [(page) => button(page, "Story and tools").click().then(() => page.getByRole("tab", { name: "Text" }).click()), "#pane textarea"],
     "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
     "the link of a dialog": [(page) => openLink(page, "#logs=1.1_1_0"), "dialog[open]"],
   };

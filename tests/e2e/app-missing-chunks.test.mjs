@@ -22,13 +22,19 @@ const FAULTS = {
 
 const entry = (index) => (page) => page.locator(".way-on").nth(index).click();
 
+async function openDetails(page) {
+  await entry(4)(page);
+  await button(page, "Story and tools").click();
+  await page.locator("#tab-details").click();
+}
+
 /** Each entry of the home page, with the element that shows that it is open. */
 const ENTRIES = {
   Learn: [entry(0), "#lesson-name"],
   Play: [entry(1), ".board, dialog[open]"],
   Teach: [entry(2), "dialog[open]"],
   "a problem": [entry(3), "dialog[open]"],
-  "all tools": [(page) => entry(4)(page).then(() => page.locator("#tab-details").click()), "#pane > *"],
+  "all tools": [openDetails, "#pane > *"],
   "the search": [(page) => page.getByRole("search").getByRole("combobox").fill("split vote"), "[role=option]"],
   Help: [(page) => button(page, "Help").click(), "dialog[open]"],
 };

@@ -39,7 +39,7 @@ describe("without a network", { skip: DRAFT }, () => {
     await page.goto("about:blank");
     await page.goto(server.url("?lang=zh#demo=figure-8"));
     await ready(page);
-    await page.getByRole("button", { name: "播放" }).waitFor();
+    await page.getByRole("button", { name: "分享" }).waitFor();
     await page.goto("about:blank");
     await page.goto(server.url());
     await ready(page);

@@ -67,7 +67,7 @@ describe("the page as one file", { skip: DRAFT }, () => {
 
   test("a scenario of the library opens in another language", async (t) => {
     const page = await opened(t, "?lang=zh#demo=figure-8");
-    await page.getByRole("button", { name: "播放" }).waitFor();
+    await page.getByRole("button", { name: "分享" }).waitFor();
   });
 
   test("its help opens the licences of the code inside", async (t) => {

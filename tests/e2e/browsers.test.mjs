@@ -81,8 +81,9 @@ test("play: the run pauses and continues", async () => {
 });
 
 test("panels: each one opens and has content", async () => {
-  // A link to a run opens with all tools.
-  await open(server.url("#demo=first-election"));
+  await open(server.url("#demo=first-election&at=100ms"));
+  await click("Story and tools");
+  await found("the tabs", () => document.querySelector("#pane") !== null);
   const names = await page.evaluate(() => {
     const tabs = document.querySelectorAll("[role=tablist][aria-label^=Story] [role=tab]:not([hidden])");
     return [...tabs].map((tab) => tab.textContent.trim());

@@ -87,21 +87,21 @@ test("a bar opens the run that it counted", async (t) => {
 test("how servers replicate can be changed while they run", async (t) => {
   const page = await openPage(t);
   await until(page, "a leader", leader);
-  await button(page, /^Protocol/).click();
+  await clusterCard(page, "Protocol …");
   const card = page.getByRole("dialog", { name: "Protocol settings (apply from now on)" });
   await card.getByLabel("Replication").selectOption({ label: "streaming" });
   await card.getByLabel("PreVote").check();
   await card.getByRole("button", { name: "Close" }).click();
   await speed(page, "1×");
   await page.locator(".picture .stream").waitFor({ state: "attached" });
-  await button(page, /^Protocol/).click();
+  await clusterCard(page, "Protocol …");
   assert.ok(await card.getByLabel("PreVote").isChecked());
   assert.deepEqual((await state(page)).violations, []);
 });
 
 test("the network of all: what a link carries, and what gets lost", async (t) => {
   const page = await openPage(t, { hash: LEADER });
-  await button(page, /^Network/).click();
+  await clusterCard(page, "Network …");
   const card = page.getByRole("dialog", { name: "Network settings (apply from now on)" });
   const lost = card.getByRole("spinbutton", { name: "Lost messages, in percent" });
   await lost.fill("100");

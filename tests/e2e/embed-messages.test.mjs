@@ -31,7 +31,7 @@ describe("in a sandboxed frame on another site", () => {
     assert.deepEqual(later.value, before.value, "nothing moves by itself");
     assert.equal(before.value.playing, false);
     await frame.getByRole("button", { name: /play/i }).first().click();
-    await frames(page.frames()[1], 10);
+    await frame.getByText("0.0 ms", { exact: true }).waitFor({ state: "detached" });
     const playing = await ask(page, "get-state");
     assert.ok(playing.value.playing && playing.value.t > before.value.t);
     const focused = await page.evaluate(() => document.activeElement.tagName);

@@ -236,5 +236,5 @@ test("an exercise has the calm frame, and is solved there", async (t) => {
   await button(page, "Continue").click();
   await page.getByText("You reached the goal").first().waitFor({ timeout: 60_000 });
   await button(page, "All tools").click();
-  await page.getByRole("tab", { name: "Why?" }).waitFor();
+  await button(page, "Cluster settings").waitFor();
 });

@@ -62,7 +62,7 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
   const first = leader(await state(page));
   await filled(page).focus();
   await deed("Write x=2");
-  await says(page, `${first.id} has stored x=2. C1 waits until a majority has confirmed it.`);
+  await says(page, `C1 writes x=2, which the leader ${first.id} must store on a majority.`);
   assert.ok(Math.max(...(await commits())) === 2, "x=2 is entry 3");
   await says(page, `C1 hears “saved”. Does x=2 survive a crash of ${first.id}?`);
   assert.ok(Math.max(...(await commits())) === 3);
@@ -83,7 +83,7 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
   await axe(page);
   const { t: moment } = await until(page, "it pauses", ({ playing }) => !playing);
   await page.getByRole("link", { name: /^All tools/ }).click();
-  await page.getByRole("tab", { name: "Story" }).last().waitFor();
+  await button(page, "Story and tools").click();
   assert.equal((await state(page)).t, moment, "the run is the same");
   await page.reload();
   await page.getByRole("tab", { name: "Story" }).last().waitFor();

@@ -39,8 +39,9 @@ test("the menu of a server is beside it and covers no server, and the tabs stay 
       const server = await face.boundingBox();
       assert.ok(distance(server, menu) > 0, `at ${viewport.width}: ${JSON.stringify({ server, menu })}`);
     }
-    assert.ok(distance(await page.locator("#server-3 .face").boundingBox(), menu) < 30, `at ${viewport.width}`);
+    // On a phone, the free room is under the ring.
     if (viewport.width < 900) continue;
+    assert.ok(distance(await page.locator("#server-3 .face").boundingBox(), menu) < 30, `at ${viewport.width}`);
     await page.keyboard.press("Escape");
     const tab = page.getByRole("tab", { name: "Rules", exact: true });
     const before = await tab.boundingBox();
@@ -78,7 +79,8 @@ test("another server is let lead from its menu", async (t) => {
 });
 
 test("in joint consensus every server says where it votes", async (t) => {
-  const page = await openPage(t, { hash: "#demo=joint-consensus&at=250ms" });
+  const lines = ["raft 1", "servers 3", "set latency 10ms", "at 0ms timeout S1", "at 100ms reconfigure S1 S4 S5", ""];
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(lines.join("\n"))}&at=135ms` });
   await page.getByText("Joint consensus: a decision needs a majority of the old servers (S1, S2 and S3)").waitFor();
   for (const [server, side] of [["S1", "old \\+ new"], ["S2", "old"], ["S4", "new"]]) {
     await page.getByRole("button", { name: new RegExp(`^${server} .*, ${side} voter(,|$)`) }).waitFor();

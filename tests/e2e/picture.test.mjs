@@ -28,7 +28,7 @@ test("a write travels in AppendEntries, its copies are counted, and then the cli
   const page = await openPage(t, { hash: run([], "115ms") });
   await atRest(page);
   assert.deepEqual(await texts(page, ".server .value"), Array(5).fill("no x"));
-  assert.deepEqual(await texts(page, ".capsule .kind"), ["AppendEntries"], "rows name a broadcast once");
+  assert.deepEqual(await texts(page, ".capsule .kind"), Array(4).fill("AppendEntries"), "a wide lane has room for each name");
   assert.ok((await texts(page, ".capsule .cmd")).includes("x=1"));
   assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies"]);
   assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["waiting"]);

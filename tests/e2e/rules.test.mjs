@@ -137,6 +137,8 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 320, height: 568 }
     await banner(page).getByRole("button", { name: "Rules" }).click();
     await rules(page).first().waitFor();
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    // At the end of the page, the bar covers no control.
+    await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
     await axe(page);
   });
 }

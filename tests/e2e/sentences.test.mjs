@@ -39,7 +39,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       const page = await openPage(t, { layout: "start", query });
       const sentence = page.locator(".says");
       await sentence.locator(".is-leader").waitFor({ timeout: 60_000 });
-      await points(page, sentence, ["S3"]);
+      await points(page, sentence, ["S1"]);
       await isInLanguage(sentence);
     });
 
@@ -50,11 +50,14 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       await sentence.locator(".word-client").waitFor();
       await command(page, "seek", { t: 600_000 });
       await sentence.locator(".is-down").waitFor();
+      await lights(page, ["S1", "S2", "S3", "S5"]);
+      await command(page, "seek", { t: 421_000 });
       await points(page, sentence, ["S1"]);
       await isInLanguage(sentence);
       await sentence.locator(".word-server", { hasText: "S1" }).hover();
       await page.locator("#server-1[data-lit]").waitFor();
       await page.mouse.move(3, 3);
+      await command(page, "seek", { t: 600_000 });
       await page.keyboard.press("q");
       await lights(page, ["S1", "S2", "S3", "S5"]);
     });
@@ -101,7 +104,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       const page = await openPage(t, { query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
       // With all tools, nothing is pale in a quiet cluster.
       const all = ["S1", "S2", "S3", "S4", "S5"];
-      await page.locator(".says .word-server", { hasText: "S1" }).waitFor();
+      await page.locator(".says .word-client").waitFor();
       await lights(page, all);
       const line = page.locator(".story .line", { hasText: /^350\.0/ });
       await line.locator("time").click();

@@ -76,7 +76,7 @@ describe("one run as one file", { skip: DRAFT }, () => {
     const page = await openPage(t, { url: pathToFileURL(host).href, wait: null, context: { offline: true } });
     const frame = page.frameLocator("iframe");
     await frame.getByText("100.0 ms", { exact: true }).first().waitFor();
-    await frame.getByRole("combobox", { name: /speed/i }).selectOption({ index: 4 });
+    await frame.getByRole("combobox", { name: /speed/i }).selectOption({ label: "1×" });
     await frame.getByRole("button", { name: "Play", exact: true }).click();
     await frame.locator("#stop-says", { hasText: "Is it committed?" }).waitFor();
   });

@@ -54,10 +54,11 @@ test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the pa
   for (const sign of ["#st-lost", "#st-parted"]) assert.ok((await page.locator(sign).getAttribute("d")).length > 0, sign);
 });
 
-test("what is not shown is not painted: the diagram on a phone", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms", viewport: { width: 390, height: 844 }, touch: true });
+test("what is not shown is not painted: the diagram in a low window", async (t) => {
+  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms", viewport: { width: 1280, height: 600 } });
   const arrows = () => page.locator("#st .of-plain.hue1").getAttribute("d");
   assert.equal((await arrows()) ?? "", "");
+  await page.setViewportSize({ width: 1280, height: 800 });
   await page.waitForFunction(() => document.querySelector("#st .of-plain.hue1").getAttribute("d")?.length > 0);
 });
 

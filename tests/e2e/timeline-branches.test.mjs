@@ -23,7 +23,7 @@ test("what was done in the past leaves the other future, and it can be gone back
   await until(page, "the end", ({ t }) => t >= 585_000);
   assert.equal((await state(page)).digest, before.digest);
   await button(page, "1 other branch").click();
-  await list.getByRole("button", { name: /^write x=1/ }).click();
+  await list.getByRole("button", { name: /^write x=2/ }).click();
   await goTo(page, 400_000);
   assert.notEqual((await state(page)).digest, before.digest);
   await button(page, "1 other branch").click();

@@ -68,7 +68,6 @@ test("a mouse that drags is not, because the page shows that moment", async (t) 
 test("a finger is shown it while it drags", async (t) => {
   const page = await openPage(t, { hash, viewport: { width: 390, height: 844 }, touch: true });
   await pause(page);
-  await page.getByRole("tab", { name: "Time", exact: true }).click();
   const touch = (type, at) => bar(page).dispatchEvent(type, { pointerType: "touch", pointerId: 7, clientX: at.x, clientY: at.y, button: 0 });
   const [from, to] = [await place(page, 50), await place(page, 300)];
   await touch("pointermove", from);

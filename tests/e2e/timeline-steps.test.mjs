@@ -62,6 +62,6 @@ test("the start has both buttons after the first action", async (t) => {
   await button(page, "Write x=2").click({ timeout: 60_000 });
   const longest = ({ servers }) => Math.max(...servers.map(({ log }) => log.length));
   for (let n = 0; longest(await press(page, "Step forward")) < 3; n += 1) assert.ok(n < 12, "the leader stores the write");
-  await page.locator(".says").filter({ hasText: "has stored x=2" }).waitFor();
+  await page.locator(".says").filter({ hasText: "must store on a majority" }).waitFor();
   assert.equal(longest(await press(page, "Step back")), 2);
 });

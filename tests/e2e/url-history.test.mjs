@@ -77,11 +77,16 @@ test("the home page has real links, Back and the logo return to it, and the titl
   }
 });
 
+async function fewerTools(page) {
+  await button(page, "Story and tools").click();
+  await button(page, "Fewer tools").click();
+}
+
 test("Back, a link and Fewer tools all lead from an experiment to its stop", async (t) => {
   const page = await visit(t, "#lesson=who-may-lead&stop=3");
   const stop = await current(page);
   const afterReload = () => page.reload().then(() => link(page, "Back to the lesson").click());
-  for (const goBack of [() => page.goBack(), afterReload, () => button(page, "Fewer tools").click()]) {
+  for (const goBack of [() => page.goBack(), afterReload, () => fewerTools(page)]) {
     await button(page, "Try it with all tools").click();
     assert.equal((await current(page)).layout, "tools");
     await page.keyboard.press("w");
@@ -100,7 +105,7 @@ test("a typed rule survives a reload, and the home page does not take its run", 
   await settled(page);
   await page.reload();
   assert.equal(await field.inputValue(), "voters / 2 +");
-  await button(page, "Fewer tools").click();
+  await fewerTools(page);
   await headline(page).waitFor();
   await shows(page, home);
 });

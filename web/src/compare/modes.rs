@@ -59,8 +59,8 @@ impl Setup {
                 name: "Snapshot transfer",
                 about: "S3 restarts after the leader has compacted its log, so it needs a snapshot. The writes go on.",
                 text: "set snapshot-piece 4B\nat 0ms timeout S1\ncrash S3\nat 100ms set load 50/s\n\
-                       at 400ms snapshot S1\nrestart S3",
-                start: Time::millis(390),
+                       at 350ms snapshot S1\nat 400ms restart S3",
+                start: Time::millis(380),
                 pace,
             },
         }

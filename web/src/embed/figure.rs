@@ -35,17 +35,22 @@ pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
     page.tell("This scenario cannot be read.", common::mistake_there(mistake), line.trim());
 }
 
+/// `styles/embed.css` has the same value.
+const CAPTION_HEIGHT: i32 = 72;
+
 /// Lets the notice stand in place of a figure whose own text did not open.
 pub fn set_unread(page: Page, is_unread: bool) {
     browser::set_or_remove(&browser::root(), "data-unread", (page.embed && is_unread).then_some(""));
 }
 
-/// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole.
+/// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole. A wide
+/// figure has room for its caption, and keeps the height of the frames that other pages have.
 pub fn tell_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {
         let is_staged = page.has_lesson() || page.has_level();
         let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
+        let strip = if page.figure.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
         let height = if is_staged { STAGED_HEIGHT as i32 } else { page.figure.height(width as i32) + strip };
         post_message::resize(page, height);
     }

@@ -118,10 +118,24 @@ impl Page {
         self.world(|world| world.server(id).map(|server| server.condition()))
     }
 
-    /// Returns the value that the write button writes next. It differs from the present value of x.
+    /// Returns the value that the write button writes next. It differs from the present value of x, and from a write
+    /// that is under way.
     pub fn next_value(&self) -> u32 {
         let present = self.world(|world| world.leading()?.store()?.value("x")?.parse::<u16>().ok());
-        self.with(|model| model.written).max(present.unwrap_or(0).into()) + 1
+        let latest = self.read(|playback| {
+            let scenario = playback.scenario();
+            let at_start = scenario.starts.iter().flat_map(|start| &start.log).filter_map(|(_, it)| it.as_ref());
+            let done = scenario.steps.iter().take(playback.run().steps_done()).flat_map(|step| &step.actions);
+            let requested = done.filter_map(|action| match action {
+                Action::Request { operation, .. } => Some(operation),
+                _ => None,
+            });
+            requested.rev().chain(at_start.rev()).find_map(|operation| match operation {
+                Operation::Set { key, value } if &**key == "x" => value.parse().ok(),
+                _ => None,
+            })
+        });
+        u32::from(present.max(latest).unwrap_or(0)) + 1
     }
 
     /// Returns the label of the write button, and subscribes to it.
@@ -140,11 +154,9 @@ impl Page {
     /// Sends a client's request.
     pub fn request(&self, operation: Operation, to: Option<ServerId>) -> bool {
         let writes = matches!(operation, Operation::Set { .. });
-        let value = self.next_value();
         let by = self.read(|playback| membership::free_client(playback.scenario(), playback.world()));
         let done = self.act(Action::Request { operation, to: to.map(Who::Server), by });
         if done && writes {
-            self.update(|model| model.written = value);
             self.tried.update(|tried| tried.write = true);
         }
         done

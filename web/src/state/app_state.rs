@@ -204,8 +204,6 @@ pub struct Model {
     pub(crate) highlight: Highlight,
     /// True if a lens has marked the pictures.
     pub(crate) lens: bool,
-    /// The number of values that the write button has written: x=1, x=2, ….
-    pub(crate) written: u32,
     pub(crate) turn: super::turns::Turns,
     pub(crate) story_shown: Option<StoryBasis>,
     pub(crate) story_due: u64,
@@ -496,7 +494,6 @@ impl Page {
             model.painter.forget();
             model.stage.settle();
             model.logs.settle();
-            model.written = 0;
             model.story_pages = 0;
             model.announced = usize::MAX;
         });

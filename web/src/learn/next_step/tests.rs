@@ -51,7 +51,7 @@ fn check_truth(says: &str, world: &World) {
         ("asks for votes", &|| servers.iter().any(|server| role(server) == Some(RoleName::Candidate))),
         ("o server leads", &|| world.leader().is_none()),
         (" leads:", &|| servers[0].leads()),
-        ("has won", &|| servers[0].leads()),
+        ("is elected", &|| servers[0].leads()),
         ("both lead", &|| servers[0].leads() && servers[1].leads() && servers[0].term() < servers[1].term()),
     ];
     for (claim, holds) in claims {

@@ -36,7 +36,7 @@ impl Cluster<'_> {
         }
         let (log, term) = (leader.log(), leader.term());
         if log.last().term == term && log.term(leader.commit()) != Some(term) {
-            return Elected.says(text!("{leader} has won the election of term {term}.", leader = leader.id, term));
+            return Elected.says(text!("{leader} is elected for term {term}.", leader = leader.id, term));
         }
         let is_behind = |(follower, _): &(&Server, _)| follower.log().last_index().0 + BEHIND <= view.commit.0;
         match self.followers(&view).find(is_behind) {

@@ -25,7 +25,7 @@ fn check_captions(text: &str, parts: &[&str]) -> Vec<String> {
 fn an_election_names_all_its_candidates() {
     check_captions(
         "servers 3\nat 0ms timeout S1\ntimeout S2\ntimeout S3",
-        &["S1, S2 and S3 compete for the votes of term 1", "Split vote: S1, S2 and S3", "asks for votes", "has won"],
+        &["S1, S2 and S3 compete for the votes of term 1", "Split vote: S1, S2 and S3", "asks for votes", "is elected"],
     );
     check_captions("servers 1", &["No server leads", "S1 is the only member"]);
 }
@@ -68,7 +68,7 @@ fn a_note_lasts_until_the_roles_change_or_a_later_step_acts() {
          at 120ms expect leader\nat 200ms crash S2",
         &["S2 is down"],
     );
-    assert_eq!(captions[1..3], ["First.", "S1 has won the election of term 1."]);
+    assert_eq!(captions[1..3], ["First.", "S1 is elected for term 1."]);
     assert_eq!(captions[captions.len() - 2], "Second. Third.");
 }
 

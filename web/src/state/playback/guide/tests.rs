@@ -71,12 +71,7 @@ fn each_shipped_scenario_shows_every_note_and_no_caption_for_less_than_a_second_
     use scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
     for shipped in [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten() {
         let (name, scenario) = (shipped.name, parse(shipped.text).unwrap().scenario);
-        let Watched { captions, longest_idle, playback } = watch(scenario.clone());
-        println!(
-            "{name}: {} s, {} ms idle",
-            captions.iter().map(|it| it.1).sum::<u64>() / 1_000_000,
-            longest_idle / 1_000
-        );
+        let Watched { captions, playback, .. } = watch(scenario.clone());
         // The last caption stays.
         let short = captions.iter().rev().skip(1).filter(|(_, real)| *real < 1_500_000);
         faults.extend(short.map(|(caption, real)| format!("{name}: {real} µs for: {caption}")));
