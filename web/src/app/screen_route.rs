@@ -81,7 +81,8 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         }
         activity.complete(route, first_run::kind_of(&scenario))
     });
-    if route == preferred_start().into() {
+    // In another browser, a URL without a fragment opens the home page.
+    if route == preferred_start().into() && (overlay.is_some() || route.place == Place::Home) {
         route.place = Place::Start;
     }
     route.overlay = overlay;

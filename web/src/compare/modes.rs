@@ -117,9 +117,11 @@ mod tests {
 
     #[test]
     fn stop_and_wait_commits_one_message_per_round_trip_and_batches_make_up_for_that() {
-        let rates = measured(Workload::SingleWrites, |world, rate| (rate.unwrap() / 10, window(world).unwrap().1));
+        let rates = measured(Workload::SingleWrites, |world, rate| {
+            (rate.expect("a rate") / 10, window(world).expect("a window").1)
+        });
         assert_eq!(rates, [(2, 1), (8, 4), (8, 4)]);
-        assert_eq!(measured(Workload::Batches, |_, rate| rate.unwrap() / 10), [14; 3]);
+        assert_eq!(measured(Workload::Batches, |_, rate| rate.expect("a rate") / 10), [14; 3]);
     }
 
     #[test]
@@ -130,7 +132,8 @@ mod tests {
     #[test]
     fn each_mode_brings_a_follower_up_to_date_with_a_snapshot_in_pieces() {
         let outcome = |world: &World, _| {
-            let pieces = world.metrics().messages().find(|(kind, _)| *kind == MessageKind::Snapshot).unwrap().1.sent;
+            let pieces =
+                world.metrics().messages().find(|(kind, _)| *kind == MessageKind::Snapshot).expect("a snapshot").1.sent;
             (pieces > 1, world.servers()[2].commit().0 > 90)
         };
         assert_eq!(measured(Workload::Snapshot, outcome), [(true, true); 3]);

@@ -7,7 +7,7 @@ use crate::state::playback::Playback;
 /// Checks that the captions of a scenario's first events contain these parts, in this order. Returns all captions.
 #[track_caller]
 fn check_captions(text: &str, parts: &[&str]) -> Vec<String> {
-    let mut playback = Playback::new(parse(&format!("raft 1\n{text}")).unwrap().scenario);
+    let mut playback = Playback::new(parse(&format!("raft 1\n{text}")).expect("a valid scenario").scenario);
     let mut captions = Vec::new();
     for _ in 0..400 {
         captions.push(playback.caption().text.to_string());
@@ -56,7 +56,7 @@ fn a_membership_change_is_told_in_its_phases() {
 
 #[test]
 fn a_write_of_an_older_term_is_not_said_to_wait_for_a_majority() {
-    let figure = crate::state::scenarios::find("figure-8").unwrap().text;
+    let figure = crate::state::scenarios::find("figure-8").expect("a shipped scenario").text;
     let without_notes: Vec<&str> = figure.lines().skip(1).filter(|line| !line.starts_with("note")).collect();
     check_captions(&without_notes.join("\n"), &["S1 has x=2 from an older term. C1 waits for its commit."]);
 }

@@ -56,7 +56,7 @@ fn watch(scenario: Scenario) -> Watched {
         }
         let steps = playback.run().steps_done();
         playback.tick(FRAME, || true);
-        captions.last_mut().unwrap().1 += FRAME;
+        captions.last_mut().expect("a caption").1 += FRAME;
         let world = playback.world();
         let is_reading = playback.reading.as_ref().is_some_and(|reading| reading.left > 0);
         let is_busy = news(world).next().is_some() || has_load(world) || steps != playback.run().steps_done();
@@ -70,7 +70,7 @@ fn each_shipped_scenario_shows_every_note_and_no_caption_for_less_than_a_second_
     let mut faults = Vec::new();
     use scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
     for shipped in [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten() {
-        let (name, scenario) = (shipped.name, parse(shipped.text).unwrap().scenario);
+        let (name, scenario) = (shipped.name, parse(shipped.text).expect("a valid scenario").scenario);
         let Watched { captions, playback, .. } = watch(scenario.clone());
         // The last caption stays.
         let short = captions.iter().rev().skip(1).filter(|(_, real)| *real < 1_500_000);
@@ -92,15 +92,16 @@ fn each_shipped_scenario_shows_every_note_and_no_caption_for_less_than_a_second_
 fn a_long_wait_for_a_step_takes_at_most_three_seconds() {
     for wait in ["300ms", "2s", "30s"] {
         let text = format!("raft 1\nservers 3\nat 0ms timeout S1\nafter {wait} crash S2");
-        let idle = watch(parse(&text).unwrap().scenario).longest_idle;
+        let idle = watch(parse(&text).expect("a valid scenario").scenario).longest_idle;
         assert!((1..=3_000_000).contains(&idle), "{wait}: {idle} µs");
     }
 }
 
 #[test]
 fn a_load_plays_at_a_constant_speed() {
-    let mut playback =
-        Playback::new(parse("raft 1\nset load 200/s\nat 0ms timeout S1\nat 4s crash S2").unwrap().scenario);
+    let mut playback = Playback::new(
+        parse("raft 1\nset load 200/s\nat 0ms timeout S1\nat 4s crash S2").expect("a valid scenario").scenario,
+    );
     playback.seek(Time::seconds(1));
     playback.play();
     for _ in 0..60 {
@@ -114,8 +115,8 @@ fn a_load_plays_at_a_constant_speed() {
 fn the_first_write_of_the_home_page_goes_straight_to_the_leader_and_is_sent_once() {
     let mut playback = Playback::new(first_run::with_value());
     playback.seek(Time::millis(500));
-    let write = parse("raft 1\nat 0ms write x=2").unwrap().scenario.steps[0].actions[0].clone();
-    playback.act(write).unwrap();
+    let write = parse("raft 1\nat 0ms write x=2").expect("a valid scenario").scenario.steps[0].actions[0].clone();
+    playback.act(write).expect("a possible write");
     playback.play();
     let (mut sent, mut real) = (BTreeMap::new(), 0);
     while playback.world().clients()[0].waits_for().is_some() {
