@@ -77,9 +77,11 @@ impl Setup {
     }
 }
 
-/// Returns the entries committed per second since `start`, when `before` were committed; `None` at the start.
+/// Returns the entries committed per second since `start`, when `before` were committed; `None` while a single
+/// commit would decide the number.
 pub fn throughput(world: &World, start: Time, before: u64) -> Option<u64> {
-    (world.checker().committed().0.saturating_sub(before) * 1_000_000).checked_div(world.now().since(start).0)
+    let passed = world.now().since(start);
+    (passed >= Time::millis(100)).then(|| world.checker().committed().0.saturating_sub(before) * 1_000_000 / passed.0)
 }
 
 /// Returns the number of unacknowledged messages with entries to [`FOLLOWER`], and the most that the mode allows.

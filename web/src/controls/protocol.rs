@@ -96,7 +96,7 @@ fn SettingSwitch(setting: &'static Setting, now: Memo<Option<Change>>, class: &'
     let page = use_page();
     let set = move |event| _ = setting.choice(usize::from(event_target_checked(&event))).map(|change| page.set(change));
     view! {
-        <div class="row line">
+        <div class="row unbroken">
             <label class="with-box">
                 <input type="checkbox" class=class prop:checked=move || setting.choice(1) == now.get() on:change=set />
                 {t(say::switch(setting))}

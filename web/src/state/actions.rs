@@ -51,7 +51,12 @@ impl Page {
 
     /// Tells the reader why an action is not possible.
     pub fn refuse(&self, why: Text) {
-        self.inform("This action is not possible now.", common::error(why));
+        self.inform(self.refusal(), common::error(why));
+    }
+
+    /// Returns the heading of a refusal. It names the time, because the notice stays while the run goes on.
+    fn refusal(&self) -> Text {
+        scenario::text!("This action was not possible at {time}.", time = common::moment(self.now()))
     }
 
     /// Executes one step of a solution. Returns false if it is impossible.
@@ -175,7 +180,7 @@ impl Page {
     pub fn reconfigure(&self, change: Reconfiguration) -> bool {
         let action = Action::Reconfigure { change, via: None };
         let rejection = self.world(|world| membership::rejection(world, &action));
-        rejection.iter().for_each(|why| self.inform("This action is not possible now.", why.clone()));
+        rejection.iter().for_each(|why| self.inform(self.refusal(), why.clone()));
         rejection.is_none() && self.act(action)
     }
 

@@ -139,7 +139,7 @@ fn BranchRow(place: Option<usize>, from: Option<Time>, forgotten: RwSignal<Forgo
     };
     view! {
         <div class="future">
-            {place.map(opener)} <BranchLine start end /> <div class="row line">
+            {place.map(opener)} <BranchLine start end /> <div class="row unbroken">
                 <input
                     class="wide"
                     type="text"

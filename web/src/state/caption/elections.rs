@@ -66,6 +66,9 @@ impl<'w> Cluster<'w> {
         if let Some((_, rivals)) = self.latest_candidates().filter(|(theirs, _)| *theirs > term) {
             let is_stuck = self.has_cuts && !rivals.iter().any(|rival| self.reaches_majority(*rival));
             return Some(if is_stuck { NeedsHealing } else { UnderWay }.says(match rivals[..] {
+                [rival] if !self.members.all().contains(&rival) => {
+                    text!("{rival} is no member any more, so it gets no heartbeats, and asks for votes.", rival)
+                }
                 [rival] => text!("{rival} has not heard {leader}, and asks for votes in a new term.", rival, leader),
                 _ if is_stuck => {
                     text!("Several candidates are cut off from a majority, so {leader} still leads.", leader)

@@ -31,6 +31,11 @@ fn an_election_names_all_its_candidates() {
 }
 
 #[test]
+fn a_removed_server_that_campaigns_is_called_no_member() {
+    check_captions("servers 4\nat 0ms timeout S1\nat 100ms isolate S4\nremove S4", &["S4 is no member any more"]);
+}
+
+#[test]
 fn a_repair_is_told_before_and_after_the_overwriting() {
     check_captions(
         "servers 3\nstart S1 term 3 log 1 3\nstart S2 term 2 log 1 2 2\nstart S3 term 3 log 1 3\nat 0ms timeout S1",
