@@ -77,7 +77,7 @@ const STATES = {
     act: async (page) => {
       await elected(page);
       await button(page, /^Write x=/).click();
-      await page.getByText(/^S\d has stored x=2/).waitFor({ timeout: 60_000 });
+      await page.getByText(/must store on a majority/).waitFor({ timeout: 60_000 });
     },
   },
   lesson: { screens: BOTH, layout: "start", hash: "#lesson=a-majority&stop=11" },

@@ -13,7 +13,11 @@ const texts = shippedScenarios();
 const longest = (all) => [...all].reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
 const [demo, lesson] = [longest(texts), longest(course().map(({ name, texts: own }) => [name, [...own.values()].join("")]))];
 const play = (name) => (page) => hurried(page, "playTo", endOf(texts.get(name)), 0.4);
-const inspect = (page) => page.locator("#server-1").click().then(() => page.locator(".inspect").waitFor());
+async function inspect(page) {
+  await page.locator("#server-1").click();
+  await page.getByRole("button", { name: "Show details" }).click();
+  await page.locator(".inspect").waitFor();
+}
 
 const [OF_LINK, OF_LESSON] = [850_000, 950_000];
 
@@ -24,7 +28,7 @@ const WAYS = [
   { name: "a figure with all parts", limit: OF_LINK, query: "?embed=1&view=all&controls=all", hash: `#demo=${demo}`, act: play(demo) },
   { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
-  { name: "a link, and a click on a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
+  { name: "a link, and the details of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
   { name: "a level", limit: OF_LESSON, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
