@@ -161,7 +161,7 @@ test("each stop has an address, and the browser goes back to the lesson before",
   await says(page, "S2 has its own copy");
   await button(page, "Leave the course").click();
   await page.locator("#lesson").waitFor({ state: "detached" });
-  assert.equal(await page.evaluate(() => location.hash), "");
+  await page.waitForURL(/#tools$/);
 });
 
 test("old addresses open their lessons, and old progress counts", async (t) => {

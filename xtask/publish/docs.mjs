@@ -40,7 +40,7 @@ function moved([name, to], files) {
 
 /** As headings are named in the addresses of repositories: `## The header` is `#the-header`. */
 const anchor = (text) =>
-  text.toLowerCase().replace(/<[^>]*>|&[a-z]+;/g, "").replace(/[^\p{L}\p{N} _-]/gu, "").trim().replaceAll(" ", "-");
+  text.toLowerCase().replace(/<[^>]*>|&#?\w+;/g, "").replace(/[^\p{L}\p{N} _-]/gu, "").trim().replaceAll(" ", "-");
 
 /**
  * Returns the address of a link on the published pages. A file elsewhere in the repository has none, so only
