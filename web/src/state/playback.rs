@@ -23,7 +23,7 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_explain::narration::{Weight, line};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Change, Scenario, Speed, Step, format_action};
+use raft_sim_scenario::{Action, Answers, Change, Scenario, Speed, Step, Trigger, format_action};
 
 use super::quiz::{Asked, Halt};
 use super::quiz_text;
@@ -522,6 +522,17 @@ impl Playback {
     pub fn halt_at_event(&mut self) {
         let earlier = self.records().partition_point(|record| record.event < self.timeline.events());
         self.halt_at_stop(self.first_record() + earlier);
+        // A text stays while the reader acts on it, and each action is a step at its time.
+        let now = self.now();
+        let latest_step = self.scenario().steps.iter().take(self.run().steps_done()).next_back();
+        if self.waits.is_none() && !self.is_lesson() && latest_step.is_some_and(|it| it.trigger == Trigger::At(now)) {
+            let mut of_this_time = self.records().iter().rev().take_while(|record| record.at == now);
+            self.waits = of_this_time.find_map(|record| match &record.what {
+                What::Stops(text) => Some(Halt::Said(text.clone())),
+                What::Poses(quiz) => Some(Halt::Asked(Asked::new(quiz.clone(), self.scenario()))),
+                _ => None,
+            });
+        }
     }
 
     /// Executes an action now. In the past this starts a new branch, and the old one is kept.
