@@ -1,4 +1,4 @@
-// What a visitor wants to do in the sandbox, with the controls on the screen and without the Text tab.
+// The tasks of a visitor in the sandbox, with the controls on the screen and without the Text tab.
 
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";

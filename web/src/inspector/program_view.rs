@@ -10,7 +10,7 @@ use crate::dom::flow::{Repeat, When};
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
-/// What the latest restart of the selected server lost, and its variables now.
+/// The values that the latest restart of the selected server lost, and its variables now.
 #[component]
 pub fn ProgramVariables(chosen: Memo<Option<ServerId>>) -> impl IntoView {
     let page = use_page();

@@ -1,4 +1,4 @@
-//! What a student reads after a failure.
+//! The report that a student reads after a failure.
 
 use std::fs;
 
