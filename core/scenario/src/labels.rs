@@ -3,6 +3,7 @@
 
 use alloc::format;
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::ServerId;
@@ -15,6 +16,33 @@ pub const MAX_NAME: usize = 20;
 
 /// The labels of a run without any.
 pub static NO_LABELS: Labels = Labels { names: Vec::new(), hidden_entries: 0 };
+
+/// A scenario with its names and its look. Whatever shows a run to a person takes this value, so it cannot forget them.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Labelled {
+    /// The scenario.
+    pub scenario: Arc<Scenario>,
+    /// Its labels.
+    pub labels: Arc<Labels>,
+}
+
+impl Labelled {
+    /// Joins a scenario and its labels.
+    pub fn new(scenario: impl Into<Arc<Scenario>>, labels: impl Into<Arc<Labels>>) -> Labelled {
+        Labelled { scenario: scenario.into(), labels: labels.into() }
+    }
+
+    /// Returns a scenario that has no labels, such as one of the library.
+    pub fn plain(scenario: impl Into<Arc<Scenario>>) -> Labelled {
+        Labelled::new(scenario, Labels::default())
+    }
+
+    /// Returns true for a story of the whiteboard.
+    pub fn is_drawn(&self) -> bool {
+        self.scenario.is_drawn_story()
+    }
+}
 
 /// The statements `name` and `first-index`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
