@@ -60,7 +60,9 @@ async function firefox() {
   const lines = Object.entries(SETTINGS).map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`);
   writeFileSync(join(profile, "user.js"), lines.join(""));
   const options = ["--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0"];
-  const program = start(process.env.FIREFOX ?? "firefox", options);
+  // As root, Firefox refuses to start if its home or session belongs to another user, as in a container on GitHub.
+  const environment = { ...process.env, HOME: profile, XDG_RUNTIME_DIR: undefined, XAUTHORITY: undefined };
+  const program = start(process.env.FIREFOX ?? "firefox", options, environment);
   const close = async () => {
     await program.end();
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
