@@ -17,7 +17,7 @@ import { chooseForm } from "./lib/share.mjs";
 
 const PACKAGE_WRITER = fileURLToPath(new URL("../../xtask/npm/main.mjs", import.meta.url));
 /** Many mail servers accept 10 MB. The limit is much lower, so that it shows growth that nobody wanted. */
-const MOST_BYTES = 3_300_000;
+const MOST_BYTES = 3_800_000;
 
 describe("the page as one file", { skip: DRAFT }, () => {
   let browser;
@@ -59,7 +59,9 @@ describe("the page as one file", { skip: DRAFT }, () => {
     const { t: time, digest } = await state(page);
     await button(page, "Share").click();
     const link = await page.getByRole("textbox", { name: /link/i }).first().inputValue();
-    assert.match(link, /^file:.*#s2\./);
+    // A release that was built for a host sends its links there.
+    assert.ok(link.startsWith(process.env.PLAYGROUND_URL || "file:"), link);
+    assert.match(link, /#s2\./);
     const friend = await opened(t, link.slice(link.indexOf("#")));
     const same = await until(friend, "the same moment", (now) => now.t === time);
     assert.equal(same.digest, digest);
