@@ -4,6 +4,7 @@
 //! compiles.
 
 mod v0_1_3;
+mod v0_1_4;
 
 use std::fmt::{Debug, Display};
 use std::hash::Hash;

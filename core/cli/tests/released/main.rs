@@ -1,4 +1,4 @@
-//! Versions 0.1.2 and 0.1.3: their API, and links and files that they wrote.
+//! Versions 0.1.2 to 0.1.4: their API, and links and files that they wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
@@ -17,6 +17,7 @@ use std::process::Command;
 use raft_sim::possible_logs::exam::{Choice, Exam, Question, Sheet, letter};
 use raft_sim::possible_logs::{LogTable, Logs};
 use raft_sim::programs::{What, recording};
+use raft_sim_classroom::lesson::LessonScript;
 use serde_json::{Value, json};
 
 /// An exam is a line with its link, the link of a student and the points. A line for each question follows.
@@ -96,6 +97,22 @@ fn retain_keys(value: &mut Value, released: &Value) {
 fn a_picture_opens_its_run() {
     let text = raftlab(["text", "tests/released/files/picture.svg"]);
     assert_eq!(text, "raft 1\nservers 1\nat 0ms timeout S1\nat 10ms write x=1\n");
+}
+
+#[test]
+fn a_link_to_a_drawn_story_keeps_its_names_its_stops_and_its_last_state() {
+    let link = "tests/released/files/drawn-story.txt";
+    assert_eq!(raftlab(["text", link]), include_str!("files/drawn-story.raft"));
+    let state: Value = serde_json::from_str(&raftlab(["run", "--state", "--until", "0ms", link])).expect("JSON");
+    assert_eq!(state["digest"], "8a70e2cdba760391");
+}
+
+#[test]
+fn a_link_to_a_lesson_keeps_its_choices() {
+    let text = raftlab(["text", "tests/released/files/lesson-with-choices.txt"]);
+    let lesson = LessonScript::read(&text).expect("a lesson");
+    let detours: Vec<_> = lesson.detours().map(|(_, detour)| (&*detour.name, &*detour.words)).collect();
+    assert_eq!(detours, [("faster-disk", "Buy a much faster disk")]);
 }
 
 /// Returns the output of a command that accepts its input. A wrong answer on a sheet has the exit code 1.
