@@ -1,7 +1,9 @@
-# Tests each push and pull request. The page and a release are published only after these tests have passed.
+# Tests main, tags and pull requests. The tested files are then published, as the page or as a release.
 name: ci
 on:
   push:
+    branches: [main]
+    tags: ["v*"]
   pull_request:
   workflow_dispatch:
 permissions:
@@ -14,36 +16,103 @@ defaults:
   run:
     shell: bash
 jobs:
-  test:
+  # The page is built with its public URL.
+  site:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    # As root on Debian, `xtask` installs all three browsers and their fonts. rustup follows rust-toolchain.toml.
+    permissions:
+      contents: read
+      pages: read
+    outputs:
+      has-pages: ${{ steps.pages.outputs.url != '' }}
+      url: ${{ vars.PLAYGROUND_URL || steps.pages.outputs.url }}
+    steps:
+      - id: pages
+        if: github.event_name != 'pull_request'
+        run: |
+          if url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow") | .html_url') && [ -n "$url" ]; then
+            echo "url=$url" >> "$GITHUB_OUTPUT"
+          else
+            echo "::warning title=The page is not published::Choose Settings › Pages › Source: GitHub Actions, then run this workflow again."
+          fi
+        env:
+          GH_TOKEN: ${{ github.token }}
+  source:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - parts: format scripts catalogs lint packages core
+          - parts: libraries programs long
+          - parts: compat peers lab etcd
+          - parts: page trunk
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     container:
       image: rust:1-bookworm
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v7
         with:
-          # `compat` takes the releases from the history, and is left out without them.
-          fetch-depth: 0
           persist-credentials: false
-      - name: Let git read the history, which belongs to the runner's user
-        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-node@v7
+          # `compat` takes the releases from the history.
+          fetch-depth: 0
+      - uses: ./.github/actions/test
         with:
-          node-version: 22
-      # For two versions of Go, and etcd.
-      - uses: mamba-org/setup-micromamba@v2
+          parts: ${{ matrix.parts }}
+  dist:
+    needs: site
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: rust:1-bookworm
+      options: --init --shm-size=2g
+    env:
+      PLAYGROUND_URL: ${{ needs.site.outputs.url }}
+    steps:
+      - uses: actions/checkout@v7
         with:
-          init-shell: none
-      - run: .ci/run
+          persist-credentials: false
+      - uses: ./.github/actions/test
+        with:
+          parts: dist
+      - uses: actions/upload-artifact@v5
+        with:
+          name: dist
+          path: dist
+          include-hidden-files: true
+  browsers:
+    needs: [site, dist]
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - parts: browser
+          - parts: firefox webkit installed size
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: rust:1-bookworm
+      options: --init --shm-size=2g
+    env:
+      PLAYGROUND_URL: ${{ needs.site.outputs.url }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v6
+        with:
+          name: dist
+          path: dist
+      - uses: ./.github/actions/test
+        with:
+          parts: ${{ matrix.parts }}
   smoke:
     strategy:
       fail-fast: false
       matrix:
         runner: [macos-15, windows-2025]
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
@@ -51,19 +120,37 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 22
+      - uses: Swatinem/rust-cache@v2
       - run: cargo build --locked --package raftlab
       - run: .ci/smoke target/debug/raftlab
+      - run: cargo xtask test lint
+      - run: cargo xtask build
+  # The page does not wait for `smoke`, because nothing in it is built on those systems.
   pages:
-    needs: [test, smoke]
-    if: github.ref == 'refs/heads/main'
+    needs: [site, source, browsers]
+    if: github.ref == 'refs/heads/main' && needs.site.outputs.has-pages == 'true'
+    runs-on: ubuntu-24.04
     permissions:
-      contents: read
       pages: write
       id-token: write
-    uses: ./.github/workflows/pages.yml
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          name: dist
+          path: dist
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
+      - id: deploy
+        uses: actions/deploy-pages@v5
   release:
-    needs: [test, smoke]
+    needs: [site, source, browsers, smoke]
     if: startsWith(github.ref, 'refs/tags/v')
     permissions:
       contents: write
     uses: ./.github/workflows/release.yml
+    with:
+      url: ${{ needs.site.outputs.url }}

@@ -1,29 +1,39 @@
 # Publishes a version on GitHub when it is tagged: `git tag v0.2.0`. It has `raftlab` for Linux, macOS and Windows with
 # the page inside, the page as one file, the npm package, and checksums. ci.yml calls this workflow after the tests.
 name: release
-on: workflow_call
+on:
+  workflow_call:
+    inputs:
+      url:
+        description: The public URL of the page, if it has one
+        type: string
 permissions:
   contents: read
 env:
-  # The public address of the page, if this repository has the variable: Settings › Secrets and variables › Actions.
-  PLAYGROUND_URL: ${{ vars.PLAYGROUND_URL }}
+  PLAYGROUND_URL: ${{ inputs.url }}
 jobs:
   page:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
+        with:
+          # `cargo install --git` cannot fetch from a shallow clone.
+          fetch-depth: 0
       - name: The tag is the version in Cargo.toml
         run: grep -x "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - uses: actions/setup-node@v7
         with:
           node-version: 22
-      - run: cargo xtask dist
+      - uses: actions/download-artifact@v6
+        with:
+          name: dist
+          path: dist
       - name: The packages can be installed
         run: cargo xtask packages --built
       - run: mkdir out && mv dist/raft-playground.html dist/licences.txt target/package/*.tgz out
       - uses: actions/upload-artifact@v5
         with:
-          name: page
+          name: release-page
           path: out
   raftlab:
     needs: page
@@ -45,7 +55,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v6
         with:
-          name: page
+          name: release-page
           path: target/page
       - if: runner.os == 'Linux'
         run: |
@@ -61,7 +71,7 @@ jobs:
           docker run --rm --network none --volume "$PWD/unpacked:/raftlab:ro" debian:10-slim /raftlab/raftlab check '#demo=figure-8'
       - uses: actions/upload-artifact@v5
         with:
-          name: raftlab-${{ matrix.target }}
+          name: release-${{ matrix.target }}
           path: target/package/raftlab-${{ matrix.target }}.tar.gz
   publish:
     needs: raftlab
@@ -71,6 +81,7 @@ jobs:
     steps:
       - uses: actions/download-artifact@v6
         with:
+          pattern: release-*
           merge-multiple: true
           path: files
       - name: Publish with checksums

@@ -184,8 +184,7 @@ impl Place {
         let address = format!("file://{}", root().display());
         let mut install = self.cargo("install");
         install.args(["--locked", "--root", "from-git", "--git", &address, "raftlab"]);
-        // Git also reads a clone without the whole history.
-        run(install.env("CARGO_NET_GIT_FETCH_WITH_CLI", "true"))?;
+        run(&mut install)?;
         let checked = self.output("from-git/bin/raftlab", &["check", SCENARIO])?;
         browser::installed_raftlab(&self.program_at("from-git/bin/raftlab"))?;
         Ok(format!("cargo install --git, the last commit: `raftlab open`, `play` and `check`\n{}", checked.trim_end()))
