@@ -1,5 +1,5 @@
 // The page of a plain `trunk build` is whole: each part that it loads and each file that it links to is there.
-// `cargo xtask test page` builds it and runs these tests.
+// `cargo xtask test trunk` builds it and runs these tests.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -38,7 +38,7 @@ function pathWithoutNode(folder) {
   return bin;
 }
 
-describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo xtask test page" }, () => {
+describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo xtask test trunk" }, () => {
   // A request for a missing file is a problem of the page, and fails its test.
   const openPage = pages({ before, after }, { fresh: true });
 

@@ -8,7 +8,7 @@ use std::process::Command;
 use clap::builder::PossibleValuesParser;
 
 use crate::engines::{Engine, FIREFOX, WEBKIT};
-use crate::node::{e2e, missing, node, with_web_sockets};
+use crate::node::{e2e, node, with_web_sockets};
 use crate::run::{Outcome, run, target_dir, with_path};
 use crate::{dist, go, native, serve};
 
@@ -31,13 +31,14 @@ pub fn tests() -> Outcome {
     run(with_go(&mut test_runner()?)?.env("RAFTLAB", native::raftlab()?).args(test_files().iter().map(path)))
 }
 
-/// Runs the tests of the main paths and of the parts in Chromium, on the page that trunk builds.
+/// Runs the tests of the main paths in Chromium, on the page that trunk builds.
 pub fn page() -> Outcome {
-    match missing() {
-        Some(reason) => println!("{reason}"),
-        None => run(on_draft()?.args([MAIN_PATHS, TRUNK_BUILD].map(path)))?,
-    }
-    Ok(())
+    run(on_draft()?.arg(path(MAIN_PATHS)))
+}
+
+/// Tests that the page that trunk builds has all its parts.
+pub fn trunk_build() -> Outcome {
+    run(on_draft()?.arg(path(TRUNK_BUILD)))
 }
 
 /// Runs the tests of the main paths in Firefox.
@@ -50,13 +51,7 @@ pub fn webkit() -> Outcome {
     main_paths(&WEBKIT)
 }
 
-/// Runs the tests of the main paths in a browser, if it is installed or can be installed without a question.
 fn main_paths(engine: &Engine) -> Outcome {
-    engine.install();
-    if let Some(reason) = engine.missing() {
-        println!("{reason}");
-        return Ok(());
-    }
     let mut node = node()?;
     node.env("BROWSER", engine.name);
     engine.tell(&mut node);
@@ -75,7 +70,7 @@ pub fn feature(name: &str, title: Option<&str>) -> Outcome {
 
 /// Gives the tests the newest tested Go. Without micromamba, they take the installed one or skip the lab.
 fn with_go(tests: &mut Command) -> Outcome<&mut Command> {
-    if go::missing().is_none() {
+    if go::require().is_ok() {
         let [_, newest] = go::VERSIONS;
         with_path(tests, &[go::install(newest)?]).env_remove("GOROOT");
     }

@@ -27,13 +27,12 @@ struct Version {
     documents: &'static [&'static str],
 }
 
-const VERSIONS: [Version; 4] = [
-    // Its programs use `#[doc(hidden)]` items.
-    Version {
-        programs: &[],
-        documents: &["www/course/lessons", "core/library/levels"],
-        ..version("0.1.3", "9dc169ba")
-    },
+const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
+
+const VERSIONS: [Version; 5] = [
+    // The programs of these two use `#[doc(hidden)]` items.
+    Version { programs: &[], documents: DOCUMENTS, ..version("0.1.4", "871f2d4d") },
+    Version { programs: &[], documents: DOCUMENTS, ..version("0.1.3", "9dc169ba") },
     version("0.1.2", "9cbdee12"),
     version("0.1.1", "a4963ab0"),
     Version { scenarios: "www/scenarios", ..version("0.1.0", "9e36d304") },
@@ -73,12 +72,8 @@ const KINDS: [Kind; 3] = [
     ("tests/exercises", "exercises give the same verdicts", Release::exercise),
 ];
 
-/// Runs all tests, or says why there is nothing to test.
+/// Runs all tests.
 pub fn compat() -> Outcome {
-    if let Some(reason) = left_out() {
-        println!("left out: {reason}");
-        return Ok(());
-    }
     let workspace = target_dir().join("compat/workspace");
     unpack(&workspace)?;
     native::released_tests().and_then(|()| check_programs(&workspace)).map_err(|error| {
@@ -115,9 +110,9 @@ pub fn compat() -> Outcome {
     judge(&differences, CORRECTED)
 }
 
-/// The reason why a release cannot be tested here. Its files are only in the git history.
-pub fn left_out() -> Option<String> {
-    VERSIONS.iter().find_map(|version| missing(version.commit))
+/// Fails without the git history, which has the files of the releases.
+pub fn require_history() -> Outcome {
+    VERSIONS.iter().find_map(|version| missing(version.commit)).map_or(Ok(()), Err)
 }
 
 fn missing(commit: &str) -> Option<String> {

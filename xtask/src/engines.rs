@@ -4,7 +4,7 @@ use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::run::find;
+use crate::run::{Outcome, find};
 use crate::system::{Commands, apt_install, command_to_type, is_root_with_apt};
 
 /// A browser besides Chromium.
@@ -53,8 +53,14 @@ impl Engine {
         }
     }
 
+    /// Finds or installs the browser.
+    pub fn require(&self) -> Outcome {
+        self.install();
+        self.missing().map_or(Ok(()), Err)
+    }
+
     /// Returns the reason why the browser cannot run, with the command that installs it.
-    pub fn missing(&self) -> Option<String> {
+    fn missing(&self) -> Option<String> {
         let (first, others) = self.programs.split_first().expect("a browser has a program");
         let others = others.iter().filter(|names| program(names).is_none());
         let missing: Vec<_> =

@@ -6,10 +6,12 @@ use std::path::PathBuf;
 use crate::run::{Outcome, command, find, run, target_dir};
 use crate::tools;
 
-/// Returns the reason why etcd can be neither found nor installed.
-pub fn missing() -> Option<String> {
-    let is_possible = cfg!(unix) && ["etcd", "micromamba", "apt-get"].into_iter().any(|name| find(name).is_some());
-    (!is_possible).then(|| "etcd is not installed, or this system has no signals: install etcd or micromamba".into())
+/// Finds or installs etcd.
+pub fn require() -> Outcome {
+    if !cfg!(unix) {
+        return Err("the test pauses etcd with signals, which this system does not have".into());
+    }
+    install().map(drop).map_err(|why| format!("etcd is missing, and {why}: {}", tools::INSTALL_MICROMAMBA))
 }
 
 /// Returns the folder of the program. Installs it into `target/tools` if it is missing, from conda-forge or Debian.

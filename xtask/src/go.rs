@@ -8,10 +8,12 @@ use crate::tools;
 /// The versions that the docs name.
 pub const VERSIONS: [&str; 2] = ["1.22", "1.26"];
 
-/// Returns the reason why these versions cannot be tested.
-pub fn missing() -> Option<String> {
-    let is_possible = cfg!(unix) && find("micromamba").is_some();
-    (!is_possible).then(|| "two versions of Go for Linux or macOS are needed: install micromamba".into())
+/// Fails if these versions cannot be installed.
+pub fn require() -> Outcome {
+    if cfg!(unix) && find("micromamba").is_some() {
+        return Ok(());
+    }
+    Err(format!("two versions of Go for Linux or macOS are needed: {}", tools::INSTALL_MICROMAMBA))
 }
 
 /// Returns the folder of the programs. Installs them from conda-forge into `target/tools` if they are missing.

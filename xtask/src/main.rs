@@ -62,7 +62,6 @@ use std::process::ExitCode;
 use clap::Parser;
 
 use crate::run::{Outcome, cargo, run};
-use crate::test::Choice;
 
 /// Build, test and measure the Raft Playground
 #[derive(Parser)]
@@ -77,21 +76,10 @@ enum Task {
         #[arg(value_name = "OPTION", trailing_var_arg = true, allow_hyphen_values = true)]
         options: Vec<String>,
     },
+    /// Build the page once, as `serve` does, into `target/serve`
+    Build,
     /// Run the quick tests, which find most mistakes, or the named parts
-    Test {
-        /// Run all tests
-        #[arg(long, conflicts_with_all = ["rest", "parts"])]
-        all: bool,
-        /// Run only the tests that need `--all`
-        #[arg(long, conflicts_with = "parts")]
-        rest: bool,
-        /// Test the folder `dist` as it is, without a new build
-        #[arg(long)]
-        built: bool,
-        /// The parts to run [default: the quick ones]
-        #[arg(value_name = "PART", value_parser = test::names(), hide_default_value = true)]
-        parts: Vec<String>,
-    },
+    Test(test::Options),
     /// Format the Rust code with its views, and JavaScript and CSS
     Format,
     /// Run the browser tests of one feature on the page that `serve` builds
@@ -192,16 +180,8 @@ enum Task {
 fn main() -> ExitCode {
     let outcome = match Task::parse() {
         Task::Serve { no_open, options } => serve::serve(!no_open, &options),
-        Task::Test { all, rest, built, parts } => {
-            let choice = if all {
-                Choice::All
-            } else if rest {
-                Choice::Rest
-            } else {
-                Choice::Quick
-            };
-            test::test(&parts, choice, built)
-        }
+        Task::Build => serve::build().map(drop),
+        Task::Test(options) => test::test(&options),
         Task::Format => format::write(),
         Task::E2e { name, title } => browser::feature(&name, title.as_deref()),
         Task::Dist { single: _ } => dist::dist(),
@@ -216,7 +196,7 @@ fn main() -> ExitCode {
             tools::cargo_mutants().and_then(|mut cargo| run(cargo.arg("mutants").args(options)))
         }
         Task::Fuzz { options } => program("raft-fuzz", native::CHECKED, &options),
-        Task::Compat => compat::compat(),
+        Task::Compat => compat::require_history().and_then(|()| compat::compat()),
         Task::Translations { prune } => translations::update(prune),
         Task::Deny { checks } => deny::deny(&checks),
         Task::Parts => parts::hook(),

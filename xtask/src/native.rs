@@ -1,11 +1,12 @@
-//! The tests without a browser, and the `raftlab` that they build.
+//! The tests and checks without a browser, and the `raftlab` that they build.
 
 use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::run::{Outcome, beside, cargo, run, target_dir, with_path};
-use crate::{etcd, go};
+use crate::run::{Outcome, beside, cargo, output_of, run, target_dir, with_path};
+use crate::tools::{BARE_TARGET, PAGE_TARGET};
+use crate::{etcd, go, packages, system, tools};
 
 /// The profile for long simulations: see Cargo.toml.
 pub const CHECKED: &str = "checked";
@@ -16,9 +17,25 @@ const REAL_ETCD: &str = "real_etcd::";
 /// The module of the tests that need Go.
 const LAB: &str = "lab::";
 
-/// Runs the tests of the workspace.
-pub fn tests() -> Outcome {
-    run(&mut workspace_tests())
+/// The packages of the quick tests. They need no tool besides Rust, and no native build of Leptos.
+fn quick_packages() -> impl Iterator<Item = &'static str> {
+    packages::CRATES.into_iter().filter(|name| *name != "raftlab").chain(["it", "xtask"])
+}
+
+/// Runs the tests of the quick packages. `tests/Cargo.toml` asks for the features of the whole workspace, so that the
+/// other parts reuse this build.
+pub fn library_tests() -> Outcome {
+    run(cargo_test().args(quick_packages().flat_map(|name| ["--package", name])))
+}
+
+/// Runs the tests of all other packages.
+pub fn program_tests() -> Outcome {
+    run(workspace_tests().args(quick_packages().flat_map(|name| ["--exclude", name])))
+}
+
+/// Provides Python, in which the tests of `raftlab` write their small programs.
+pub fn require_python() -> Outcome {
+    system::require("python3", "python3")
 }
 
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
@@ -33,9 +50,6 @@ pub fn released_tests() -> Outcome {
 
 /// Runs the tests that need etcd.
 pub fn etcd_tests() -> Outcome {
-    if etcd::missing().is_some() {
-        return Ok(());
-    }
     let mut tests = workspace_tests();
     with_path(&mut tests, &[etcd::install()?]);
     run(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
@@ -43,9 +57,6 @@ pub fn etcd_tests() -> Outcome {
 
 /// Runs the tests that need Go, with both versions side by side.
 pub fn lab_tests() -> Outcome {
-    if go::missing().is_some() {
-        return Ok(());
-    }
     let [oldest, newest] = go::VERSIONS.map(|version| -> Outcome<Command> {
         let mut tests = workspace_tests();
         with_path(&mut tests, &[go::install(version)?]);
@@ -69,8 +80,39 @@ pub fn raftlab() -> Outcome<PathBuf> {
 /// The command for the tests of all packages. With another choice of packages, cargo would choose other features, and
 /// build the simulator again. The two tools of xtask are tested by the pages that they build.
 fn workspace_tests() -> Command {
-    let mut cargo = cargo();
-    cargo.args(["test", "--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
-    cargo.args(["--no-fail-fast", "--profile", CHECKED]);
+    let mut cargo = cargo_test();
+    cargo.args(["--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
     cargo
+}
+
+fn cargo_test() -> Command {
+    let mut cargo = cargo();
+    cargo.args(["test", "--no-fail-fast", "--profile", CHECKED]);
+    cargo
+}
+
+/// Checks the workspace for this machine, and the page also for browsers.
+pub fn lint() -> Outcome {
+    tools::components()?;
+    tools::targets()?;
+    let clippy = |options: &[&str]| run(cargo().arg("clippy").args(options).args(["--", "--deny", "warnings"]));
+    // Each profile is the one with which the same macros are built anyway: for the tests, and for the page of `serve`.
+    let workspace = clippy(&["--workspace", "--all-targets", "--profile", CHECKED]);
+    let page = clippy(&["-p", "raft-web", "-p", "raft-worker", "--target", PAGE_TARGET]);
+    // Both have run by now: one report shows all warnings.
+    workspace.and(page)
+}
+
+/// Builds the core for a machine without an operating system, and fails if it depends on a crate.
+pub fn bare_core() -> Outcome {
+    tools::targets()?;
+    let package = ["--package", "raft-core"];
+    run(cargo().arg("build").args(package).args(["--target", BARE_TARGET]))?;
+    let tree = output_of(cargo().arg("tree").args(package).args(["--edges", "normal"]))
+        .ok_or("`cargo tree --package raft-core` failed")?;
+    println!("$ cargo tree --package raft-core --edges normal\n{tree}");
+    match tree.trim().lines().count() {
+        1 => Ok(()),
+        lines => Err(format!("raft-core depends on {} crates", lines - 1)),
+    }
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use crate::files;
 use crate::run::{Outcome, command, find, output_of, root, run, target_dir, with_path};
-use crate::system::{Commands, apt_install, command_to_type, is_debian, is_root_with_apt};
+use crate::system::{Commands, apt_install, command_to_type, how_to_install, is_debian, is_root_with_apt};
 use crate::tools::version;
 
 /// The oldest major version that runs the scripts. `web/program` and `tests/e2e` list their npm packages.
@@ -35,7 +35,7 @@ const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 /// A Node.js command with the npm packages of a folder. Installs what is missing.
 pub fn script(folder: &Path) -> Outcome<Command> {
-    install_node()?;
+    require()?;
     install_packages(folder)?;
     Ok(program("node"))
 }
@@ -57,14 +57,14 @@ pub fn node() -> Outcome<Command> {
     Ok(node)
 }
 
-/// Returns the reason why nothing can run in Node.js, with the command that installs it.
-pub fn missing() -> Option<String> {
-    install_node().err()
+/// Finds or installs Node.js and Chromium.
+pub fn require_chromium() -> Outcome {
+    require().and_then(|()| chromium().map(drop))
 }
 
 /// An npm command. Installs Node.js if it is missing.
 pub fn npm() -> Outcome<Command> {
-    install_node()?;
+    require()?;
     Ok(program(NPM))
 }
 
@@ -88,7 +88,7 @@ fn program(name: &str) -> Command {
 }
 
 /// Installs Node.js where this needs no question, or returns the command to type.
-fn install_node() -> Outcome {
+pub fn require() -> Outcome {
     if is_new_enough() {
         return Ok(());
     }
@@ -151,10 +151,7 @@ fn chromium() -> Outcome<PathBuf> {
     }
     // Playwright can download a Chromium, but verifies no checksum. So that choice is left to the user.
     installed_chromium().ok_or_else(|| {
-        "Chromium or Google Chrome is missing: install it, or set CHROMIUM to its path\n\
-         `node tests/e2e/node_modules/playwright-core/cli.js install --no-shell chromium` downloads one, \
-         without verifying a checksum"
-            .into()
+        format!("Chromium or Google Chrome is missing: {}, or set CHROMIUM to its path", how_to_install("chromium"))
     })
 }
 

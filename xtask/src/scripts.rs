@@ -17,22 +17,18 @@ const TSC: &str = "typescript/bin/tsc";
 
 /// Formats the files, and sorts their imports.
 pub fn format() -> Outcome {
-    with_node(|| run(tool(BIOME)?.args(["check", "--write", "--linter-enabled=false"])))
+    // Work on the Rust code does not need Node.js.
+    if let Err(reason) = node::require() {
+        println!("JavaScript and CSS are left out. {reason}");
+        return Ok(());
+    }
+    run(tool(BIOME)?.args(["check", "--write", "--linter-enabled=false"]))
 }
 
 /// Fails if a file is not formatted, or has a warning or a type error.
 pub fn check() -> Outcome {
-    with_node(|| {
-        let lint = run(tool(BIOME)?.args(["check", "--error-on-warnings"]));
-        lint.map_err(|why| format!("{why}\n`cargo xtask format` formats the code")).and(check_types())
-    })
-}
-
-/// Skips a step on a machine without Node.js, so that work on the Rust code does not need it.
-fn with_node(step: impl FnOnce() -> Outcome) -> Outcome {
-    let Some(reason) = node::missing() else { return step() };
-    println!("JavaScript and CSS are left out. {reason}");
-    Ok(())
+    let lint = run(tool(BIOME)?.args(["check", "--error-on-warnings"]));
+    lint.map_err(|why| format!("{why}\n`cargo xtask format` formats the code")).and(check_types())
 }
 
 fn tool(script: &str) -> Outcome<Command> {

@@ -25,7 +25,7 @@ fn folder() -> PathBuf {
 /// Builds the page and serves it on this machine until it is interrupted.
 pub fn serve(open: bool, options: &[String]) -> Outcome {
     let mut trunk = tools::trunk()?;
-    if let Some(reason) = node::missing() {
+    if let Err(reason) = node::require() {
         println!("The page has no Code tab. {reason}");
     }
     // The lock lasts until this program ends. Several servers can share it.

@@ -12,6 +12,32 @@ pub fn command_to_type(commands: &Commands) -> Option<&'static str> {
     commands.iter().find(|(manager, _)| find(manager).is_some()).map(|(_, line)| *line)
 }
 
+/// The commands that take the name of a package, for packages that have the same name everywhere.
+const INSTALLERS: &Commands = &[
+    ("apt-get", "sudo apt-get install"),
+    ("dnf", "sudo dnf install"),
+    ("pacman", "sudo pacman -S"),
+    ("apk", "sudo apk add"),
+    ("brew", "brew install"),
+];
+
+/// Returns the advice for a missing package, with the command to type if this machine has one.
+pub fn how_to_install(package: &str) -> String {
+    match command_to_type(INSTALLERS) {
+        Some(installer) => format!("type `{installer} {package}`"),
+        None => format!("install {package}"),
+    }
+}
+
+/// Finds a program, or installs its package where this needs no question.
+pub fn require(program: &str, package: &str) -> Outcome {
+    match find(program) {
+        Some(_) => Ok(()),
+        None if is_root_with_apt() => apt_install(&[package]),
+        None => Err(format!("{program} is missing: {}", how_to_install(package))),
+    }
+}
+
 /// Installs packages of Debian.
 pub fn apt_install(packages: &[&str]) -> Outcome {
     run(command("apt-get").args(["update", "--quiet"]))?;

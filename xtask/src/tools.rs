@@ -80,6 +80,9 @@ pub const PAGE_TARGET: &str = "wasm32-unknown-unknown";
 /// A machine without an operating system: the core builds for it without `std`.
 pub const BARE_TARGET: &str = "thumbv7em-none-eabihf";
 
+/// The advice for a tool that only conda-forge has.
+pub const INSTALL_MICROMAMBA: &str = "install micromamba (https://mamba.readthedocs.io)";
+
 /// Builds a tool without optimisation. A tool runs for seconds; an optimised build takes many minutes.
 const QUICK_BUILD: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -197,7 +200,8 @@ fn install(tool: &Tool, root: Option<&Path>) -> Outcome {
 /// Compiles a program of the crates registry without optimisation, into `root` or the folder of cargo.
 pub fn cargo_install(package: &str, version: &str, options: &[&str], root: Option<&Path>) -> Outcome {
     println!("Installing {package} {version}: a few minutes, once.");
-    let building = target_dir().join("tools").join("build");
+    // Two tools can be installed at once, and each one removes its folder.
+    let building = target_dir().join("tools").join(format!("build-{package}"));
     let mut install = cargo();
     install
         .args(["install", "--locked", package, "--version", version])

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use polib::catalog::Catalog;
 
-use crate::run::{Outcome, cargo, command, find, root, run};
+use crate::run::{Outcome, cargo, command, root, run};
 use crate::{files, system};
 
 /// The folder in which `www/index.html` finds the tables, whatever cargo's target folder is.
@@ -17,17 +17,13 @@ pub fn update(prune: bool) -> Outcome {
     run(cargo().args(["run", "--quiet", "--package", "translations", "--"]).args(prune.then_some("--prune")))
 }
 
-/// Returns the reason why [`check`] cannot run on this machine.
-pub fn msgfmt_missing() -> Option<String> {
-    let is_missing = find("msgfmt").is_none() && !system::is_root_with_apt();
-    is_missing.then(|| "needs `msgfmt`, from the package gettext".to_owned())
+/// Provides the program that [`check`] runs.
+pub fn require_msgfmt() -> Outcome {
+    system::require("msgfmt", "gettext")
 }
 
 /// Checks the catalogs with gettext, which is stricter than our reader.
 pub fn check() -> Outcome {
-    if find("msgfmt").is_none() {
-        system::apt_install(&["gettext"])?;
-    }
     let compiled = root().join("target/checked.mo");
     let check = |file| run(command("msgfmt").args(["--check", "--statistics", "-o"]).arg(&compiled).arg(file));
     catalogs().into_iter().try_for_each(check)

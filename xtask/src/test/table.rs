@@ -1,0 +1,92 @@
+//! The parts of `cargo xtask test`, and the tools that each one needs.
+
+use crate::engines::{FIREFOX, WEBKIT};
+use crate::run::Outcome;
+use crate::{browser, compat, dist, etcd, format, go, native, node, packages, scripts, translations, workspaces};
+
+/// Finds a tool, or installs it where this needs no question. The error says how to install it.
+type Requirement = fn() -> Outcome;
+
+/// A group of tests that can run alone.
+pub struct Part {
+    pub name: &'static str,
+    pub about: &'static str,
+    pub stage: Stage,
+    /// The tools that rustup and cargo cannot install.
+    pub requirements: &'static [Requirement],
+    pub run: fn() -> Outcome,
+}
+
+/// The place of a part in a run. All but the quick ones need `--all`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Stage {
+    Quick,
+    /// It runs while the release folder builds, because most steps of that build use one CPU.
+    BesideDist,
+    Dist,
+    /// It waits for real time, or writes files that the release build reads.
+    Alone,
+    /// It tests the release folder.
+    OnDist,
+}
+
+const CHROMIUM: Requirement = node::require_chromium;
+
+/// All parts, in the order in which they run.
+#[rustfmt::skip]
+pub static PARTS: [Part; 21] = {
+    use Stage::{Alone, BesideDist, Dist, OnDist, Quick};
+    [
+        part("libraries", Quick, &[], native::library_tests, "the tests of the libraries, `tests/it` and `xtask`"),
+        part("page", Quick, &[CHROMIUM], browser::page, "the main paths in Chromium, on the build of `serve`"),
+        part("format", BesideDist, &[], format::check, "the Rust code is formatted"),
+        part("scripts", BesideDist, &[node::require], scripts::check, "JavaScript and CSS pass Biome and `tsc`"),
+        part("catalogs", BesideDist, &[translations::require_msgfmt], translations::check, "the translations pass `msgfmt --check`"),
+        part("lint", BesideDist, &[], native::lint, "clippy has no warnings"),
+        part("packages", BesideDist, &[], packages::pack, "the crates can be packed"),
+        part("core", BesideDist, &[], native::bare_core, "the core builds without std and other crates"),
+        part("programs", BesideDist, &[native::require_python], native::program_tests, "the tests of `raftlab`, the page's logic and the other programs"),
+        part("long", BesideDist, &[native::require_python], native::long_tests, "more seeds, and programs like those of students"),
+        part("compat", BesideDist, &[compat::require_history], compat::compat, "programs, files and links of earlier releases"),
+        part("peers", BesideDist, &[], workspaces::peer_tests, "tests of other implementations, and a comparison with raft-rs"),
+        part("lab", BesideDist, &[go::require], native::lab_tests, "`raftlab test --lab` with two versions of Go, `gofmt` and `go vet`"),
+        part("dist", Dist, &[CHROMIUM], dist::dist, "the release folder builds"),
+        part("trunk", Alone, &[CHROMIUM], browser::trunk_build, "the page of `trunk build` has all its files"),
+        part("etcd", Alone, &[etcd::require], native::etcd_tests, "`raftlab trace` tells the truth about three real etcd servers"),
+        part("browser", OnDist, &[CHROMIUM], browser::tests, "all browser tests of the release, in Chromium"),
+        part("firefox", OnDist, &[|| FIREFOX.require(), CHROMIUM], browser::firefox, "the main paths in Firefox"),
+        part("webkit", OnDist, &[|| WEBKIT.require(), CHROMIUM], browser::webkit, "the main paths in WebKit"),
+        part("installed", OnDist, &[CHROMIUM], packages::installed, "an installed `raftlab` shows the page, and a release has its licences"),
+        part("size", OnDist, &[CHROMIUM], browser::size, "the download size of each entry point"),
+    ]
+};
+
+const fn part(
+    name: &'static str,
+    stage: Stage,
+    requirements: &'static [Requirement],
+    run: fn() -> Outcome,
+    about: &'static str,
+) -> Part {
+    Part { name, about, stage, requirements, run }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::files;
+    use crate::run::root;
+
+    #[test]
+    fn github_runs_each_part_once() -> Outcome {
+        let workflow = files::read(&root().join(".github/workflows/ci.yml"))?;
+        let lists = workflow.lines().filter_map(|line| line.trim().trim_start_matches("- ").strip_prefix("parts: "));
+        let mut listed: Vec<&str> =
+            lists.filter(|list| !list.starts_with('$')).flat_map(|list| list.split(' ')).collect();
+        let mut names: Vec<&str> = PARTS.iter().map(|part| part.name).collect();
+        listed.sort_unstable();
+        names.sort_unstable();
+        assert_eq!(listed, names);
+        Ok(())
+    }
+}
