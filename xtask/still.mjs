@@ -40,7 +40,7 @@ const root = resolve(process.argv[2] ?? "dist");
 const [browser, server] = await Promise.all([launch(), servePage({ root })]);
 let templates = "";
 for (const { media, viewport } of SCREENS) {
-  const { page, close } = await open(browser, server, { viewport, layout: "start" });
+  const { page, close } = await open(browser, server, { viewport });
   await atRest(page);
   templates += `<template data-media="${media}">${await page.locator(".app").evaluate(markupOf)}</template>`;
   await close();

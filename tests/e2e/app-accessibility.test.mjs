@@ -10,24 +10,26 @@ const openPage = pages({ before, after });
 
 const STATES = {
   "first visit": { act: async () => {} },
-  "a leader": { act: (page) => until(page, "a leader", leader) },
+  "a leader": { options: { stored: ["tools", "panel", "diagram"] }, act: (page) => until(page, "a leader", leader) },
   "a crash": {
+    options: { stored: ["tools"] },
     act: async (page) => {
       await until(page, "a leader", leader);
       await button(page, /^Crash (the )?leader/).click();
     },
   },
   "a server chosen": {
+    options: { stored: ["tools", "panel"] },
     act: async (page) => {
       await until(page, "a leader", leader);
       await page.keyboard.press("2");
     },
   },
-  "the share dialog": { isDialog: true, act: (page) => button(page, "Share").click() },
+  "the share dialog": { options: { stored: ["tools"] }, isDialog: true, act: (page) => button(page, "Share").click() },
   // A dialog covers the page, so time is stopped before it opens.
   "the help": { isDialog: true, act: async (page) => (await pause(page), page.keyboard.press("?")) },
   "the scenarios": { isDialog: true, act: async (page) => (await pause(page), page.keyboard.press("o")) },
-  "a scenario half way": { options: { hash: "#demo=minority-leader-and-heal&at=500ms" }, act: async () => {} },
+  "a scenario half way": { options: { stored: ["panel", "diagram"], hash: "#demo=minority-leader-and-heal&at=500ms" }, act: async () => {} },
   "a bad link": { options: { hash: "#s1.!!!" }, act: (page) => page.getByRole("alert").waitFor() },
   embed: { options: { query: "?embed=1" }, act: async () => {} },
 };
@@ -45,7 +47,7 @@ for (const colorScheme of ["light", "dark"]) {
       });
     }
     test("on a phone", async (t) => {
-      const page = await openPage(t, { colorScheme, viewport: { width: 390, height: 844 } });
+      const page = await openPage(t, { stored: ["tools", "panel", "diagram"], colorScheme, viewport: { width: 390, height: 844 } });
       await pause(page);
       await axe(page);
     });
@@ -54,6 +56,7 @@ for (const colorScheme of ["light", "dark"]) {
 
 test("forced colours and a phone by touch", async (t) => {
   const page = await openPage(t, {
+    stored: ["tools"],
     touch: true,
     viewport: { width: 390, height: 844 },
     context: { forcedColors: "active", isMobile: true },

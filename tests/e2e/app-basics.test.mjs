@@ -10,7 +10,7 @@ import { serveHost } from "./lib/server.mjs";
 const openPage = pages({ before, after }, { fresh: true });
 
 test("five servers elect one leader, and the story says so", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   const now = await until(page, "a leader", leader);
   assert.equal(now.servers.length, 5);
   assert.equal(now.servers.filter(({ role }) => role === "leader").length, 1);
@@ -20,7 +20,7 @@ test("five servers elect one leader, and the story says so", async (t) => {
 });
 
 test("a write reaches a majority and is committed", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await until(page, "a leader", leader);
   await button(page, /^Write/).click();
   const field = page.getByRole("textbox").first();
@@ -35,7 +35,7 @@ test("a write reaches a majority and is committed", async (t) => {
 });
 
 test("a crashed leader is replaced, in a newer term, and comes back as a follower", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const first = leader(await until(page, "a leader", leader));
   await button(page, /^Crash (the )?leader/).click();
   await until(page, "the crash", ({ servers }) => servers.some(({ id, role }) => id === first.id && role === "down"));

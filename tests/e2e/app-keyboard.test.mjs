@@ -34,7 +34,7 @@ async function tabTo(page, name, { back = false } = {}) {
 }
 
 test("elect, write, partition, heal, step back, branch, compare and share", { timeout: 180_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const press = (key) => page.keyboard.press(key);
 
   // Elect: a server's timer fires before any other, because the reader says so.
@@ -120,7 +120,7 @@ test("elect, write, partition, heal, step back, branch, compare and share", { ti
 });
 
 test("elect, write, partition, heal, step back and share, by keyboard only", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const press = (key) => page.keyboard.press(key);
   const first = leader(await until(page, "a leader", leader));
   await press("w");
@@ -151,7 +151,7 @@ test("elect, write, partition, heal, step back and share, by keyboard only", asy
 });
 
 test("every control can be reached with Tab, and shows where the focus is", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await pause(page);
   const seen = new Set();
   for (let n = 0; n < 60; n++) {

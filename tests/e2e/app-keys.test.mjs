@@ -73,7 +73,7 @@ describe("each key of the table does something", () => {
   });
   for (const { names, does } of KEYS) {
     test(`${names[0] === " " ? "Space" : names[0]}: ${does}`, async (t) => {
-      const page = await openPage(t, { hash: RUN });
+      const page = await openPage(t, { stored: ["tools", "diagram"], hash: RUN });
       await until(page, "a leader that stands still", (now) => leader(now) && !now.playing);
       await FIRST[names[0]]?.(page);
       await frames(page);
@@ -88,7 +88,7 @@ describe("each key of the table does something", () => {
 });
 
 test("keys of one character can be switched off, and the choice stays", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", leader);
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Legend and keys" });

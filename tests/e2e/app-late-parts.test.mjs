@@ -29,7 +29,7 @@ async function without(t, files, { rest = "", ...options } = {}) {
 test("the editor and the worker of a program load after a failure of each file", { timeout: 120_000 }, async (t) => {
   const editor = ["program/program.js", "program/dist/editor.js", "program/dist/files.js"];
   const worker = ["program/dist/worker.js", "program/dist/quickjs.wasm", "simulator/simulator_bg.wasm"];
-  const { page, refused, message, bring } = await without(t, [...editor, ...worker]);
+  const { page, refused, message, bring } = await without(t, [...editor, ...worker], { stored: ["tools", "panel"] });
   await page.getByRole("tab", { name: "Code" }).click();
   await message(editor[0]).waitFor();
   await axe(page);
@@ -51,7 +51,7 @@ test("without Node.js, the tab Code says what to install", async (t) => {
   let command;
   const standIn = (route) =>
     route.fulfill({ contentType: "text/javascript", body: `throw Object.assign(new Error("${command}"), { name: "NodeMissing" });` });
-  const page = await openPage(t, { prepare: (fresh) => fresh.route(/program\/dist\/(editor|files)\.js/, standIn) });
+  const page = await openPage(t, { stored: ["tools", "panel"], prepare: (fresh) => fresh.route(/program\/dist\/(editor|files)\.js/, standIn) });
   const alert = page.getByRole("alert").filter({ hasText: /needs Node\.js 20 or later.*start trunk serve again/ });
   command = "sudo apt-get install nodejs npm";
   await page.getByRole("tab", { name: "Code" }).click();
@@ -69,7 +69,7 @@ for (const [where, prepare] of [
 ]) {
   test(`the search loads after a failure of each file, ${where}`, { timeout: 120_000 }, async (t) => {
     const files = ["search/search.js", "simulator/simulator.js", "simulator/simulator_bg.wasm"];
-    const { page, bring } = await without(t, files, { prepare });
+    const { page, bring } = await without(t, files, { stored: ["tools", "panel"], prepare });
     await page.getByRole("tab", { name: "Rules" }).click();
     await button(page, "Start search").click();
     for (const file of files) await bring(file);
@@ -102,7 +102,7 @@ test("the styles, the script for pictures and the text about the simulation load
 
 test("the tables of a language load after a failure, at the start and in the help", async (t) => {
   const tables = ["lang/zh-Hans.txt", "lang/zh-Hans.scenarios.txt"];
-  const { page, refused, message, bring } = await without(t, tables, { rest: "?lang=zh", layout: "start" });
+  const { page, refused, message, bring } = await without(t, tables, { rest: "?lang=zh" });
   for (const file of tables) await bring(file);
   await message("").waitFor({ state: "detached" });
   await button(page, /^帮助/).waitFor();

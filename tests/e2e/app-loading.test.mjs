@@ -33,7 +33,7 @@ async function openCounting(t, { held = [], refused = new Set(), counted = [], .
     await (refused.has(name) ? route.abort() : route.continue());
   };
   const prepare = (page) => Promise.all([page.route(LATER, answer), hurry(page)]);
-  const page = await openPage(t, { layout: "start", prepare, ...options });
+  const page = await openPage(t, { prepare, ...options });
   return { page, fetched, bring: (name) => gates.get(name).open() };
 }
 
@@ -58,7 +58,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
       [{ hash: "#demo=figure-8" }, ["figure-8"]],
       [{ hash: "#lesson=terms" }, ["course"]],
       [{ hash: "#lesson=4" }, ["course"]],
-      [{ query: "?embed=1", hash: "#demo=figure-8", layout: "tools" }, ["figure-8"]],
+      [{ query: "?embed=1", hash: "#demo=figure-8", stored: ["tools"] }, ["figure-8"]],
     ];
     for (const [options, scenarios] of ways) {
       const { page, fetched } = await openCounting(t, { ...options, counted: SMALL_FILES });
@@ -227,7 +227,7 @@ describe("the tools", { skip: DRAFT }, () => {
   });
 
   test("come at once for a reader who has chosen them", async (t) => {
-    const { fetched } = await openCounting(t, { layout: "tools", hash: "#demo=figure-8" });
+    const { fetched } = await openCounting(t, { stored: ["tools"], hash: "#demo=figure-8" });
     assert.deepEqual(fetched.sort(), ["tools"]);
   });
 });

@@ -49,7 +49,7 @@ async function openHome(t, network) {
       globalThis.setTimeout = (run, delay) => real(run, delay === patience ? 100 : delay);
     }, PATIENCE);
   };
-  const page = await openPage(t, { layout: "start", prepare, allow: /404/ });
+  const page = await openPage(t, { prepare, allow: /404/ });
   await command(page, "pause");
   return page;
 }

@@ -31,7 +31,7 @@ describe("without a network", { skip: DRAFT }, () => {
   const controlled = (page) => page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 
   test("the page opens and plays, scenarios, searches and films included", async (t) => {
-    const { page, problems, close } = await open(browser, server, ALLOW);
+    const { page, problems, close } = await open(browser, server, { ...ALLOW, stored: ["tools"] });
     t.after(close);
     await page.keyboard.press("Escape");
     await controlled(page);
@@ -77,7 +77,7 @@ describe("without a network", { skip: DRAFT }, () => {
   }
 
   test("a new version waits until the reader wants it, and the run stays", async (t) => {
-    const { page, problems, close } = await open(browser, server, ALLOW);
+    const { page, problems, close } = await open(browser, server, { ...ALLOW, stored: ["tools"] });
     t.after(close);
     await page.keyboard.press("Escape");
     await controlled(page);

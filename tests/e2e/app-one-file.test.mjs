@@ -52,7 +52,7 @@ describe("the page as one file", { skip: DRAFT }, () => {
   });
 
   test("it plays, and a link to its run opens", async (t) => {
-    const page = await opened(t);
+    const page = await opened(t, "#tools");
     await until(page, "a leader", leader);
     await button(page, /^Crash (the )?leader/).click();
     await pause(page);
@@ -122,7 +122,7 @@ describe("the page as one file", { skip: DRAFT }, () => {
     const program = copyProgram("javascript", "mjs", folder);
     const { child, address } = await servePlay(raftlabPath(), file, ["node", program]);
     t.after(() => child.kill());
-    const { page, problems, close } = await open(browser, { origin: address }, { url: address });
+    const { page, problems, close } = await open(browser, { origin: address }, { stored: ["panel"], url: address });
     await button(page, /raft\.mjs/).waitFor({ timeout: 60_000 });
     await crashAndBranch(page);
     // A saved file starts the same run again, and the first difference is named.

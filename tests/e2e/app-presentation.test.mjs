@@ -64,7 +64,7 @@ const rootIs = (page, expected) =>
   );
 
 test("Present is large, fills the screen and shows no hand; once more, and all is as before", async (t) => {
-  const page = await openPage(t, { hash: "#demo=figure-8&at=200ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8&at=200ms" });
   const hand = page.getByText("fixed times");
   await hand.waitFor();
   await axe(page);
@@ -81,7 +81,7 @@ test("Present is large, fills the screen and shows no hand; once more, and all i
 test("a presentation shows servers, logs and one text, readable from the last row, with the answers of a question", async (t) => {
   const ask = 'at 300ms ask "Who can win?" (S1) S2';
   const text = ["raft 1", "servers 3", "at 0ms timeout S1", ask, "because S1 asked first.", "at 400ms note Now S1 leads.", ""];
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text.join("\n"))}` });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text.join("\n"))}` });
   await until(page, "it asks", (now) => now.t === 300_000 && !now.playing);
   await page.keyboard.press(";");
   const speech = page.getByRole("region", { name: "What happens" });
@@ -100,7 +100,7 @@ test("a presentation shows servers, logs and one text, readable from the last ro
 });
 
 test("Present and the whole screen are in the help, too", async (t) => {
-  const page = await openPage(t, { query: "?theme=dark" });
+  const page = await openPage(t, { stored: ["tools"], query: "?theme=dark" });
   const press = async (name) => {
     await page.keyboard.press("?");
     await page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
@@ -118,7 +118,7 @@ test("Present and the whole screen are in the help, too", async (t) => {
 
 test("where the browser gives no full screen, that is said, and presenting goes on without", async (t) => {
   const prepare = (page) => page.addInitScript(() => (Element.prototype.requestFullscreen = undefined));
-  const page = await openPage(t, { prepare });
+  const page = await openPage(t, { stored: ["tools"], prepare });
   await page.keyboard.press(".");
   await page.getByText("This browser does not allow full screen.").waitFor();
   await button(page, "Dismiss").click();
@@ -128,7 +128,7 @@ test("where the browser gives no full screen, that is said, and presenting goes 
 });
 
 test("a run that is left to chance shows no hand, and neither does a figure", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await until(page, "time runs", (now) => now.t > 200_000);
   assert.equal(await page.getByText("fixed times").isVisible(), false);
   const figure = await openPage(t, { query: "?embed=1", hash: "#demo=figure-8" });

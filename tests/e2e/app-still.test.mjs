@@ -16,7 +16,7 @@ async function openStill(t, options = {}) {
     release = done;
   });
   const prepare = (page) => page.route(/playground_bg\.wasm$/, (route) => released.then(() => route.continue()));
-  const page = await openPage(t, { layout: "start", wait: "#boot", prepare, ...options });
+  const page = await openPage(t, { wait: "#boot", prepare, ...options });
   const arrive = () => {
     release();
     return page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
@@ -72,7 +72,7 @@ describe("the still", { skip: DRAFT }, () => {
       { hash: "#demo=figure-8" },
       { query: "?embed=1" },
       { query: "?lang=zh" },
-      { layout: "tools" },
+      { stored: ["tools"] },
     ]) {
       const { page } = await openStill(t, options);
       await page.locator(".boot-ring").waitFor();

@@ -20,7 +20,7 @@ const choose = async (page, theme) => {
 };
 
 test("a theme is chosen in the help, at once, and kept for the next visit", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await pause(page);
   assert.equal(await paper(page), LIGHT);
   await choose(page, "dark");
@@ -63,11 +63,11 @@ test("storage that is refused keeps nothing, and breaks nothing", async (t) => {
 });
 
 test("a projector: black on white, larger, also under a dark system, and what is pressed is what is shown", async (t) => {
-  const page = await openPage(t, { query: "?theme=projector", colorScheme: "dark" });
+  const page = await openPage(t, { stored: ["tools", "panel", "diagram"], query: "?theme=projector", colorScheme: "dark" });
   await until(page, "a leader", leader);
   await pause(page);
   assert.equal(await paper(page), WHITE);
-  const usual = await openPage(t);
+  const usual = await openPage(t, { stored: ["tools"] });
   const width = async (of) => (await of.getByRole("button", { name: "Share" }).boundingBox()).width;
   assert.ok((await width(page)) > 1.15 * (await width(usual)), "type is larger");
   const over = await page.evaluate(() => {
@@ -97,7 +97,7 @@ test("forced colours go before any theme, and a narrow projector has no sideways
     const plain = await openPage(t, { context: { forcedColors: "active" } });
     assert.equal(before, await paper(plain), theme);
   }
-  const narrow = await openPage(t, { query: "?theme=projector", viewport: { width: 320, height: 568 } });
+  const narrow = await openPage(t, { stored: ["tools", "panel", "diagram"], query: "?theme=projector", viewport: { width: 320, height: 568 } });
   const over = await narrow.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.ok(over <= 0, `${over} px too wide`);
 });

@@ -14,7 +14,7 @@ const dialog = (name) => (page) => page.keyboard.press(name).then(() => page.get
 const tab = (name) => (page) => page.getByRole("tab", { name, exact: true }).first().click();
 
 const OPENED = {
-  "a first visit": async () => {},
+  "the side panel": async () => {},
   rows: (page) => button(page, /^Rows$/).click(),
   "the calm screen": (page) => button(page, "Story and tools").click(),
   "the story": tab("Story"),
@@ -55,7 +55,7 @@ const OPENED = {
 describe("nothing scrolls sideways at 320 px but text and tables", () => {
   for (const [name, open] of Object.entries(OPENED)) {
     test(name, async (t) => {
-      const page = await openPage(t, { viewport: { width: 320, height: 700 }, hash: "#demo=leader-crash&at=585ms" });
+      const page = await openPage(t, { stored: ["tools", "panel", "diagram"], viewport: { width: 320, height: 700 }, hash: "#demo=leader-crash&at=585ms" });
       await until(page, "the run", (now) => now.t > 0 && now.servers.length > 0);
       await pause(page);
       await open(page);
@@ -87,7 +87,7 @@ describe("nothing scrolls sideways at 320 px but text and tables", () => {
 
 for (const width of [320, 390, 768]) {
   test(`no sideways scrolling at ${width} px`, async (t) => {
-    const page = await openPage(t, { viewport: { width, height: 700 } });
+    const page = await openPage(t, { stored: ["tools", "panel", "diagram"], viewport: { width, height: 700 } });
     const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(over <= 0, `${over} px too wide`);
   });

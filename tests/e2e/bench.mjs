@@ -82,7 +82,7 @@ const WAYS_IN = {
   lesson: { hash: "#lesson=first-election" },
 };
 
-const FIRST = { name: "first visit", text: null, layout: "start" };
+const FIRST = { name: "first visit", text: null, stored: [] };
 
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
@@ -106,10 +106,10 @@ for (const [name, part] of Object.entries(PARTS)) {
 await server.close();
 
 /** Opens a world in a browser of its own, plays it up to a time and leaves it standing there. */
-async function opened({ text, layout = "tools" }, { at, pace = 1, from = server }, act) {
+async function opened({ text, stored = ["tools", "panel", "diagram"] }, { at, pace = 1, from = server }, act) {
   const browser = await launch();
   const hash = text === null ? "" : `#text=${encodeURIComponent(text)}`;
-  const { page, problems } = await open(browser, from, { hash, layout, prepare: weighed });
+  const { page, problems } = await open(browser, from, { hash, stored, prepare: weighed });
   try {
     // A first visit loads more after its picture. Earlier releases have another attribute.
     await page.locator("html[data-boot=ready]").waitFor({ state: "attached", timeout: 30_000 }).catch(() => {});
@@ -141,7 +141,7 @@ async function firstVisit() {
   const times = [];
   for (let visit = 0; visit < 5; visit += 1) {
     const browser = await launch();
-    const { page } = await open(browser, server, { layout: "start", prepare: (fresh) => fresh.addInitScript(watchPicture) });
+    const { page } = await open(browser, server, { prepare: (fresh) => fresh.addInitScript(watchPicture) });
     times.push(await pictureTime(page));
     await browser.close();
   }

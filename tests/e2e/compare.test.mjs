@@ -119,7 +119,7 @@ test("on a phone, in the dark", async (t) => {
 
 test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the run of Paxos alone", async (t) => {
   const text = "raft 1\nservers 3\nset heartbeat 140ms\nat 0ms timeout S1\nat 60ms isolate S3\nwrite x=1\nat 140ms crash S1\nheal\ntimeout S3\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1s` });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=1s` });
   await clusterCard(page, "Protocol …");
   await button(page, "Raft beside Paxos …").click();
   const dialog = dialogOf(page);

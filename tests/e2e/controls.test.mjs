@@ -85,7 +85,7 @@ test("a bar opens the run that it counted", async (t) => {
 });
 
 test("how servers replicate can be changed while they run", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", leader);
   await clusterCard(page, "Protocol …");
   const card = page.getByRole("dialog", { name: "Protocol settings (apply from now on)" });

@@ -35,7 +35,6 @@ async function text(page, holds, what) {
 async function open(t, start = START, more = {}) {
   const page = await openPage(t, { hash: hashOf(start), ...more });
   await pause(page);
-  await page.locator("html[data-loaded=all]").waitFor({ state: "attached" });
   await page.keyboard.press(":");
   await field(page).waitFor();
   return page;
@@ -167,7 +166,7 @@ test("each line with a mistake is marked and told, and goes when it is mended", 
 });
 
 test("what is half written stays while the run goes on, over a reload and after a panic", async (t) => {
-  const page = await open(t);
+  const page = await open(t, START, { stored: ["panel"] });
   await goTo(page, 100_000);
   await end(page);
   await page.keyboard.type("at 400ms cra");
@@ -178,7 +177,7 @@ test("what is half written stays while the run goes on, over a reload and after 
   assert.equal(await field(page).inputValue(), typed);
 
   await page.reload();
-  await page.locator("html[data-boot=ready][data-loaded=all]").waitFor({ state: "attached" });
+  await page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
   await pause(page);
   await page.getByRole("tab", { name: "Text" }).click();
   await button(page, "Restore it").click();
@@ -353,7 +352,6 @@ test("remarks come with a link that holds the text, and go with one", async (t) 
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
   await axe(page);
   const other = await openPage(t, { hash: link.slice(link.indexOf("#")) });
-  await other.locator("html[data-loaded=all]").waitFor({ state: "attached" });
   await other.keyboard.press(":");
   await text(other, (now) => now === START, "the text is the same");
   // The short link says what it leaves out.

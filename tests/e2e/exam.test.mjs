@@ -31,7 +31,7 @@ async function grade(page) {
 }
 
 test("an instructor saves the same files as the command line writes, and plays a proof", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await page.getByRole("link", { name: /^Teach/ }).click();
   await button(page, "Make exam questions …").click();
   await type(page, "Questions", "500");

@@ -13,7 +13,7 @@ import { BEST_SOLUTIONS, bestMoves } from "./lib/shipped.mjs";
 
 const openPage = pages({ before, after });
 
-const STILL = { reducedMotion: "reduce", layout: "start" };
+const STILL = { reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 const BEST = bestMoves();
 
@@ -101,7 +101,7 @@ test("the guide of the first levels marks each move", async (t) => {
 
 for (const colorScheme of ["light", "dark"]) {
   test(`a win shows the harm, and then the move at which the rule saves the value, ${colorScheme}`, async (t) => {
-    const page = await openPage(t, { layout: "start", colorScheme, hash: "#level=anyone&moves=t1w11s12t3" });
+    const page = await openPage(t, { colorScheme, hash: "#level=anyone&moves=t1w11s12t3" });
     await page.locator("#pile-3-2").click();
     await axe(page);
     await button(page, "Deliver all between S2 and S3").click();
@@ -123,7 +123,7 @@ for (const colorScheme of ["light", "dark"]) {
 }
 
 test("nothing moves by itself, undo is free, and a reload keeps the moves", async (t) => {
-  const page = await openPage(t, { layout: "start", hash: "#level=two-votes" });
+  const page = await openPage(t, { hash: "#level=two-votes" });
   const { digest } = await state(page);
   await makeMoves(page, "t1t3s12");
   const later = await state(page);
@@ -259,7 +259,7 @@ test("the link with all solutions opens the map, and stores them only on request
 });
 
 test("an exercise has the calm frame, and is solved there", async (t) => {
-  const page = await openPage(t, { layout: "start", hash: "#demo=two-leaders" });
+  const page = await openPage(t, { hash: "#demo=two-leaders" });
   await button(page, "Continue").waitFor();
   assert.ok((await otherControls(page)) <= 12, `${await otherControls(page)} controls`);
   await axe(page);

@@ -43,7 +43,7 @@ const entry = (page, caption) => page.locator(".cell", { hasText: caption }).fir
 const away = (page) => page.mouse.move(3, 3);
 
 test("an entry lights up as cells, messages, arrows, lines of the story and its client", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["panel", "diagram"], hash: WRITE });
   await pointAt(page, entry(page, "x=1"));
   const now = await lit(page);
   assert.deepEqual(now.cells, ["S1 x=1"]);
@@ -57,7 +57,7 @@ test("an entry lights up as cells, messages, arrows, lines of the story and its 
 });
 
 test("a server lights up as node, row and line", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["diagram"], hash: WRITE });
   await pointAt(page, page.getByRole("button", { name: /^S2 / }));
   const now = await lit(page);
   assert.deepEqual([now.servers, now.rows, now.spans], [["S2"], ["S2"], 1]);
@@ -67,7 +67,7 @@ test("a server lights up as node, row and line", async (t) => {
 });
 
 test("a message lights up as its sign, its arrow, its entries and its lines, from ring and diagram", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["diagram"], hash: WRITE });
   const message = page.getByRole("button", { name: /^AppendEntries, from S1 to S2/ });
   await pointAt(page, message);
   const now = await lit(page);
@@ -86,7 +86,7 @@ test("a message lights up as its sign, its arrow, its entries and its lines, fro
 });
 
 test("a line of the story lights up what it tells, by pointer and by keyboard", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["panel", "diagram"], hash: WRITE });
   const line = page.getByRole("button", { name: /S1 becomes the leader of term 1/ }).first();
   await pointAt(page, line);
   const now = await lit(page);
@@ -100,7 +100,7 @@ test("a line of the story lights up what it tells, by pointer and by keyboard", 
 });
 
 test("arrow keys go from entry to entry, and what is at them is said", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["panel"], hash: WRITE });
   const logs = page.getByRole("group", { name: "Logs, one row per server" });
   await page.getByRole("tab", { name: "Story" }).last().focus();
   await logs.focus();
@@ -142,7 +142,7 @@ test("what is clicked stays lit while time runs, until Escape", async (t) => {
 });
 
 test("a tap lights up, and the page still scrolls", async (t) => {
-  const page = await openPage(t, { hash: WRITE, viewport: { width: 390, height: 844 }, touch: true });
+  const page = await openPage(t, { stored: ["panel"], hash: WRITE, viewport: { width: 390, height: 844 }, touch: true });
   await entry(page, "x=1").tap();
   assert.equal((await lit(page)).flights, 2);
   await page.getByRole("tab", { name: "Story" }).first().tap();

@@ -27,7 +27,7 @@ const drawn = (page, id) =>
   page.evaluate((id) => (document.getElementById(id)?.getAttribute("d") ?? "").split("M").length - 1, id);
 
 test("a client that is chosen shows each operation, how it ended in words, and what it was told", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["diagram"], hash: RUN });
   await choose(page, "C1");
   await page.getByRole("button", { name: /x=1.*OK: done.*100\.0 ms/ }).waitFor();
   await page.getByRole("button", { name: /x=2.*UNKNOWN: it may be applied/ }).waitFor();
@@ -66,7 +66,7 @@ test("a paused client believes that it holds its lock, and the card says that th
 });
 
 test("by keyboard: the next client, and what it asked lights up in the diagram and the logs", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["diagram"], hash: RUN });
   await page.keyboard.press("0");
   await page.getByRole("heading", { name: "C1" }).waitFor();
   const line = page.getByRole("button", { name: /x=1.*OK: done/ });
@@ -82,7 +82,7 @@ test("by keyboard: the next client, and what it asked lights up in the diagram a
 });
 
 test("a bar under the pointer says what it is, and lights up entry and story", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["diagram"], hash: RUN });
   await choose(page, "C2");
   await page.getByRole("tab", { name: "Story" }).last().click();
   const bar = await page.locator("#st-call-ok").evaluate((path) => {
@@ -98,7 +98,7 @@ test("a bar under the pointer says what it is, and lights up entry and story", a
 });
 
 test("a write that is not applied stands grey under the contents of the server", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["panel"], hash: RUN });
   await page.keyboard.press("1");
   const pending = page.getByRole("list", { name: "In its log, but not applied" });
   await pending.getByText("x=2").waitFor();
@@ -108,7 +108,7 @@ test("a write that is not applied stands grey under the contents of the server",
 });
 
 test("is it linearizable? yes, with a moment for each", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["diagram"], hash: RUN });
   await choose(page, "C1");
   await page.getByRole("button", { name: "Is this linearizable?" }).click();
   await page.getByText(/^Yes, until 680\.0 ms: in one order of the operations, every response is correct/).waitFor();
@@ -191,7 +191,7 @@ test("on a phone: a tap on a client shows its history at once", async (t) => {
 test("of many clients as many have lines as there is room for, and who is chosen has one", async (t) => {
   const writes = Array.from({ length: 8 }, (_, n) => `at ${100 + 10 * n}ms write x=${n} by C${n + 1}`);
   const run = text(["raft 1", "servers 7", "clients 8", "at 0ms timeout S1", ...writes, "at 400ms note the end"], "390ms");
-  const page = await openPage(t, { hash: run });
+  const page = await openPage(t, { stored: ["diagram"], hash: run });
   const lines = async () => (await page.locator("#st .line-name").allTextContents()).filter((name) => name.startsWith("C"));
   const first = await lines();
   assert.ok(first.length >= 2 && first.length < 8 && first[0] === "C1", `${first}`);

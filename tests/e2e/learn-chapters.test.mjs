@@ -47,7 +47,7 @@ async function wrongRules(page) {
 const SUMMARY = "#lesson=still-lost&stop=14";
 
 test("the mouse plays all chapters from the start, and the rules collect", LONG, async (t) => {
-  const page = await openPage(t, { ...STILL, layout: "start" });
+  const page = await openPage(t, STILL);
   await page.getByRole("link", { name: /^Learn/ }).click();
   await strip(page, "Chapter 1 of 12 · One server").waitFor();
   const counts = [];
@@ -236,7 +236,7 @@ test("a screen reader hears the picture with the parts of its chapter", async (t
 });
 
 test("each stop has an address, and the browser goes back to the lesson before", async (t) => {
-  const page = await openPage(t, { ...STILL, hash: "#lesson=copies&stop=7" });
+  const page = await openPage(t, { stored: ["tools"], ...STILL, hash: "#lesson=copies&stop=7" });
   await says(page, "S1 is gone again.");
   await button(page, "Continue").click();
   await says(page, "The promise holds.");
@@ -285,7 +285,7 @@ test("a lesson plays in a figure, and in a sandboxed frame", async (t) => {
 
 test("an author's file opens as a lesson, and a false claim is refused with its line", async (t) => {
   const text = "raft 1\ntitle Mine\nservers 3\nshow roles\nat 5ms stop Nobody leads.\nexpect no leader\npress Wake S1\nat 50ms timeout S1\nat 150ms stop S1 leads.\nexpect S1 is leader\n";
-  const page = await openPage(t, { ...STILL, layout: "start" });
+  const page = await openPage(t, STILL);
   const drop = (text) =>
     page.evaluate((text) => {
       const dataTransfer = new DataTransfer();

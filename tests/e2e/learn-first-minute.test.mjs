@@ -11,6 +11,9 @@ const openPage = pages({ before, after }, { fresh: true });
 
 const TIME = { timeout: 60_000 };
 
+/** The choices that lead to each layout, with the least room for the picture. */
+const STORED = { start: [], tools: ["tools", "panel", "diagram"] };
+
 const PHONE = { width: 390, height: 844 };
 
 /**
@@ -34,7 +37,7 @@ const says = (page, words) => sentence(page).filter({ hasText: words }).waitFor(
 const filled = (page) => page.locator("button.primary");
 
 test("a first visit says what Raft is for, in at most 100 words and with at most 15 controls", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await page.getByRole("heading", { name: "Raft keeps your data when servers fail." }).waitFor();
   const most = { controls: 0, stops: 0, words: 0 };
   // The election has the most words.
@@ -51,7 +54,7 @@ test("a first visit says what Raft is for, in at most 100 words and with at most
 });
 
 test("one button leads through a write, a crash and a wall, and the run stays with all tools", { timeout: 300_000 }, async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   // The button cannot be pressed until its deed is due, and keeps the focus meanwhile.
   const deed = async (name) => {
     await filled(page).filter({ hasText: name }).and(page.locator("[aria-disabled=false]")).waitFor(TIME);
@@ -92,13 +95,13 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
 });
 
 test("a reader who wants less motion starts the run with the same button", async (t) => {
-  const page = await openPage(t, { layout: "start", reducedMotion: "reduce" });
+  const page = await openPage(t, { reducedMotion: "reduce" });
   await filled(page).filter({ hasText: "Continue" }).click();
   await until(page, "a leader", leader, 60_000);
 });
 
 test("Play leads to the levels and the exercises, and Teach the tools for a class", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   const exercise = page.getByRole("dialog").getByRole("button", { name: /^Exercise:/ }).first();
   await page.getByRole("link", { name: /^Teach/ }).click();
   await button(page, /^Make exam questions/).waitFor();
@@ -137,7 +140,7 @@ describe("a phone shows five servers with their logs, the sentence and the butto
   };
   for (const query of ["", "?lang=zh-Hans"]) {
     test(`on the start${query}`, async (t) => {
-      const page = await openPage(t, { layout: "start", viewport: PHONE, touch: true, query });
+      const page = await openPage(t, { viewport: PHONE, touch: true, query });
       // A finger does not scroll to the button first, as a locator does.
       const { x, y } = await filled(page).and(page.locator("[aria-disabled=false]")).boundingBox(TIME);
       await page.touchscreen.tap(x + 40, y + 20);
@@ -152,7 +155,7 @@ describe("a notice covers neither a server nor the sentence", () => {
   for (const layout of ["start", "tools"]) {
     for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
       test(`${layout}, ${viewport.width}×${viewport.height}`, async (t) => {
-        const page = await openPage(t, { layout, viewport, prepare: last });
+        const page = await openPage(t, { stored: STORED[layout], viewport, prepare: last });
         await page.getByText("Continue where you left off?").waitFor();
         await frames(page);
         assert.deepEqual(await hidden(page, [".says"]), []);
@@ -169,7 +172,7 @@ describe("a notice covers neither a server nor the sentence", () => {
 });
 
 test("a key for a tool shows the tools", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await page.keyboard.press("/");
   await page.getByRole("tab", { name: "Why?" }).waitFor();
 });
@@ -183,7 +186,7 @@ describe("the picture stays where it is, whatever happens and whatever the page 
   ];
   for (const [layout, width, height] of sizes) {
     test(`${layout}, ${width}×${height}`, { timeout: 120_000 }, async (t) => {
-      const page = await openPage(t, { layout, viewport: { width, height } });
+      const page = await openPage(t, { stored: STORED[layout], viewport: { width, height } });
       const places = () =>
         page.evaluate(() => {
           const box = document.querySelector(".picture").getBoundingClientRect();

@@ -13,7 +13,7 @@ const rule = (page) => step(page).getByRole("textbox", { name: "majority" });
 const fall = (page) => page.getByRole("region", { name: "Violated safety property" });
 
 test("a step of the course: a wrong rule, hints, and the right rule", async (t) => {
-  const page = await openPage(t, { viewport: { width: 1280, height: 1000 } });
+  const page = await openPage(t, { stored: ["tools"], viewport: { width: 1280, height: 1000 } });
   await page.keyboard.press("o");
   await button(page, "Write the first rule").click();
   // The step begins with the run in which the given rule fails.
@@ -53,7 +53,7 @@ test("a step of the course: a wrong rule, hints, and the right rule", async (t) 
 });
 
 test("after a right rule, the reader finds the run in which a similar rule fails", async (t) => {
-  const page = await openPage(t, { hash: "#demo=counts-for-commit", viewport: { width: 1280, height: 1000 } });
+  const page = await openPage(t, { stored: ["tools"], hash: "#demo=counts-for-commit", viewport: { width: 1280, height: 1000 } });
   const step = page.getByRole("region", { name: /^Step 9 of 12/ });
   await step.getByRole("textbox").fill("entry-term = term");
   await button(step, "Check this rule").click();
@@ -70,7 +70,7 @@ test("after a right rule, the reader finds the run in which a similar rule fails
 });
 
 test("a step opens without the tools, keeps its frame, and describes the given rule only while its run has it", async (t) => {
-  const page = await openPage(t, { layout: "start", hash: "#demo=majority" });
+  const page = await openPage(t, { hash: "#demo=majority" });
   const about = step(page).getByText("two of four votes are enough");
   await about.waitFor();
   await fall(page).getByText(/Election Safety is violated/).waitFor({ timeout: 60_000 });

@@ -20,7 +20,7 @@ async function ask(page, words) {
 }
 
 test("a question is answered, and Enter opens the moment that shows it", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const answers = await ask(page, "why is votedFor on disk");
   const first = answers.getByRole("option").first();
   assert.match(await first.innerText(), /^Why must votedFor be on disk.*\s+A server has one vote in each term/);
@@ -45,7 +45,7 @@ test("the arrow keys choose another answer", async (t) => {
 });
 
 test("a line of a log opens its run, with the fix and the reader's own numbers beside it", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const answers = await ask(page, LINE);
   assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused.*Possible causes.*Read-only checks.*See the mechanism/s);
   await page.keyboard.press("Enter");
@@ -89,7 +89,7 @@ test("homework leads to the exercises, and a link opens", async (t) => {
 });
 
 test("a pasted log is found by the line that says most, and can be checked", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const answers = await ask(page, "");
   const log = `S1 became follower at term 5\n${LINE}\nS1 became leader at term 6`;
   await paste(page, log);
@@ -104,7 +104,7 @@ test("a pasted log is found by the line that says most, and can be checked", asy
 });
 
 test("an answer stands beside its run without all tools, and leads back to the lesson where it was", async (t) => {
-  const page = await openPage(t, { layout: "start", hash: "#lesson=split-vote" });
+  const page = await openPage(t, { hash: "#lesson=split-vote" });
   await button(page, /^Let the timers/).click();
   const lesson = page.getByRole("region", { name: "Extra 2 · Split vote" });
   const { t: left } = await until(page, "the first text", (now) => now.t > 0 && !now.playing);
@@ -121,7 +121,7 @@ test("an answer stands beside its run without all tools, and leads back to the l
 });
 
 test("an answer leads to the lesson that explains it", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await page.getByRole("combobox", { name: /^Ask a question/ }).fill("why is an entry on a majority not committed");
   await page.keyboard.press("Enter");
   const answer = page.getByRole("region", { name: "Answer" });
@@ -132,7 +132,7 @@ test("an answer leads to the lesson that explains it", async (t) => {
 });
 
 test("a pasted log of etcd fills the numbers of the cluster, and the page names settings that fit", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await page.getByRole("combobox", { name: /^Ask a question/ }).focus();
   await paste(page, `{"msg":"starting an etcd server","heartbeat-interval":"200ms","election-timeout":"1s"}
 {"level":"warn","msg":"slow fdatasync","took":"2.5s","expected-duration":"1s"}`);

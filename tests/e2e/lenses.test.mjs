@@ -17,7 +17,7 @@ const says = (page) => lens(page).getByRole("listitem").allTextContents();
 const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id} .*(leader|follower|candidate)`) });
 
 test("quorum: servers are chosen by click and by key, and it says whether they decide", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["panel"], hash: WRITE });
   await button(page, "Highlight …").click();
   await lens(page).getByRole("button", { name: /^Quorum/ }).click();
   await server(page, "S2").click();
@@ -39,7 +39,7 @@ test("quorum: servers are chosen by click and by key, and it says whether they d
 });
 
 test("quorum: in joint consensus both configurations are counted", async (t) => {
-  const page = await openPage(t, { hash: "#demo=joint-consensus&at=230ms" });
+  const page = await openPage(t, { stored: ["tools"], hash: "#demo=joint-consensus&at=230ms" });
   for (const key of ["q", "2", "3"]) await page.keyboard.press(key);
   assert.match((await says(page))[0], /^✕ S2 and S3: not a majority of both configurations \(C_old: 2 of 3, 2 needed; C_new: 0 of 3/);
   for (const key of ["4", "5"]) await page.keyboard.press(key);
@@ -47,7 +47,7 @@ test("quorum: in joint consensus both configurations are counted", async (t) => 
 });
 
 test("knowledge: what a server has not been told is grey, and what it believes is said", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["tools", "panel", "diagram"], hash: WRITE });
   await page.keyboard.press("b");
   // The leader: all have the write, and it cannot know yet.
   assert.match((await says(page))[0], /^The view of S1/);
@@ -68,7 +68,7 @@ test("knowledge: what a server has not been told is grey, and what it believes i
 });
 
 test("commit: each entry is on so many, safe or not, and known by whom", async (t) => {
-  const page = await openPage(t, { hash: WRITE });
+  const page = await openPage(t, { stored: ["tools", "panel"], hash: WRITE });
   await page.keyboard.press("g");
   assert.match((await says(page))[0], /^2 x=1 \(term 1\): on 5 of 5 · ✓ safe, but no server knows it yet/);
   await goTo(page, 135_000);

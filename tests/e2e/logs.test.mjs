@@ -14,7 +14,7 @@ const live = (page, words) =>
   page.waitForFunction((words) => new RegExp(words).test(document.querySelector("[aria-live=polite]").textContent), words.source);
 
 test("Home, End and a number lead to any of ten thousand entries", { timeout: 60_000 }, async (t) => {
-  const page = await openPage(t, { hash: LONG });
+  const page = await openPage(t, { stored: ["panel"], hash: LONG });
   const now = await until(page, "a long log", ({ servers }) => servers[0].log.length > 5_000, 40_000);
   await pause(page);
   const last = now.servers[0].log.length;
@@ -54,7 +54,7 @@ test("an entry that changes the cluster says whom it names", async (t) => {
 
 test("of ten thousand entries only the visible ones are drawn, and all can be reached", async (t) => {
   const text = "raft 1\nservers 5\nset latency 1ms\nset replication pipelined\nset load 15000/s\nat 0ms timeout S1\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1.2s` });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=1.2s` });
   const end = await until(page, "there", (now) => now.t >= 1_200_000, 30_000);
   assert.ok(Math.max(...end.servers.map(({ log }) => log.length)) >= 10_000);
   assert.ok((await page.locator(".cell").count()) <= 5 * 40, "only what is shown is drawn");

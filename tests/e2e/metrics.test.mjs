@@ -27,7 +27,7 @@ const length = (us) => {
 /** The metrics panel of the scenario with the crash, one second after its start. */
 async function openCrash(t) {
   const hash = `#text=${encodeURIComponent(CRASH)}`;
-  const page = await openPage(t, { hash: `${hash}&at=1s` });
+  const page = await openPage(t, { stored: ["panel"], hash: `${hash}&at=1s` });
   await page.getByRole("tab", { name: "Metrics" }).click();
   await page.getByText("Until 1.0 s of simulated time.").waitFor();
   return { page, hash };
@@ -105,7 +105,7 @@ test("the metrics of one run are tables, and files like those of the command lin
 });
 
 test("the panel shows what the command line measures, and follows the moment", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=585ms" });
   await page.getByRole("tab", { name: "Metrics" }).click();
   await page.getByText("Until 585 ms of simulated time.").waitFor();
   const elections = page.getByRole("img", { name: /^Election time: .* elections: 2$/ });
@@ -120,7 +120,7 @@ test("the panel shows what the command line measures, and follows the moment", a
 });
 
 test("its figures are those of the command line", async (t) => {
-  const page = await openPage(t, { hash: "#demo=slow-follower&at=760ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=slow-follower&at=760ms" });
   await page.getByRole("tab", { name: "Metrics" }).click();
   const { commits, elections } = JSON.parse(raftlab("run", "--metrics", "--until", "760ms", "core/library/scenarios/slow-follower.raft"));
   const told = ({ p50, p99, max, count }, what) =>
@@ -130,7 +130,7 @@ test("its figures are those of the command line", async (t) => {
 });
 
 test("the page simulates fifteen thousand writes a second", async (t) => {
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(LOAD)}` });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(LOAD)}` });
   await until(page, "a leader", (now) => Boolean(leader(now)));
   await pause(page);
   const from = (await state(page)).t;

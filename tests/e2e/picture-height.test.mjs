@@ -91,7 +91,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   describe(`at ${screen} the picture has half of the height`, () => {
     for (const [name, { hash, act }] of Object.entries(STATES)) {
       test(name, async (t) => {
-        const page = await openPage(t, { ...options, hash });
+        const page = await openPage(t, { stored: ["tools", "panel", "diagram"], ...options, hash });
         await act?.(page);
         // The picture fits itself to a box that has changed.
         await frames(page);
@@ -104,7 +104,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 }
 
 test("an exercise shows its task from the first moment, and while the scenario says something", async (t) => {
-  const page = await openPage(t, { hash: "#demo=two-leaders&at=0ms" });
+  const page = await openPage(t, { stored: ["tools"], hash: "#demo=two-leaders&at=0ms" });
   const task = page.getByRole("main").getByText("Your task");
   assert.equal((await state(page)).t, 0);
   assert.ok(await task.isVisible());
@@ -126,7 +126,7 @@ test("the facts of a violation make room for a question, and one press brings th
 });
 
 test("the course is found by its name", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await page.getByRole("banner").getByRole("button", { name: /^Course and scenarios/ }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Start the course" }).click();
   await page.getByRole("region", { name: /^Chapter 1 of 12/ }).waitFor();

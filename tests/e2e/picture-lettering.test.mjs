@@ -48,7 +48,7 @@ const hasChinese = (page) =>
 for (const language of ["en", "zh"]) {
   for (const [place, { viewport, query, smallest }] of Object.entries(PLACES)) {
     test(`${place}, ${language}: the texts fit at each mark of ten scenarios`, { timeout: 180_000 }, async (t) => {
-      const page = await openPage(t, { viewport, query: `${query}lang=${language}`, reducedMotion: "reduce" });
+      const page = await openPage(t, { stored: ["panel", "diagram"], viewport, query: `${query}lang=${language}`, reducedMotion: "reduce" });
       if (language === "zh") assert.ok(await hasChinese(page), "install a Chinese font, such as fonts-wqy-microhei");
       const [found, seen] = [[], { texts: 0, messages: 0 }];
       for (const name of SCENARIOS) {

@@ -21,7 +21,7 @@ async function drawLine(page, from, to) {
 }
 
 test("a line drawn across the ring parts it, and says so while it is drawn", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["panel"], hash: RUN });
   await arrange(page, "Ring");
   const [s2, s3, s4] = [await centreOf(page, "S2"), await centreOf(page, "S3"), await centreOf(page, "S4")];
   const y = (s3.y + s4.y) / 2;
@@ -35,7 +35,7 @@ test("a line drawn across the ring parts it, and says so while it is drawn", asy
 });
 
 test("a short line cuts the link that it goes through, and a click on a link chooses it", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { stored: ["panel"], hash: RUN });
   await arrange(page, "Ring");
   const [s2, s4] = [await centreOf(page, "S2"), await centreOf(page, "S4")];
   const y = (s2.y + s4.y) / 2;

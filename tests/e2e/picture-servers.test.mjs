@@ -33,7 +33,7 @@ const distance = (a, b) => Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.
 
 test("the menu of a server is beside it and covers no server, and the tabs stay where they are", async (t) => {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 1024, height: 640 }, { width: 390, height: 844 }]) {
-    const page = await openPage(t, { hash: RUN, viewport });
+    const page = await openPage(t, { stored: ["panel"], hash: RUN, viewport });
     const menu = await (await choose(page, "S3")).boundingBox();
     for (const face of await page.locator(".server .face").all()) {
       const server = await face.boundingBox();
@@ -69,7 +69,7 @@ test("a server is removed and added again from its menu", async (t) => {
 });
 
 test("another server is let lead from its menu", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   const first = leader(await until(page, "a leader", leader));
   const other = first.id === "S3" ? "S4" : "S3";
   await speed(page, "1×");
@@ -98,7 +98,7 @@ test("a learner is told from a follower, and a stream from a link", async (t) =>
 });
 
 test("a wiped disk is empty, and what that breaks is said", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await until(page, "a leader", leader);
   const dialog = await menuOf(page, "S2");
   await dialog.getByRole("button", { name: "Disk and clock …" }).click();
@@ -146,7 +146,7 @@ test("a disk loses its last entry", async (t) => {
 });
 
 test("a server's actions open with Enter and close with Escape", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", leader);
   await page.getByRole("button", { name: /^S2 / }).focus();
   await page.keyboard.press("Enter");

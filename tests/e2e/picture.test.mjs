@@ -25,7 +25,7 @@ const PARTITION = [
 const texts = (page, selector) => page.locator(`.picture ${selector}`).allTextContents();
 
 test("a write travels in AppendEntries, its copies are counted, and then the client hears that it is saved", async (t) => {
-  const page = await openPage(t, { hash: run([], "115ms") });
+  const page = await openPage(t, { stored: ["panel"], hash: run([], "115ms") });
   await atRest(page);
   assert.deepEqual(await texts(page, ".server .value"), Array(5).fill("no x"));
   assert.deepEqual(await texts(page, ".capsule .kind"), Array(4).fill("AppendEntries"), "a wide lane has room for each name");
@@ -40,7 +40,7 @@ test("a write travels in AppendEntries, its copies are counted, and then the cli
 });
 
 test("a partition is a wall with a count on each side, and after it the minority's entry falls out", async (t) => {
-  const page = await openPage(t, { hash: run(PARTITION, "550ms") });
+  const page = await openPage(t, { stored: ["panel"], hash: run(PARTITION, "550ms") });
   await atRest(page);
   assert.equal(await page.locator(".picture .wall").count(), 1);
   assert.equal(await page.locator(".picture .cut").count(), 0, "no line crosses the wall");
@@ -56,7 +56,7 @@ test("a partition is a wall with a count on each side, and after it the minority
 });
 
 test("the reader chooses ring or rows, the servers slide, and the browser remembers", async (t) => {
-  const page = await openPage(t, { hash: run([], "300ms") });
+  const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms") });
   assert.equal(await arrangement(page), "rows");
   assert.equal(await page.getByRole("region", { name: "Logs", exact: true }).count(), 0);
   const places = page.evaluate(async () => {
@@ -79,7 +79,7 @@ test("the reader chooses ring or rows, the servers slide, and the browser rememb
 });
 
 test("with reduced motion, the servers jump to their places", async (t) => {
-  const page = await openPage(t, { hash: run([], "300ms"), reducedMotion: "reduce" });
+  const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms"), reducedMotion: "reduce" });
   await atRest(page);
   await page.evaluate(() => {
     globalThis.slid = false;
@@ -91,7 +91,7 @@ test("with reduced motion, the servers jump to their places", async (t) => {
 });
 
 test("the page offers to draw a wall, and a line across the logs makes one", async (t) => {
-  const page = await openPage(t, { hash: run([], "300ms") });
+  const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms") });
   await atRest(page);
   await button(page, "Draw a wall").click();
   await page.getByRole("button", { name: "Drag a line between the servers", pressed: true }).waitFor();

@@ -103,7 +103,7 @@ async function changes(name, page, save, child) {
 }
 
 async function editor(code) {
-  const opened = await open(browser, server);
+  const opened = await open(browser, server, { stored: ["tools", "panel"] });
   await pause(opened.page);
   await write(opened.page, code);
   return opened;

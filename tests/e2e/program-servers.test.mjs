@@ -51,7 +51,7 @@ async function newSeed(page) {
 }
 
 test("the program of the tab Code keeps its own runs, and the page says when the built-in Raft takes over", { timeout: 180_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, PROGRAM);
   await run(page);
   await newSeed(page);
@@ -102,7 +102,7 @@ describe("raftlab play", () => {
   }
 
   test("the program plays the last run after a reload, a link, the library, a file and a saved run", { timeout: 180_000 }, async (t) => {
-    const page = await openPage(t, { url: served.address });
+    const page = await openPage(t, { stored: ["panel"], url: served.address });
     await titled(page, "raft.mjs");
     await expectProgram(page, "the start");
     await settled(page);
@@ -137,7 +137,7 @@ describe("raftlab play", () => {
   });
 
   test("a rule, a text, a lesson and a recording replace the program, the page says so, and the program returns", { timeout: 180_000 }, async (t) => {
-    const page = await openPage(t, { url: served.address });
+    const page = await openPage(t, { stored: ["panel"], url: served.address });
     await expectProgram(page, "the start");
     await switchRule(page);
     await expectBuiltIn(page, /double-vote/);

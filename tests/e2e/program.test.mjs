@@ -22,7 +22,7 @@ const hostile = (code) => `import { run } from "./protocol.mjs";\nrun(() => ({})
 const begin = (page) => button(page, "Run on the servers").click();
 
 test("a program written in the page elects a leader, loses it, goes another way, and is compared with Raft", { timeout: 120_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   const editor = await write(page);
   await editor.getByText("A server of a Raft cluster.").waitFor();
   await axe(page);
@@ -42,7 +42,7 @@ test("a program written in the page elects a leader, loses it, goes another way,
 });
 
 test("what the program prints stands beside its step, and a change of the code plays the same run again", { timeout: 120_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   const editor = await write(page, RAFT.replace("  state.role = \"candidate\";", "  console.log(\"I want to lead\", { term: state.term });\n  state.role = \"candidate\";"));
   await run(page);
   await speed(page, "1×");
@@ -61,7 +61,7 @@ test("what the program prints stands beside its step, and a change of the code p
 });
 
 test("the program plays an edited text, an error in the code keeps the text, and a text that needs the built-in Raft says so", { timeout: 120_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   const program = changed(NO_EMPTY_ENTRY);
   await write(page, program);
   await run(page);
@@ -91,7 +91,7 @@ test("the program plays an edited text, an error in the code keeps the text, and
 });
 
 test("after the run of a failed test, the program gets a new cluster", { timeout: 120_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, MISTAKES.find(({ name }) => name === "votes twice in a term").code);
   await showFailure(page);
   await button(page, "Run on the servers").click();
@@ -102,7 +102,7 @@ test("after the run of a failed test, the program gets a new cluster", { timeout
 const IN_THE_PAGE = ["votes twice in a term", "sends only one heartbeat", "keeps its election timer as the leader", "forgets its vote in a crash"];
 
 test("a fixed scenario finds a typical mistake, and its run opens at the wrong step", { timeout: 600_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, RAFT);
   await run(page);
   for (const name of IN_THE_PAGE) {
@@ -118,7 +118,7 @@ test("a fixed scenario finds a typical mistake, and its run opens at the wrong s
 });
 
 test("the search leads to the editor, and the election of the guide passes two stages", { timeout: 180_000 }, async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await page.getByRole("combobox", { name: /^Ask a question/ }).fill("write my own Raft");
   await page.getByRole("option", { name: "Write your own Raft in JavaScript" }).click();
   await page.getByRole("textbox", { name: "Your Raft in JavaScript" }).waitFor();
@@ -136,14 +136,14 @@ test("the search leads to the editor, and the election of the guide passes two s
 });
 
 test("an error has its line and the output before it", { timeout: 60_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, hostile("console.log(new Set([7])); Math.random()"));
   await begin(page);
   await page.getByRole("alert").filter({ hasText: /Use a timer with a range.*raft\.mjs:2.*printed: \[7\]/s }).waitFor({ timeout: 40_000 });
 });
 
 test("a saved file is a program for raftlab test", { timeout: 120_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, RAFT);
   const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a file").click()]);
   const folder = mkdtempSync(join(tmpdir(), "program "));
@@ -155,7 +155,7 @@ test("a saved file is a program for raftlab test", { timeout: 120_000 }, async (
 });
 
 test("a link to the run of a program says that the program is missing", { timeout: 60_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, RAFT);
   await run(page);
   await pause(page);
@@ -179,7 +179,7 @@ const HOSTILE = [
 
 for (const [what, code, says] of HOSTILE) {
   test(`a hostile program gets no further: ${what}`, { timeout: 100_000 }, async (t) => {
-    const page = await openPage(t);
+    const page = await openPage(t, { stored: ["tools", "panel"] });
     await write(page, hostile(code));
     await begin(page);
     const alert = page.getByRole("alert").filter({ hasText: says });

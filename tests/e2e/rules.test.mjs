@@ -30,7 +30,7 @@ deliver S2->S3 vote-reply
 `;
 
 test("rules by topic, all in force, found by words", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await page.keyboard.press("!");
   assert.equal(await rules(page).count(), 46);
   assert.equal(await rules(page).filter({ checked: false }).count(), 46);
@@ -47,7 +47,7 @@ test("rules by topic, all in force, found by words", async (t) => {
 });
 
 test("a rule that is off: a banner, here, in its link and in a figure, until it is on again", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await until(page, "a leader", ({ servers }) => servers.some(({ role }) => role === "leader"));
   await pause(page);
   const before = await state(page);
@@ -104,7 +104,7 @@ test("without a rule the same run stops where a promise falls, and says what cla
 });
 
 test("a shipped scenario of a rule opens from the list, and play stops where its promise falls", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await page.keyboard.press("!");
   await search(page, "own term copies");
   await panel(page).getByRole("button", { name: "Watch the violation" }).filter({ visible: true }).click();

@@ -34,7 +34,6 @@ for (const [width, height] of [
 ]) {
   test(`no control is cut or covered at ${width}×${height}`, async (t) => {
     const page = await openPage(t, {
-      layout: "start",
       viewport: { width, height },
       hash: "#demo=leader-crash&at=585ms",
     });
@@ -82,7 +81,7 @@ test("the speed is automatic unless a link or its scenario names one", async (t)
 
 for (const query of ["", "?embed=1&poster=0"]) {
   test(`the caption shows the author's note${query && " in an embed"}`, async (t) => {
-    const page = await openPage(t, { layout: "start", query, hash: "#demo=figure-8&at=30ms" });
+    const page = await openPage(t, { query, hash: "#demo=figure-8&at=30ms" });
     await page.locator(".says", { hasText: "S1 asks for votes" }).waitFor();
     await command(page, "play");
     await page.locator(".says", { hasText: "(a) S1 leads term 2." }).waitFor();
@@ -99,7 +98,7 @@ test("an exam and `caption=0` have no caption", async (t) => {
 });
 
 test("with reduced motion, neither a new cluster nor the replication modes play by themselves", async (t) => {
-  const page = await openPage(t, { layout: "start", reducedMotion: "reduce", hash: "#tools" });
+  const page = await openPage(t, { reducedMotion: "reduce", hash: "#tools" });
   for (const name of ["Cluster settings", "3 servers"]) await button(page, new RegExp(`^${name}$`)).click();
   assert.equal((await until(page, "three servers", (now) => now.servers.length === 3)).playing, false);
   for (const name of ["Cluster settings", "Compare replication modes"]) await button(page, name).click();

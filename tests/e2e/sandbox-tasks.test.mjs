@@ -102,7 +102,7 @@ for (const viewport of [
   describe(`${viewport.width}×${viewport.height}`, () => {
     for (const [title, task] of Object.entries(TASKS)) {
       test(title, async (t) => {
-        const page = await openPage(t, { layout: "start", viewport, hash: "#tools&at=1s" });
+        const page = await openPage(t, { viewport, hash: "#tools&at=1s" });
         await task(page, async (...names) => {
           for (const name of names) await page.getByRole("button", { name, exact: true }).first().click();
         });
@@ -112,12 +112,12 @@ for (const viewport of [
 }
 
 test("a second write takes another client, and the URL reopens both with a new server", async (t) => {
-  const page = await openPage(t, { layout: "start", hash: "#tools&at=1s" });
+  const page = await openPage(t, { hash: "#tools&at=1s" });
   const { digest } = await state(page);
   for (const name of ["Write x=1", "Write x=2", "Add server"]) await page.getByRole("button", { name }).click();
   await page.locator(".client", { hasText: /C2.*x=2/ }).waitFor();
   await command(page, "seek", { t: 1_500_000 });
-  const other = await openPage(t, { layout: "start", hash: await fragment(page) });
+  const other = await openPage(t, { hash: await fragment(page) });
   const shown = await place(page);
   assert.deepEqual(await eventually(() => place(other), shown), shown);
   await other.getByRole("button", { name: /^S6 / }).click();

@@ -75,7 +75,7 @@ test("a run is saved, renamed, deleted, brought back, and opens at its moment", 
 });
 
 test("other futures are saved with their run, leave with the file, and are gone back to", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=800ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=800ms" });
   const { digest: first } = await state(page);
   await goTo(page, 300_000);
   await button(page, "Crash leader").click();
@@ -91,7 +91,7 @@ test("other futures are saved with their run, leave with the file, and are gone 
   const [file] = await Promise.all([page.waitForEvent("download"), link.click()]);
   const text = readFileSync(await file.path(), "utf8");
 
-  const other = await openPage(t);
+  const other = await openPage(t, { stored: ["tools", "panel"] });
   await pause(other);
   await openSaved(other);
   await giveFile(other, text);
@@ -245,7 +245,7 @@ async function comeAgain(page) {
 }
 
 test("who comes again is quietly asked whether to go on, and may say no", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await page.keyboard.press("c");
   await pause(page);
   const { digest, t: at } = await state(page);
@@ -263,7 +263,7 @@ test("who comes again is quietly asked whether to go on, and may say no", async 
 });
 
 test("nobody is asked on a first visit, with a link, or in a figure", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await page.keyboard.press("c");
   for (const rest of ["#demo=figure-8", "?embed=1"]) {
     await page.goto("about:blank");

@@ -30,7 +30,7 @@ async function changes(page, frames) {
 }
 
 test("with reduced motion the picture moves in steps, also if it is requested while time runs", async (t) => {
-  const page = await openPage(t, { prepare });
+  const page = await openPage(t, { stored: ["tools"], prepare });
   await until(page, "a leader", leader);
   await speed(page, "1/20");
   await play(page);
@@ -51,7 +51,7 @@ test("with reduced motion the picture moves in steps, also if it is requested wh
 });
 
 test("reduced motion: the page starts paused, and nothing moves between events", async (t) => {
-  const page = await openPage(t, { reducedMotion: "reduce" });
+  const page = await openPage(t, { stored: ["tools"], reducedMotion: "reduce" });
   assert.equal((await state(page)).playing, false);
   await play(page);
   await until(page, "a leader", leader);

@@ -18,7 +18,7 @@ const says = (page) => hunt(page).getByRole("status");
 const OLD_TERM = `#text=${encodeURIComponent("raft 1\nseed 3\nbug commit-old-term\n")}`;
 
 test("the old-term commit is found and made short, and opens as a scenario", async (t) => {
-  const page = await openPage(t, { hash: OLD_TERM });
+  const page = await openPage(t, { stored: ["tools"], hash: OLD_TERM });
   await page.keyboard.press("!");
   await axe(page);
   await hunt(page).getByRole("button", { name: "Start search" }).click();
@@ -53,7 +53,7 @@ test("a search finds how a rule of the reader fails", async (t) => {
 });
 
 test("a search can be cancelled, and the picture goes on meanwhile", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", ({ servers }) => servers.some(({ role }) => role === "leader"));
   await page.keyboard.press("!");
   await hunt(page).getByRole("combobox", { name: "From" }).selectOption("any small cluster");
@@ -98,7 +98,7 @@ test("where a policy refuses workers, and in a sandboxed frame, too", async (t) 
   const server = await servePage({ policy: STRICT_POLICY.replace("worker-src 'self'", "worker-src 'none'") });
   t.after(server.close);
   const hash = OLD_TERM.replace("commit-old-term", "double-vote");
-  const page = await openPage(t, { url: server.url(hash), allow: /worker/i });
+  const page = await openPage(t, { stored: ["panel"], url: server.url(hash), allow: /worker/i });
   const host = await serveHost(openPage.server.url(hash), { width: 1200, height: 760 });
   t.after(host.close);
   const outer = await openPage(t, { url: host.url, wait: null, allow: /worker/i });

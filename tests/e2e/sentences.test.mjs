@@ -36,7 +36,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
     const isInLanguage = async (sentence) => assert.equal(/\p{Script=Han}/u.test(await sentence.innerText()), query !== "");
 
     test("the sentence of the start", async (t) => {
-      const page = await openPage(t, { layout: "start", query });
+      const page = await openPage(t, { query });
       const sentence = page.locator(".says");
       await sentence.locator(".is-leader").waitFor({ timeout: 60_000 });
       await points(page, sentence, ["S1"]);
@@ -74,7 +74,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
     });
 
     test("the answer to a question of the reader", async (t) => {
-      const page = await openPage(t, { layout: "start", query });
+      const page = await openPage(t, { query });
       await page.locator("#question").fill("is a heartbeat special");
       await page.keyboard.press("Enter");
       const sentence = page.locator("#answer .sentence").first();
@@ -101,7 +101,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
     });
 
     test("the selected line of the story, and the answer of Why?", async (t) => {
-      const page = await openPage(t, { query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
+      const page = await openPage(t, { stored: ["panel"], query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
       // With all tools, nothing is pale in a quiet cluster.
       const all = ["S1", "S2", "S3", "S4", "S5"];
       await page.locator(".says .word-client").waitFor();

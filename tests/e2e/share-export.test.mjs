@@ -212,7 +212,7 @@ test("a long film says how far it is, and is given up at a press", async (t) => 
 });
 
 test("on paper are the ring, the logs and the story, black on white", async (t) => {
-  const page = await openPage(t, { ...RUN, colorScheme: "dark" });
+  const page = await openPage(t, { stored: ["tools", "panel"], ...RUN, colorScheme: "dark" });
   await pause(page);
   // A press brings the rest of the page, and its styles.
   await page.keyboard.press("Escape");

@@ -12,7 +12,7 @@ import { button, command, leader, pause, raftlab, state, step, until } from "./l
 const openPage = pages({ before, after });
 
 test("a link from the share dialog replays the run to the same moment", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", leader);
   await button(page, /^Crash (the )?leader/).click();
   await pause(page);
@@ -79,12 +79,12 @@ describe("a bad link is answered with what is wrong, and the page goes on", () =
     "changed, of today": { hash: "#s2.Za2ibAU0WO9Aaah61WN56bUGtagqxf", says: /damaged/i },
     "another version": { hash: "#s9.abcdef", says: /version/i },
     "no known form": { hash: "#hello", says: /hello/ },
-    "an unknown scenario": { hash: "#demo=no-such", says: /no-such/ },
+    "an unknown scenario": { hash: "#demo=no-such", says: /no-such/, allow: /404.*no-such\.json/ },
     "a script": { hash: "#demo=<img src=x onerror=alert(1)>", says: /./ },
   };
-  for (const [name, { hash, says }] of Object.entries(cases)) {
+  for (const [name, { hash, says, allow }] of Object.entries(cases)) {
     test(name, async (t) => {
-      const page = await openPage(t, { hash });
+      const page = await openPage(t, { hash, allow });
       const notice = page.getByRole("alert");
       await notice.waitFor();
       assert.match(await notice.innerText(), says);
@@ -98,7 +98,7 @@ describe("a bad link is answered with what is wrong, and the page goes on", () =
 
 test("text of a scenario is shown as text", async (t) => {
   const text = "raft 1\ntitle <b>bold</b><script>window.hit=1</script>\nat 0ms note <img src=x onerror=window.hit=1>\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=10ms` });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=10ms` });
   await page.getByText("<img src=x onerror=window.hit=1>").first().waitFor();
   assert.equal(await page.evaluate(() => window.hit), undefined);
 });

@@ -71,33 +71,30 @@ const printed = (form) => ({
  * server of the state's own and returns `{ url, end }`, and `needs` names a program that may be missing.
  */
 const STATES = {
-  "first-visit": { layout: "start" },
+  "first-visit": {},
   "first-crash": {
-    layout: "start",
     act: async (page) => {
       await elected(page);
       await button(page, /^Write x=/).click();
       await page.getByText(/must store on a majority/).waitFor({ timeout: 60_000 });
     },
   },
-  lesson: { screens: BOTH, layout: "start", hash: "#lesson=a-majority&stop=11" },
-  level: { screens: BOTH, layout: "start", hash: "#level=anyone&moves=w11s12t3" },
-  "level-figure-8": { screens: BOTH, layout: "start", hash: "#level=figure-8&moves=w11t3s23w32s12t1" },
-  "level-won": { screens: BOTH, layout: "start", hash: "#level=anyone&moves=w11s12t3s23", act: (page) => page.click("#win-go-on") },
-  "level-map": { screens: BOTH, layout: "start", hash: "#solved=first-write.t1s12w11s12.half.t1w11s12t3s34.end" },
-  "lesson-reason": { screens: BOTH, layout: "start", hash: "#lesson=write-and-commit&stop=2", act: answered },
-  "lesson-chinese": { screens: BOTH, layout: "start", query: "?lang=zh-Hans", hash: "#lesson=write-and-commit&stop=2", act: answered },
-  "first-chinese": { screens: BOTH, layout: "start", query: "?lang=zh-Hans" },
-  ask: { screens: BOTH, layout: "start", act: (page) => page.locator("#question").fill("why is votedFor on disk") },
+  lesson: { screens: BOTH, hash: "#lesson=a-majority&stop=11" },
+  level: { screens: BOTH, hash: "#level=anyone&moves=w11s12t3" },
+  "level-figure-8": { screens: BOTH, hash: "#level=figure-8&moves=w11t3s23w32s12t1" },
+  "level-won": { screens: BOTH, hash: "#level=anyone&moves=w11s12t3s23", act: (page) => page.click("#win-go-on") },
+  "level-map": { screens: BOTH, hash: "#solved=first-write.t1s12w11s12.half.t1w11s12t3s34.end" },
+  "lesson-reason": { screens: BOTH, hash: "#lesson=write-and-commit&stop=2", act: answered },
+  "lesson-chinese": { screens: BOTH, query: "?lang=zh-Hans", hash: "#lesson=write-and-commit&stop=2", act: answered },
+  "first-chinese": { screens: BOTH, query: "?lang=zh-Hans" },
+  ask: { screens: BOTH, act: (page) => page.locator("#question").fill("why is votedFor on disk") },
   "ask-chinese": {
     screens: BOTH,
-    layout: "start",
     query: "?lang=zh-Hans",
     act: (page) => page.locator("#question").fill("领导者怎样选出"),
   },
   "ask-answered": {
     screens: BOTH,
-    layout: "start",
     act: async (page) => {
       await page.locator("#question").fill("why is votedFor on disk");
       await page.keyboard.press("Enter");
@@ -111,6 +108,7 @@ const STATES = {
     act: (page) => page.frameLocator("iframe").first().locator("html[data-boot=ready]").waitFor({ state: "attached" }),
   },
   playing: {
+    stored: ["tools", "panel", "diagram"],
     act: async (page) => {
       await elected(page);
       await page.keyboard.press("w");
@@ -119,7 +117,7 @@ const STATES = {
   },
   candidate: { hash: "#demo=split-vote&at=165ms" },
   parted: { hash: "#demo=minority-leader-and-heal&at=395ms" },
-  crash: { hash: CRASH },
+  crash: { stored: ["panel", "diagram"], hash: CRASH },
   sites: {
     hash: text(
       "site east S1 S2",
@@ -144,6 +142,7 @@ const STATES = {
   snapshot: { hash: "#demo=snapshot-laggard&at=715ms" },
   streaming: { hash: "#demo=streaming-heartbeats&at=2.950s" },
   joint: {
+    stored: ["panel"],
     hash: "#demo=joint-consensus&at=230ms",
     act: async (page, { screen }) => {
       if (screen === "embed") return;
@@ -152,7 +151,7 @@ const STATES = {
     },
   },
   learner: { hash: "#demo=learner-promotion&at=600ms" },
-  "space-time": { screens: BOTH, hash: CRASH },
+  "space-time": { stored: ["diagram"], screens: BOTH, hash: CRASH },
   why: {
     screens: BOTH,
     hash: CRASH,
@@ -164,13 +163,14 @@ const STATES = {
     },
   },
   "lens-quorum": {
+    stored: ["tools"],
     screens: BOTH,
     hash: CRASH,
     act: async (page) => {
       for (const key of ["q", "2", "4"]) await page.keyboard.press(key);
     },
   },
-  "lens-knowledge": { screens: BOTH, hash: "#demo=minority-leader-and-heal&at=395ms", act: (page) => page.keyboard.press("b") },
+  "lens-knowledge": { stored: ["panel", "diagram"], screens: BOTH, hash: "#demo=minority-leader-and-heal&at=395ms", act: (page) => page.keyboard.press("b") },
   "lens-commit": { screens: BOTH, hash: "#demo=figure-8&at=330ms", act: (page) => page.keyboard.press("g") },
   branches: {
     screens: BOTH,
@@ -187,6 +187,7 @@ const STATES = {
     },
   },
   clients: {
+    stored: ["diagram"],
     screens: BOTH,
     hash: "#demo=read-without-quorum&at=9s",
     act: async (page) => {
@@ -218,7 +219,7 @@ const STATES = {
     hash: "#demo=streaming-heartbeats&at=2.950s&compare=replication.pipelined.streaming",
     act: (page) => page.getByRole("region", { name: "streaming" }).waitFor(),
   },
-  sandbox: { screens: BOTH, layout: "start", hash: CRASH },
+  sandbox: { screens: BOTH, hash: CRASH },
   modes: { screens: BOTH, hash: "#modes", wait: ".modes .stream" },
   paxos: { screens: BOTH, hash: "#demo=paxos-old-log&at=370ms" },
   protocols: {
@@ -226,7 +227,7 @@ const STATES = {
     hash: "#demo=paxos-old-log&at=1.200s&compare=protocol.raft.multi-paxos",
     act: (page) => page.getByRole("region", { name: "Multi-Paxos" }).waitFor(),
   },
-  "paxos-lesson": { screens: BOTH, layout: "start", hash: "#lesson=raft-or-paxos&stop=5", act: answered },
+  "paxos-lesson": { screens: BOTH, hash: "#lesson=raft-or-paxos&stop=5", act: answered },
   whiteboard: { screens: BOTH, hash: "#board=figure-7", wait: ".setup-row" },
   "whiteboard-card": {
     screens: BOTH,
@@ -240,6 +241,7 @@ const STATES = {
   "exam-key": printed("key"),
   ...PROGRAM_STATES,
   metrics: {
+    stored: ["panel"],
     screens: BOTH,
     hash: "#demo=slow-follower&at=1.500s",
     act: async (page) => {
@@ -270,6 +272,7 @@ const STATES = {
     },
   },
   "server-chosen": {
+    stored: ["panel"],
     screens: BOTH,
     hash: CRASH,
     act: async (page) => {
@@ -281,6 +284,7 @@ const STATES = {
   help: { screens: BOTH, act: (page) => page.keyboard.press("?") },
   scenarios: { screens: BOTH, act: (page) => page.keyboard.press("o") },
   exercise: {
+    stored: ["tools"],
     screens: BOTH,
     hash: "#demo=two-leaders",
     act: async (page) => {
@@ -297,6 +301,7 @@ const STATES = {
     },
   },
   observation: {
+    stored: ["tools"],
     screens: BOTH,
     hash: "#demo=observed-crash",
     act: async (page) => {
@@ -332,6 +337,7 @@ const STATES = {
     },
   },
   chinese: {
+    stored: ["panel", "diagram"],
     screens: BOTH,
     hash: CRASH,
     query: "?lang=zh-Hans",
@@ -401,6 +407,7 @@ for (const [state, { act, serve, needs, screens = Object.keys(SCREENS), query = 
         colorScheme,
       });
       await act?.(page, { screen, colorScheme });
+      await page.locator(".boot-loading").waitFor({ state: "detached" });
       // New elements fade in.
       await page.waitForTimeout(300);
       const file = join(out, `${state}-${screen}-${colorScheme}.png`);

@@ -41,7 +41,7 @@ await browser.close();
 async function fetchedBy({ query, hash, act }) {
   const paths = [];
   const server = await servePage({ prefix: "/", missing: (path) => void paths.push(path) });
-  const { page, problems, close } = await open(browser, server, { query, hash, layout: "start", prepare: hurry, context: { serviceWorkers: "allow" } });
+  const { page, problems, close } = await open(browser, server, { query, hash, prepare: hurry, context: { serviceWorkers: "allow" } });
   await act(page);
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);

@@ -13,7 +13,7 @@ const diagram = (page) => page.getByRole("img", { name: /^Space-time diagram/ })
 const CRASH = "#demo=leader-crash&at=585ms";
 
 test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the page", async (t) => {
-  const page = await openPage(t, { hash: "#demo=snapshot-laggard&at=700ms" });
+  const page = await openPage(t, { stored: ["diagram"], hash: "#demo=snapshot-laggard&at=700ms" });
   const diagram = page.locator("#st");
   const shown = async () => {
     const [, from, to] = /from ([\d.]+) ms to ([\d.]+) ms/.exec(await diagram.getAttribute("aria-label"));
@@ -55,7 +55,7 @@ test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the pa
 });
 
 test("what is not shown is not painted: the diagram in a low window", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms", viewport: { width: 1280, height: 600 } });
+  const page = await openPage(t, { stored: ["diagram"], hash: "#demo=leader-crash&at=585ms", viewport: { width: 1280, height: 600 } });
   const arrows = () => page.locator("#st .of-plain.hue1").getAttribute("d");
   assert.equal((await arrows()) ?? "", "");
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -63,7 +63,7 @@ test("what is not shown is not painted: the diagram in a low window", async (t) 
 });
 
 test("a colour is a term, in the diagram and on the time bar, and only a fault is red", async (t) => {
-  const page = await openPage(t, { hash: CRASH });
+  const page = await openPage(t, { stored: ["diagram"], hash: CRASH });
   await diagram(page).getByText("no leader, 186 ms").waitFor();
   const seen = await page.evaluate(() => {
     const probe = document.body.appendChild(document.createElement("i"));
@@ -86,7 +86,7 @@ test("a colour is a term, in the diagram and on the time bar, and only a fault i
 });
 
 test("the space-time diagram follows the moment, leads to another one, and can be hidden", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms" });
+  const page = await openPage(t, { stored: ["diagram"], hash: "#demo=leader-crash&at=585ms" });
   const diagram = page.getByRole("img", { name: /^Space-time diagram from 0.0 ms .*S4 is the leader/ });
   await diagram.waitFor();
   await diagram.getByText("no leader, 186 ms").waitFor();
@@ -107,7 +107,7 @@ for (const [name, options] of Object.entries({
   "in a low window": { viewport: { width: 1280, height: 600 } },
 })) {
   test(`the space-time diagram is there for who asks, ${name}`, async (t) => {
-    const page = await openPage(t, options);
+    const page = await openPage(t, { stored: ["tools", "panel", "diagram"], ...options });
     await until(page, "a leader", leader);
     await pause(page);
     assert.equal(await diagram(page).isVisible(), false);
@@ -128,7 +128,7 @@ for (const [name, options] of Object.entries({
 }
 
 test("what led to an event: its past and future in the story and in the diagram", async (t) => {
-  const page = await openPage(t, { hash: CRASH });
+  const page = await openPage(t, { stored: ["panel", "diagram"], hash: CRASH });
   await page.getByRole("button", { name: /S4 becomes the leader of term 2/ }).first().click();
   await page.getByRole("button", { name: "Causes" }).click();
   await page.getByText(/events caused this event \(solid bar\)/).first().waitFor();

@@ -22,7 +22,7 @@ test("a hundred steps back and forward again lead to the same state", async (t) 
 });
 
 test("stepping back over a crash brings the server back", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", leader);
   await page.keyboard.press(" ");
   const before = await until(page, "paused", ({ playing }) => !playing);
@@ -41,7 +41,7 @@ test("the same state whatever the frame rate", async (t) => {
   // Slow frames come in other places than fast ones; the run must not notice.
   const digests = [];
   for (const rate of [1, 6]) {
-    const page = await openPage(t, { hash: "#demo=minority-leader-and-heal" });
+    const page = await openPage(t, { stored: ["panel"], hash: "#demo=minority-leader-and-heal" });
     const client = await page.context().newCDPSession(page);
     await client.send("Emulation.setCPUThrottlingRate", { rate });
     await speed(page, "1/20");
@@ -61,7 +61,7 @@ test("the same state whatever the frame rate", async (t) => {
 // The full size, an hour of a million events, is `cargo xtask bench history`, which also has the time of a seek.
 test("a long run stays small, and its earlier moments come back", { timeout: 300_000 }, async (t) => {
   const text = "raft 1\nservers 5\nset load 10/s\nset speed 100\nat 30s crash S1\nat 45s restart S1\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}`, prepare: weighed });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}`, prepare: weighed });
   await pause(page);
   const minutes = 20;
   const sizes = [];

@@ -54,7 +54,7 @@ test("the ring is described in sentences while time stands still, and they follo
 });
 
 test("Tab reaches the current line of the story, and the arrow keys reach the others", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=585ms" });
   const stops = page.locator(".story .line[tabindex='0']");
   assert.equal(await stops.count(), 1);
   assert.equal(await stops.getAttribute("aria-current"), "step");
@@ -67,7 +67,7 @@ test("Tab reaches the current line of the story, and the arrow keys reach the ot
 });
 
 test("after a branch, the story has no line of the other branch", async (t) => {
-  const page = await openPage(t, { hash: `${RUN(["servers 5", "at 0ms timeout S3"])}&at=300ms` });
+  const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 5", "at 0ms timeout S3"])}&at=300ms` });
   const story = page.getByRole("tabpanel").getByRole("list").first();
   await button(page, "Crash leader").click();
   await story.getByText(/^S3 crashes/).waitFor();
@@ -112,7 +112,7 @@ test("in play what happened meanwhile is counted, and does not vanish", async (t
 
 test("the story has pages in both directions, and none of its lines is out of reach", async (t) => {
   const writes = Array.from({ length: 150 }, (_, n) => `at ${400 + n * 20}ms write x=${n}`);
-  const page = await openPage(t, { hash: `${RUN(["servers 3", "seed 3", "set latency 1ms", ...writes])}&at=5s` });
+  const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 3", "seed 3", "set latency 1ms", ...writes])}&at=5s` });
   await pause(page);
   const story = page.getByRole("tabpanel").getByRole("list").first();
   const lines = () => story.locator(".line").count();
@@ -133,7 +133,7 @@ test("the story has pages in both directions, and none of its lines is out of re
 
 test("after a drag along the bar the story holds as much as after one press", async (t) => {
   const writes = Array.from({ length: 150 }, (_, n) => `at ${400 + n * 20}ms write x=${n}`);
-  const page = await openPage(t, { hash: `${RUN(["servers 3", "seed 3", "set latency 1ms", ...writes])}&at=5s` });
+  const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 3", "seed 3", "set latency 1ms", ...writes])}&at=5s` });
   await pause(page);
   const lines = page.getByRole("tabpanel").getByRole("list").first().locator(".line");
   const many = () => lines.count();
@@ -154,7 +154,7 @@ test("after a drag along the bar the story holds as much as after one press", as
 });
 
 test("every step is every step: arrivals, writes to disks and heartbeats too", async (t) => {
-  const page = await openPage(t, { hash: `${RUN(["servers 3", "seed 3", "set latency 10ms", "set fsync 1ms", "at 0ms timeout S1"])}&at=200ms` });
+  const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 3", "seed 3", "set latency 10ms", "set fsync 1ms", "at 0ms timeout S1"])}&at=200ms` });
   await pause(page);
   await until(page, "a leader", (now) => leader(now)?.id === "S1");
   const story = page.getByRole("tabpanel").getByRole("list").first();
@@ -171,7 +171,7 @@ test("every step is every step: arrivals, writes to disks and heartbeats too", a
 });
 
 test("the story tells a screen reader what is new, in one polite region", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", leader);
   const live = page.locator("[aria-live=polite]");
   assert.equal(await live.count(), 1);
@@ -194,7 +194,7 @@ test("the story tells a screen reader what is new, in one polite region", async 
 });
 
 test("a line that is selected a second time has its sentence once", async (t) => {
-  const page = await openPage(t, { hash: `${RUN(["at 0ms timeout S1", "at 100ms crash S2", "at 120ms crash S3"])}&at=130ms` });
+  const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["at 0ms timeout S1", "at 100ms crash S2", "at 120ms crash S3"])}&at=130ms` });
   const [crash, other] = ["S2 crashes", "S3 crashes"].map((hasText) => page.locator(".story .line", { hasText }).first());
   for (const line of [crash, other, crash]) {
     await line.click();

@@ -22,17 +22,17 @@ function faults() {
   };
 }
 
-const ready = (page) => page.locator("html[data-boot=ready][data-loaded=all]").waitFor({ state: "attached" });
+const ready = (page) => page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
 
 /** Opens two tabs of one browser, whose storage has these values. */
-async function twoTabs(t, hash, values = {}) {
+async function twoTabs(t, hash, values = {}, stored = []) {
   const prepare = async (page) => {
     await page.context().addInitScript(faults);
     await page.addInitScript((values) => {
       for (const [name, text] of Object.entries(values)) localStorage[`raft-playground.${name}`] ??= text;
     }, values);
   };
-  const first = await openPage(t, { hash, prepare, reducedMotion: "reduce", viewport: { width: 1000, height: 640 } });
+  const first = await openPage(t, { stored, hash, prepare, reducedMotion: "reduce", viewport: { width: 1000, height: 640 } });
   const second = await first.context().newPage();
   const errors = [];
   second.on("pageerror", (error) => errors.push(error));
@@ -77,7 +77,7 @@ async function openCode(page, code) {
 }
 
 test("program: an old tab follows the other one, says so, and can go back", async (t) => {
-  const [old, other] = await twoTabs(t, RUN, { program: "// first" });
+  const [old, other] = await twoTabs(t, RUN, { program: "// first" }, ["panel"]);
   for (const page of [old, other]) await openCode(page, "// first");
   await append(editor(other), " second");
   await showsCode(old, "// first second");
@@ -103,7 +103,7 @@ test("program: an old tab follows the other one, says so, and can go back", asyn
 });
 
 test("program: if both tabs have changed it, both versions stay, also with a full storage", async (t) => {
-  const [old, other] = await twoTabs(t, RUN, { program: "// first" });
+  const [old, other] = await twoTabs(t, RUN, { program: "// first" }, ["panel"]);
   for (const page of [old, other]) await openCode(page, "// first");
   await freeze(old);
   await append(editor(other), " long work");
@@ -139,7 +139,7 @@ const openText = (page) => page.getByRole("tab", { name: "Text" }).click();
 
 test("draft: the texts of two tabs and of an earlier visit stay until they are discarded", async (t) => {
   const earlier = "raft 1\nservers 3\n# earlier\nat 5ms cra";
-  const [old, other] = await twoTabs(t, RUN, { draft: earlier });
+  const [old, other] = await twoTabs(t, RUN, { draft: earlier }, ["panel"]);
   for (const page of [old, other]) await openText(page);
   await freeze(old);
   await append(draft(other), "# long work");

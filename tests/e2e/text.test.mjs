@@ -44,7 +44,7 @@ const TEXTS = [
 ];
 
 test("a page in Chinese shows English where the table has no row", async (t) => {
-  const page = await openPage(t, { query: "?lang=zh", hash: "#demo=first-election&at=400ms", prepare });
+  const page = await openPage(t, { stored: ["panel"], query: "?lang=zh", hash: "#demo=first-election&at=400ms", prepare });
   assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
   await page.getByRole("button", { name: "分享" }).waitFor();
   const story = page.locator(".story");
@@ -71,16 +71,16 @@ test("the language is chosen in the help, at once, and what was done stays", asy
 });
 
 test("a browser that is set to Chinese gets it unasked, and an unknown language gets English", async (t) => {
-  const chinese = await openPage(t, { context: { locale: "zh-CN" }, prepare });
+  const chinese = await openPage(t, { stored: ["tools"], context: { locale: "zh-CN" }, prepare });
   await chinese.getByRole("button", { name: "分享" }).waitFor();
-  const other = await openPage(t, { query: "?lang=tlh" });
+  const other = await openPage(t, { stored: ["tools"], query: "?lang=tlh" });
   await other.getByRole("button", { name: "Share" }).waitFor();
   assert.equal(await other.locator("html").getAttribute("lang"), "en");
 });
 
 test("from right to left, in a language that is made up: all texts pass the table, and the page turns round", async (t) => {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 320, height: 568 }]) {
-    const page = await openPage(t, { query: "?lang=ar-XB", viewport });
+    const page = await openPage(t, { stored: ["tools", "panel", "diagram"], query: "?lang=ar-XB", viewport });
     assert.equal(await page.locator("html").getAttribute("dir"), "rtl");
     await until(page, "a leader", (now) => Boolean(leader(now)));
     const plain = await page.evaluate(() => {
@@ -115,7 +115,7 @@ function englishSentences() {
 }
 
 test("the main screens in Chinese show no English sentence", async (t) => {
-  const page = await openPage(t, { query: "?lang=zh" });
+  const page = await openPage(t, { stored: ["tools", "panel", "diagram"], query: "?lang=zh" });
   const found = {};
   const look = async (name, selector) => {
     await page.locator(selector).first().waitFor();
@@ -151,7 +151,7 @@ test("the main screens in Chinese show no English sentence", async (t) => {
 test("texts of strangers are shown as texts, wherever they stand", async (t) => {
   for (const text of TEXTS) {
     const scenario = `raft 1\ntitle ${text}\nabout ${text}\nat 1ms note ${text}\nat 2ms stop ${text}\n`;
-    const page = await openPage(t, { hash: `#text=${encodeURIComponent(scenario)}&at=10ms`, allow: /./ });
+    const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(scenario)}&at=10ms`, allow: /./ });
     assert.equal(await page.evaluate(() => window.hit), undefined, text);
     assert.equal(await page.locator("iframe, img, script:not([data-wasm], [src$='/still.js'])").count(), 0, text);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);

@@ -9,7 +9,7 @@ import { button, goTo, inWords, leader, pause, playUntil, scrubTo, speed, state,
 const openPage = pages({ before, after });
 
 test("what was done in the past leaves the other future, and it can be gone back to", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=585ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=585ms" });
   const before = await state(page);
   const parted = await scrubTo(page, 0.5);
   assert.ok(parted < 585_000, `${parted} µs is in the past`);
@@ -41,7 +41,7 @@ test("what was done in the past leaves the other future, and it can be gone back
 });
 
 test("acting in the past begins another future", async (t) => {
-  const page = await openPage(t, { hash: "#demo=leader-crash&at=1.5s" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=1.5s" });
   await goTo(page, 350_000);
   const early = await state(page);
   assert.equal(leader(early).id, "S3");

@@ -261,7 +261,7 @@ for (const seed of SEEDS) {
     const roll = dice(seed);
     const [servers, ...rest] = RUNS[seed % RUNS.length];
     const run = `#text=${encodeURIComponent(["raft 1", servers, `seed ${seed}`, ...rest, ""].join("\n"))}`;
-    const [page, fresh] = await Promise.all([openPage(t, { hash: `${run}&at=400ms` }), openPage(t, { wait: null })]);
+    const [page, fresh] = await Promise.all([openPage(t, { stored: ["tools", "panel", "diagram"], hash: `${run}&at=400ms` }), openPage(t, { stored: ["tools", "panel", "diagram"], wait: null })]);
     const moves = [`open ${run}&at=400ms`];
     try {
       for (let round = 0; round < ROUNDS; round += 1) {

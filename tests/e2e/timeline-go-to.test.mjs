@@ -12,7 +12,7 @@ const openPage = pages({ before, after });
 const CRASH = "#demo=leader-crash&at=0ms";
 
 test("next and previous events of a kind, by button and by key", async (t) => {
-  const page = await openPage(t, { hash: CRASH });
+  const page = await openPage(t, { stored: ["panel"], hash: CRASH });
   await pause(page);
   await button(page, "Go to …").click();
   const card = page.getByRole("dialog", { name: "Go to an event" });

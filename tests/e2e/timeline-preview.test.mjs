@@ -101,7 +101,7 @@ test("by keys the bar says it as its value, and Escape takes the card away", asy
 });
 
 test("a cut is a stretch of the bar and of the lines, which says who was apart", async (t) => {
-  const page = await openPage(t, { hash });
+  const page = await openPage(t, { stored: ["diagram"], hash });
   await pause(page);
   await page.mouse.move(400, 300);
   const lines = page.getByRole("img", { name: /^Space-time diagram/ });
@@ -130,7 +130,7 @@ test("the line of a partition leaves the bar with its run", async (t) => {
 });
 
 test("no style of another part changes the size of a shape", async (t) => {
-  const page = await openPage(t, { hash });
+  const page = await openPage(t, { stored: ["diagram"], hash });
   await pause(page);
   const differing = await page.locator("rect[height]").evaluateAll((shapes) =>
     shapes.filter((shape) => Number(shape.getAttribute("height")) !== Number.parseFloat(getComputedStyle(shape).height)).map((shape) => shape.outerHTML),

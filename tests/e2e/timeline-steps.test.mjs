@@ -57,7 +57,7 @@ test("the arrow keys, the command and a link count events", async (t) => {
 });
 
 test("the start has both buttons after the first action", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   assert.equal(await button(page, "Step back").count(), 0);
   await button(page, "Write x=2").click({ timeout: 60_000 });
   const longest = ({ servers }) => Math.max(...servers.map(({ log }) => log.length));

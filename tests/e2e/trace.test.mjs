@@ -177,7 +177,7 @@ const TWO_LEADERS = [
 ];
 
 test("the recorded run of a program opens like any other run", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   await drop(page, "election.jsonl", TWO_LEADERS.map((line) => JSON.stringify(line)).join("\n"));
   await page.getByText("S1 and S2 are both leaders of term 1 (§5.2).").first().waitFor();
   const roles = async () => (await state(page)).servers.map((server) => server.role);
@@ -199,7 +199,7 @@ test("the recorded run of a program opens like any other run", async (t) => {
 });
 
 test("the traceback of a program keeps its lines, and the story has only its first one", async (t) => {
-  const page = await openPage(t, { layout: "start" });
+  const page = await openPage(t);
   const text = "S2: The program ended instead of an answer.\n    | File raft.py, line 7\n    | KeyError: term";
   const campaign = TWO_LEADERS.at(-2);
   const lines = [

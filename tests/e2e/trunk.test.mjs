@@ -43,7 +43,7 @@ describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo x
   const openPage = pages({ before, after }, { fresh: true });
 
   test("the editor opens, and the servers run its program", async (t) => {
-    const page = await openPage(t);
+    const page = await openPage(t, { stored: ["tools", "panel"] });
     await write(page, readFileSync(join(ROOT, "core/cli/tests/students/javascript/raft.mjs"), "utf8"));
     await run(page);
     await speed(page, "1×");
@@ -53,7 +53,7 @@ describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo x
   test("the search finds a violation", async (t) => search(await openPage(t, { hash: BROKEN })));
 
   test("no link and no embed code leads to a missing file", async (t) => {
-    const page = await openPage(t, { hash: "#demo=leader-crash" });
+    const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash" });
     const addresses = new Set();
     const collect = async () => {
       const links = await page.locator("a[href]").evaluateAll((links) => links.map((link) => link.href));
@@ -92,7 +92,7 @@ describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo x
     const env = { ...process.env, PATH: pathWithoutNode(folder), TRUNK_STAGING_DIR: root };
     execFileSync("cargo", ["page-parts"], { cwd: ROOT, env, stdio: "pipe" });
     const server = await servePage({ root });
-    const page = await openPage(t, { url: server.url(BROKEN) });
+    const page = await openPage(t, { stored: ["panel"], url: server.url(BROKEN) });
     t.after(server.close);
     await page.getByRole("tab", { name: "Code" }).click();
     await page.getByText(/Node\.js 20/).waitFor();

@@ -31,7 +31,7 @@ async function leaveAndReturn(page) {
 test("a run that is too large for a URL survives a reload, and says so elsewhere", async (t) => {
   const noise = (n) => createHash("sha512").update(String(n)).digest("hex");
   const notes = Array.from({ length: 300 }, (_, n) => `at ${n}ms note ${noise(n)}\n`);
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools"] });
   await command(page, "load", { text: `raft 1\ntitle Large\nservers 3\n${notes.join("")}` });
   await command(page, "seek", { t: 600_000 });
   await button(page, "Crash leader").click();
@@ -80,7 +80,7 @@ test("a class list does not enter the URL", async (t) => {
 });
 
 test("the run of a program needs the program, which only its own tab has", { timeout: 180_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { stored: ["tools", "panel"] });
   await write(page, changed(NO_EMPTY_ENTRY));
   await run(page);
   await expectEntries(page, 0, "the program");

@@ -8,9 +8,9 @@ import { makeMoves } from "./lib/game.mjs";
 import { eventually, fragment, place, settled } from "./lib/place.mjs";
 import { button, command, link, openLink, until } from "./lib/play.mjs";
 
-const openPage = pages({ before, after });
+const openPage = pages({ before, after }, { fresh: true });
 
-const visit = (t, hash, more) => openPage(t, { layout: "start", reducedMotion: "reduce", hash, ...more });
+const visit = (t, hash, more) => openPage(t, { reducedMotion: "reduce", hash, ...more });
 const current = (page) => settled(page).then(() => place(page));
 const entries = (page) => page.evaluate(() => history.length);
 const headline = (page) => page.getByText("Five servers agree");
@@ -22,12 +22,12 @@ async function shows(page, expected) {
 
 test("the URL of an exercise keeps its layout, whatever another browser prefers", async (t) => {
   for (const [own, other] of [
-    ["start", "tools"],
-    ["tools", "start"],
+    [[], ["tools"]],
+    [["tools"], []],
   ]) {
-    const page = await visit(t, "#demo=even-votes", { layout: own });
+    const page = await visit(t, "#demo=even-votes", { stored: own });
     const shown = await current(page);
-    await shows(await visit(t, await fragment(page), { layout: other }), shown);
+    await shows(await visit(t, await fragment(page), { stored: other }), shown);
   }
 });
 
@@ -78,7 +78,7 @@ test("the home page has real links, Back and the logo return to it, and the titl
 });
 
 test("the text of a stop survives a reload after an action at this stop", async (t) => {
-  const page = await visit(t, "#demo=even-votes", { layout: "tools" });
+  const page = await visit(t, "#demo=even-votes", { stored: ["tools"] });
   const text = page.locator("#stop-says", { hasText: "Cause a split vote" });
   await command(page, "play");
   await text.waitFor();

@@ -18,7 +18,7 @@ const ROWS = readFileSync(new URL("url-released.jsonl", import.meta.url), "utf8"
 test("each released form of URL opens the same place at the same moment", { timeout: 900_000 }, async (t) => {
   // With reduced motion, no run plays by itself.
   // A release asks for the file of `#demo=nothing` before it knows the names of the scenarios.
-  const page = await openPage(t, { layout: "start", reducedMotion: "reduce", allow: /404.*scenarios\/nothing\.json/ });
+  const page = await openPage(t, { reducedMotion: "reduce", allow: /404.*scenarios\/nothing\.json/ });
   await page.route("**/own.raft*", (route) => route.fulfill({ body: "raft 1\ntitle A file\nservers 3\n" }));
   for (const { url, ...expected } of ROWS.map((row) => JSON.parse(row))) {
     await t.test(url.slice(0, 70) || "no fragment", async () => {

@@ -114,7 +114,7 @@ test(`${STEPS} random steps with seed ${SEED}: the URL always reopens the screen
   timeout: STEPS * 30_000,
 }, async (t) => {
   // With reduced motion, no run plays by itself.
-  const options = { layout: "start", reducedMotion: "reduce" };
+  const options = { reducedMotion: "reduce" };
   const page = await openPage(t, options);
   const other = await openPage(t, options);
   const pick = picker(SEED);

@@ -60,7 +60,7 @@ test("what would it take: steps, done one by one, and S2 leads", async (t) => {
 
 test("why is the entry of an old term not committed, in figure 8", async (t) => {
   // (c): S1 leads term 4, and its entry of term 2 is on a majority.
-  const page = await openPage(t, { hash: "#demo=figure-8" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8" });
   for (let n = 0; n < 60; n++) {
     const now = await state(page);
     if (now.servers.filter(({ log }) => log[1]?.term === 2 || log[1] === 2).length >= 3) break;
@@ -88,7 +88,7 @@ test("the page goes on while a way is looked for", async (t) => {
 });
 
 test("why is nobody leader, from the tab; another question from the list", async (t) => {
-  const page = await openPage(t, { hash: "#demo=figure-8&at=330ms" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8&at=330ms" });
   await page.getByRole("tab", { name: "Why?" }).click();
   const all = await question(page).locator("option").allTextContents();
   assert.ok(all.length > 3 && all.some((text) => /not the leader/.test(text)), all.join("; "));

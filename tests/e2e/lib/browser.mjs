@@ -24,6 +24,15 @@ const FLAGS = [
   "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
 ];
 
+/** The choices that a visitor can have made before, each with its key and value in the storage. */
+const CHOICES = {
+  // The bare URL, an exercise and an answer open in the sandbox, and all chunks load at the start.
+  tools: ["layout", "tools"],
+  // The side panel brings "Go to …", the search and the row of tools under the picture.
+  panel: ["panel", "open"],
+  diagram: ["diagram", "open"],
+};
+
 function executable() {
   const onPath = (name) =>
     (process.env.PATH ?? "")
@@ -53,7 +62,7 @@ export const launch = () => chromium.launch({ executablePath: executable(), args
  * - where: `path` and `query` below the server's prefix, and `hash`;
  * - `wait`: the selector that says the page is there, `null` for none;
  * - `allow`: a pattern of problems that this test provokes;
- * - `layout`: "tools" with the side panel and the diagram open, or "start" for somebody who was never here;
+ * - `stored`: the names of `CHOICES` from an earlier visit. Without them, the visitor is new;
  * and, for a page that is nobody else's before and after,
  * - `fresh`: where more of the browser is changed than what a site stores;
  * - `url`, a whole address; `touch`; `context`: more options of playwright's `newContext`;
@@ -62,7 +71,8 @@ export const launch = () => chromium.launch({ executablePath: executable(), args
 export function pages({ before, after }, { fresh = false } = {}) {
   let browser;
   let server;
-  const spare = [];
+  // A page keeps the script that stores its choices, so only a test with the same choices can take it over.
+  const spares = {};
   before(async () => {
     [browser, server] = await Promise.all([launch(), servePage()]);
   });
@@ -72,6 +82,9 @@ export function pages({ before, after }, { fresh = false } = {}) {
   });
   const openPage = async (t, options = {}) => {
     const shares = !fresh && Object.keys(options).every((name) => SHARED.includes(name));
+    const choices = String(options.stored ?? []);
+    spares[choices] ??= [];
+    const spare = spares[choices];
     const opened = await open(browser, server, options, shares ? spare.pop() : null);
     t.after(async () => {
       const found = await opened.problems();
@@ -88,8 +101,8 @@ export function pages({ before, after }, { fresh = false } = {}) {
   });
 }
 
-/** The options that a page of another test can still change. */
-const SHARED = ["viewport", "colorScheme", "reducedMotion", "path", "query", "hash", "wait", "allow"];
+/** The options with which a test can take over the page of another one. */
+const SHARED = ["viewport", "colorScheme", "reducedMotion", "path", "query", "hash", "wait", "allow", "stored"];
 
 /** Leaves a page as if nobody had been there; false where that cannot be said. */
 async function isEmptied({ page, context }, origin) {
@@ -124,14 +137,14 @@ export async function open(
     url = server.url(`${path}${query}${hash}`),
     wait = "html[data-boot=ready]",
     allow = null,
-    layout = "tools",
+    stored = [],
     context: more = {},
     prepare = async () => {},
   } = {},
   given = null,
 ) {
   const looks = { colorScheme, reducedMotion };
-  const tab = given ?? (await newTab(browser, { viewport, ...looks, hasTouch: touch, ...more }, layout));
+  const tab = given ?? (await newTab(browser, { viewport, ...looks, hasTouch: touch, ...more }, stored));
   const { page, context } = tab;
   if (given) await Promise.all([page.setViewportSize(viewport), page.emulateMedia(looks)]);
   const problems = collectProblems(page, [server.origin, new URL(url).origin]);
@@ -153,20 +166,17 @@ export async function open(
 }
 
 /** A page in a context of its own; the two go on together. */
-async function newTab(browser, options, layout) {
+async function newTab(browser, options, stored) {
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
-  await context.addInitScript(prefer, layout);
+  for (const name of stored) await context.addInitScript(store, CHOICES[name] ?? assert.fail(`unknown choice "${name}"`));
   context.setDefaultTimeout(15_000);
   return { page: await context.newPage(), context };
 }
 
 /** Stores what a reader has chosen before, where the page may store anything. */
-function prefer(layout) {
+function store([key, value]) {
   try {
-    if (layout === "start") return;
-    localStorage["raft-playground.layout"] ??= layout;
-    localStorage["raft-playground.diagram"] ??= "open";
-    localStorage["raft-playground.panel"] ??= "open";
+    localStorage[`raft-playground.${key}`] ??= value;
   } catch {
     // A sandboxed frame has no storage.
   }

@@ -66,11 +66,10 @@ export const PROGRAM_STATES = {
   python: played("Python", "py", "python3", (file) => ["python3", file]),
   go: played("Go", "go", "go", compiledGo),
   javascript: played("JavaScript", "mjs", "node", (file) => ["node", file]),
-  code: { screens: ["desktop"], act: (page) => write(page) },
-  "code-failed": { screens: ["desktop"], act: async (page) => (await write(page, FIGURE_8), await showFailure(page)) },
+  code: { stored: ["tools", "panel"], screens: ["desktop"], act: (page) => write(page) },
+  "code-failed": { stored: ["tools", "panel"], screens: ["desktop"], act: async (page) => (await write(page, FIGURE_8), await showFailure(page)) },
   recording: {
     screens,
-    layout: "start",
     async act(page) {
       await drop(page, "failures.jsonl", (recording ??= failedRecording(FIGURE_8)));
       await page.getByRole("main").getByText("Raft does this instead").waitFor({ timeout: 60_000 });

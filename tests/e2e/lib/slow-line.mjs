@@ -16,7 +16,7 @@ export async function onSlowLine(browser, root, options, measure) {
     await tools.send("Network.enable");
     await tools.send("Network.emulateNetworkConditions", LINE);
   };
-  const { page, close } = await open(browser, server, { ...options, layout: "start", prepare });
+  const { page, close } = await open(browser, server, { ...options, prepare });
   try {
     return await measure(page);
   } finally {

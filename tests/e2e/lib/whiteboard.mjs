@@ -90,7 +90,9 @@ export class Author {
 
   /** Separates these servers from the others, on the open card of partitions. */
   async sides(apart) {
-    const buttons = await this.page.getByRole("group", { name: "Sides" }).getByRole("button").all();
+    const group = this.page.getByRole("group", { name: "Sides" });
+    await group.waitFor();
+    const buttons = await group.getByRole("button").all();
     const isWrong = (button, apart) =>
       apart.includes(button.firstChild.textContent) !== (button.ariaPressed === "true");
     for (const button of buttons) if (await button.evaluate(isWrong, apart)) await this.#use(button, "Enter");
