@@ -1,14 +1,17 @@
 //! Same scenario, same digest: recorded once, compared in debug and release here, and in
 //! wasm by the browser tests, which read the same files. Links of version 1 replay for ever.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use raft_core::Time;
+use raft_library::scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
 use raft_sim::formats::share_link::{Source, View, decode, encode};
 use raft_sim::scenario::{Scenario, parse};
 use raft_sim::timeline::Timeline;
+use raft_sim::world::event_log::Trace;
+use raft_sim::world::run::Run;
 
 use crate::chaos;
 
@@ -108,4 +111,44 @@ fn dice_give_the_same_election_whatever_happened_before_it() {
     let same = (0..300).filter(|seed| run(*seed, "mark here") == run(*seed, "write x=1")).count();
     println!("{same} of 300 elections alike");
     assert!(same >= 295, "{same} of 300");
+}
+
+/// Returns the digest of a scenario after a number of events.
+fn digest_after(scenario: &Scenario, events: u64) -> u64 {
+    let mut trace = Trace::silent();
+    let mut run = Run::new(scenario.clone().into(), &mut trace);
+    while run.world().events() < events && run.step(&mut trace) {}
+    run.world().digest()
+}
+
+/// Returns the row of a new scenario for `moments.txt`: six events, of which the last one is its last step.
+fn row_of_moments(name: &str, scenario: &Scenario) -> String {
+    let mut trace = Trace::silent();
+    let mut run = Run::new(scenario.clone().into(), &mut trace);
+    while run.steps_done() < scenario.steps.len() && !run.is_halted() && run.step(&mut trace) {}
+    let events: BTreeSet<u64> = (1..=6).map(|sixths| run.world().events() * sixths / 6).collect();
+    events.into_iter().fold(name.into(), |row, event| format!("{row} {event}:{:016x}", digest_after(scenario, event)))
+}
+
+/// A link such as `#demo=figure-8&event=30` has no scenario of its own, so an edit of the library must keep its moment.
+#[test]
+fn links_to_events_of_shipped_scenarios_keep_their_moments() {
+    let table = include_str!("moments.txt");
+    let rows = table.lines().filter(|line| !line.starts_with('#'));
+    let mut rows: BTreeMap<&str, &str> = rows.map(|row| row.split_once(' ').expect("a name and moments")).collect();
+    let mut errors = Vec::new();
+    for shipped in [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten() {
+        let scenario = parse(shipped.text).expect("a scenario").scenario;
+        let Some(moments) = rows.remove(shipped.name) else {
+            errors.push(format!("add this row: {}", row_of_moments(shipped.name, &scenario)));
+            continue;
+        };
+        for (event, digest) in moments.split(' ').map(|moment| moment.split_once(':').expect("EVENT:DIGEST")) {
+            if format!("{:016x}", digest_after(&scenario, event.parse().expect("a number"))) != digest {
+                errors.push(format!("#demo={}&event={event} has changed: add steps only at the end", shipped.name));
+            }
+        }
+    }
+    errors.extend(rows.keys().map(|name| format!("#demo={name} is gone")));
+    assert!(errors.is_empty(), "tests/it/moments.txt:\n{}", errors.join("\n"));
 }
