@@ -17,6 +17,10 @@ use raft_sim_scenario::{Scenario, characters};
 use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
 use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View};
 
+/// The highest event number that a link can open, and so the last one at which a stop or a slide can stand. The number
+/// in a link is untrusted.
+pub const MAX_LINKED_EVENT: u64 = 100_000;
+
 /// The content of a URL of the page. It prints as the fragment, with its `#`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Route {

@@ -3,6 +3,7 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
+use core::ops::Range;
 
 use raft_core::compact;
 use raft_core::{Index, Input, ServerId, Time, Timer, View, Way};
@@ -22,6 +23,26 @@ use crate::world::World;
 
 /// The maximum number of deliveries of `settle`. A cluster that never rests stops there.
 const MOST_SETTLED: usize = 10_000;
+
+/// The deliveries that an action has yet to make. A range counts them up to their limit.
+#[derive(Clone, Debug)]
+pub(super) enum Deliveries {
+    /// The messages of `deliver all`.
+    Chosen(alloc::vec::IntoIter<u64>),
+    /// The messages among the servers of `settle`.
+    Settle(Vec<ServerId>, Range<usize>),
+    /// After any action on a manual network, the messages that are due now. Clients' messages arrive at once, so the
+    /// next action sees their effect.
+    Due(Range<usize>),
+}
+
+/// The next one of some [`Deliveries`].
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Delivery {
+    Chosen(u64),
+    Settle(u64),
+    Due,
+}
 
 /// The reason why an action is impossible.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -127,6 +148,15 @@ impl fmt::Display for ActError {
 impl World {
     /// Executes one action. An impossible action changes nothing.
     pub fn act(&mut self, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
+        let mut deliveries = self.begin_action(action, trace)?;
+        while let Some(delivery) = self.next_delivery(action, &mut deliveries) {
+            self.make_delivery(delivery, trace);
+        }
+        Ok(())
+    }
+
+    /// Executes an action without its deliveries, and returns these.
+    pub(super) fn begin_action(&mut self, action: &Action, trace: &mut Trace) -> Result<Deliveries, ActError> {
         if let Some(reason) = self.protocol().refuses(action, self.bugs()) {
             return Err(ActError::OtherProtocol(reason));
         }
@@ -154,10 +184,13 @@ impl World {
             Action::Set(set) => self.set(set, action, trace),
             Action::Hold(select) => self.hold(select, action, trace)?,
             Action::Release(select) => self.release(select, action, trace)?,
-            Action::Deliver(select) => self.deliver(select, trace)?,
+            Action::Deliver(select) if select.which == Which::All => {
+                return Ok(Deliveries::Chosen(self.selected(select)?.into_iter()));
+            }
+            Action::Deliver(select) => self.deliver_by_hand(self.one_selected(select)?, trace),
             Action::Drop(select) => self.drop_flights(select, trace)?,
             Action::Duplicate(select) => self.duplicate(select, trace)?,
-            Action::Settle(group) => self.settle(group, trace)?,
+            Action::Settle(group) => return Ok(Deliveries::Settle(self.resolve_all(group)?, 0..MOST_SETTLED)),
             Action::Request { operation, to, by } => {
                 let client = by.unwrap_or(ClientId(1));
                 self.client(client).ok_or(ActError::NoClient(client))?;
@@ -174,25 +207,43 @@ impl World {
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
         }
-        self.progress.acted(self.now, action);
-        self.look_around();
-        self.finish_instant(trace);
-        Ok(())
+        Ok(self.end_action(action))
     }
 
-    /// With a manual network, executes all events that are due now. Clients' messages arrive at once, so the next
-    /// action sees their effect.
-    fn finish_instant(&mut self, trace: &mut Trace) {
-        if self.settings.network() != scenario::Network::Manual {
-            return;
-        }
-        for _ in 0..MOST_SETTLED {
-            let Some((due, Event::Arrival(_))) = self.queue.first() else { return };
-            if due > self.now {
-                return;
+    fn end_action(&mut self, action: &Action) -> Deliveries {
+        self.progress.acted(self.now, action);
+        self.look_around();
+        let is_manual = self.settings.network() == scenario::Network::Manual;
+        Deliveries::Due(0..if is_manual { MOST_SETTLED } else { 0 })
+    }
+
+    /// Takes the next delivery of an action; `None` when the action is over.
+    pub(super) fn next_delivery(&mut self, action: &Action, deliveries: &mut Deliveries) -> Option<Delivery> {
+        let own = match deliveries {
+            Deliveries::Chosen(ids) => ids.next().map(Delivery::Chosen),
+            Deliveries::Settle(group, left) => {
+                left.next().and_then(|_| self.next_to_settle(group)).map(Delivery::Settle)
             }
-            if let Some(event) = self.queue.pop_first() {
-                self.happen(event, trace);
+            Deliveries::Due(left) => {
+                left.next()?;
+                let is_due = matches!(self.queue.first(), Some((due, Event::Arrival(_))) if due <= self.now);
+                return is_due.then_some(Delivery::Due);
+            }
+        };
+        own.or_else(|| {
+            *deliveries = self.end_action(action);
+            self.next_delivery(action, deliveries)
+        })
+    }
+
+    pub(super) fn make_delivery(&mut self, delivery: Delivery, trace: &mut Trace) {
+        match delivery {
+            Delivery::Chosen(id) => self.deliver_by_hand(id, trace),
+            Delivery::Settle(id) => self.deliver_now(id, trace),
+            Delivery::Due => {
+                if let Some(event) = self.queue.pop_first() {
+                    self.happen(event, trace);
+                }
             }
         }
     }
@@ -599,18 +650,6 @@ impl World {
         }
     }
 
-    fn deliver(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
-        if select.which != Which::All {
-            let one = self.one_selected(select)?;
-            self.deliver_by_hand(one, trace);
-            return Ok(());
-        }
-        for id in self.selected(select)? {
-            self.deliver_by_hand(id, trace);
-        }
-        Ok(())
-    }
-
     /// Delivers a message that the reader chose. A server makes no decision about entries that it already has, so
     /// the record of the arrival says why nothing happens.
     fn deliver_by_hand(&mut self, id: u64, trace: &mut Trace) {
@@ -669,22 +708,14 @@ impl World {
         Ok(())
     }
 
-    fn settle(&mut self, group: &[Who], trace: &mut Trace) -> Result<(), ActError> {
-        let group = self.resolve_all(group)?;
+    fn next_to_settle(&self, group: &[ServerId]) -> Option<u64> {
         let inside = |place: Place| match place {
             Place::Server(id) => group.is_empty() || group.contains(&id),
             Place::Client(_) => true,
         };
-        for _ in 0..MOST_SETTLED {
-            let waits = |flight: &Flight| {
-                flight.waited && flight.to.server().is_some_and(|to| self.blocked_until(to).is_some())
-            };
-            let Some(id) = self.oldest(|flight| inside(flight.from) && inside(flight.to) && !waits(flight)) else {
-                break;
-            };
-            self.deliver_now(id, trace);
-        }
-        Ok(())
+        let waits =
+            |flight: &Flight| flight.waited && flight.to.server().is_some_and(|to| self.blocked_until(to).is_some());
+        self.oldest(|flight| inside(flight.from) && inside(flight.to) && !waits(flight))
     }
 }
 

@@ -5,6 +5,9 @@
 //! sees everything that was due until then. An action of a user, recorded with its time, therefore replays to the same
 //! world.
 
+#[doc(hidden)]
+pub mod by_move;
+
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -15,6 +18,7 @@ use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, Step, Trigger, format_predicate};
 
+use super::actions::ActError;
 pub use super::event_log::Failure;
 use super::event_log::{Trace, What};
 use crate::world::World;
@@ -50,6 +54,14 @@ struct Expectation {
     step: usize,
     action: usize,
     until: Time,
+}
+
+/// The state of an event that has begun.
+enum Begun {
+    /// It is over.
+    Done,
+    /// It is a step, whose actions follow.
+    Step,
 }
 
 /// A step `at TIME` that was reached after that time, because the step before it took longer.
@@ -149,19 +161,31 @@ impl Run {
 
     /// Executes the next event. Returns false if there is none.
     pub fn step(&mut self, trace: &mut Trace) -> bool {
-        if self.world.question().is_some() {
-            return false;
-        }
-        match (self.world.next_due(), self.script_due()) {
-            (None, None) => false,
-            // A condition that already holds needs no further event.
-            (_, Some(_)) if self.trigger_holds() => self.act(trace),
-            (Some(queue), Some(script)) if queue <= script => self.world.step(trace) && self.watch(trace),
-            (Some(_), None) => self.world.step(trace) && self.watch(trace),
-            (_, Some(script)) => {
-                self.world.reach(script);
-                self.act(trace)
+        let begun = self.begin_event(trace);
+        if let Some(Begun::Step) = begun {
+            let scenario = self.scenario.clone();
+            let mut actions = scenario.steps[self.cursor.step].actions.iter().enumerate();
+            if actions.all(|(index, action)| self.take_action(index, action, trace)) {
+                self.end_step(trace);
             }
+        }
+        begun.is_some()
+    }
+
+    /// Executes the next event, except for the actions of a step. Returns `None` if there is none.
+    #[inline]
+    fn begin_event(&mut self, trace: &mut Trace) -> Option<Begun> {
+        if self.world.question().is_some() {
+            return None;
+        }
+        match self.script_due() {
+            // A condition that already holds needs no further event.
+            Some(_) if self.trigger_holds() => Some(self.begin_script_event(trace)),
+            Some(script) if self.world.next_due().is_none_or(|queue| script < queue) => {
+                self.world.reach(script);
+                Some(self.begin_script_event(trace))
+            }
+            _ => (self.world.step(trace) && self.watch(trace)).then_some(Begun::Done),
         }
     }
 
@@ -220,8 +244,14 @@ impl Run {
     /// Returns true if the next event can stop at a question, and go on with [`Run::answer_question`].
     #[doc(hidden)]
     pub fn can_wait_in_next(&self) -> bool {
-        let is_first = |due| !self.trigger_holds() && self.script_due().is_none_or(|script| due <= script);
-        self.world.can_wait_in_next() && self.world.next_due().is_some_and(is_first)
+        self.world.can_wait_in_next() && self.world.next_due().is_some() && !self.is_script_next()
+    }
+
+    /// Returns true if the next event comes from the script, and not from the queue.
+    #[doc(hidden)]
+    pub fn is_script_next(&self) -> bool {
+        let is_first = |script| self.world.next_due().is_none_or(|queue| script < queue);
+        self.trigger_holds() || self.script_due().is_some_and(is_first)
     }
 
     /// Answers the open question, and goes on with its event.
@@ -283,8 +313,8 @@ impl Run {
         }
     }
 
-    /// Executes one event of the script: the check of expectations whose time is over, or the next step.
-    fn act(&mut self, trace: &mut Trace) -> bool {
+    /// Begins one event of the script: the check of expectations whose time is over, or the next step.
+    fn begin_script_event(&mut self, trace: &mut Trace) -> Begun {
         self.world.events += 1;
         let now = self.world.now;
         let open = core::mem::take(&mut self.cursor.open);
@@ -294,10 +324,10 @@ impl Run {
             for expectation in late {
                 self.judge(expectation.step, expectation.action, trace);
             }
-            return true;
+            return Begun::Done;
         }
         let scenario = self.scenario.clone();
-        let Some(step) = scenario.steps.get(self.cursor.step) else { return true };
+        let Some(step) = scenario.steps.get(self.cursor.step) else { return Begun::Done };
         if let Trigger::When { predicate, within } = &step.trigger
             && !self.world.holds(predicate)
         {
@@ -311,7 +341,7 @@ impl Run {
             let found = self.world.finding(predicate);
             self.fail(self.cursor.step, None, what, found, trace);
             self.cursor.halted = true;
-            return true;
+            return Begun::Done;
         }
         if let Trigger::At(due) = step.trigger
             && due < self.cursor.since
@@ -319,29 +349,35 @@ impl Run {
             self.cursor.late.push(Late { step: self.cursor.step, due, at: now });
             self.world.write(&mut trace.pages, || What::Late(due));
         }
-        self.take_actions(&step.actions, trace);
-        true
+        Begun::Step
     }
 
-    fn take_actions(&mut self, actions: &[Action], trace: &mut Trace) {
+    /// Executes an action of the current step. Returns false if it is impossible.
+    fn take_action(&mut self, index: usize, action: &Action, trace: &mut Trace) -> bool {
         let step = self.cursor.step;
-        for (place, action) in actions.iter().enumerate() {
-            match action {
-                Action::Expect { within: None, .. } => self.judge(step, place, trace),
-                Action::Expect { within: Some(within), .. } => {
-                    let until = self.world.now + *within;
-                    self.cursor.open.push(Expectation { step, action: place, until });
-                }
-                action => {
-                    if let Err(error) = self.world.act(action, trace) {
-                        let what = text!("the action is not possible: {reason}", reason = error.text());
-                        self.fail(step, Some(place), what, error.text(), trace);
-                        self.cursor.halted = true;
-                        return;
-                    }
+        match action {
+            Action::Expect { within: None, .. } => self.judge(step, index, trace),
+            Action::Expect { within: Some(within), .. } => {
+                let until = self.world.now + *within;
+                self.cursor.open.push(Expectation { step, action: index, until });
+            }
+            action => {
+                if let Err(error) = self.world.act(action, trace) {
+                    self.halt_at(index, error, trace);
                 }
             }
         }
+        !self.cursor.halted
+    }
+
+    /// Ends the script at an impossible action of the current step.
+    fn halt_at(&mut self, index: usize, error: ActError, trace: &mut Trace) {
+        let what = text!("the action is not possible: {reason}", reason = error.text());
+        self.fail(self.cursor.step, Some(index), what, error.text(), trace);
+        self.cursor.halted = true;
+    }
+
+    fn end_step(&mut self, trace: &mut Trace) {
         self.cursor.step += 1;
         self.cursor.since = self.world.now;
         self.watch(trace);
