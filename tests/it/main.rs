@@ -29,6 +29,7 @@ mod real_systems;
 mod right_answers;
 mod seeds;
 mod short_links;
+mod storyboard;
 mod tidy;
 mod contrast;
 mod three_ways;

@@ -4,6 +4,7 @@
 //! - [`why`]: the answers to "Why?". It finds facts in the current state and in past events, and tries short sequences
 //!   of steps on copies of the world.
 //! - [`knowledge`]: what one server knows; [`intervals`]: the intervals of the space-time diagram.
+//! - `storyboard`: the stops of a run, and the moves between them.
 //! - [`state`]: a moment as plain data; [`export`]: pictures, diagrams, transcripts and reports.
 //!
 //! Programs should depend on `raft-sim`, whose paths stay the same in each version.
@@ -20,6 +21,8 @@ pub mod why;
 pub mod knowledge;
 pub mod intervals;
 pub mod state;
+#[doc(hidden)]
+pub mod storyboard;
 pub mod export;
 
 pub use raft_sim_engine::checks::verdict;

@@ -1,4 +1,4 @@
-//! The prelude of a story: one step before its first still, in which real Raft reaches the drawn start.
+//! The prelude of a story: one step before its first stop, in which real Raft reaches the drawn start.
 //!
 //! 1. The disks start without the entries of the leader's term.
 //! 2. The leader wins its election.
@@ -12,6 +12,7 @@ use raft_core::{Index, Position, ServerId, Term, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_explain::storyboard::prelude_of;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{
     Action, Change, End, MAX_CLIENTS, MessageKind, Network, Scenario, Scope, Select, Set, Start, Step, Trigger, Which,
@@ -20,19 +21,9 @@ use raft_sim_scenario::{
 
 use super::setup::{Setup, SetupRole, SetupRow};
 
-/// Returns a scenario with only its prelude. A move is a step with one action, so it never looks like one.
+/// Returns a scenario with only its prelude.
 pub(super) fn alone(scenario: &Scenario) -> Scenario {
-    let is_prelude = |step: &&Step| {
-        let is_crash = |action: &Action| matches!(action, Action::Crash(_));
-        let end = step.actions.iter().rposition(|action| *action == DROP_ALL);
-        step.trigger == Trigger::At(Time::ZERO)
-            && step.actions.len() > 1
-            && end.is_some_and(|end| {
-                step.actions[end + 1..].iter().all(|it| is_crash(it) || matches!(it, Action::Set(_)))
-            })
-            && !step.actions.iter().any(|it| it.is_remark() || matches!(it, Action::Partition(_) | Action::Cut { .. }))
-    };
-    Scenario { steps: scenario.steps.first().filter(is_prelude).cloned().into_iter().collect(), ..scenario.clone() }
+    Scenario { steps: prelude_of(scenario).cloned().into_iter().collect(), ..scenario.clone() }
 }
 
 /// Returns the world after the prelude of a scenario.

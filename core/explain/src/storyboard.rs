@@ -1,0 +1,82 @@
+//! The stops of a story, and the moves between them. Lessons, slides, the whiteboard and exports replay a run with this
+//! module, so they agree on its beginning, its stops and its end.
+//!
+//! ```
+//! use raft_sim_explain::storyboard::Storyboard;
+//! use raft_sim_scenario::{labels::Labelled, parse};
+//!
+//! let text = "raft 1\nset network manual\nat 0ms timeout S1\nsettle\nnote S1 leads.\ncrash S1\n";
+//! let board = Storyboard::of(&Labelled::plain(parse(text).expect("a scenario").scenario));
+//! // A stop shows the world where its line stands, even inside a step.
+//! assert!(board.stops[0].at.world().leader().is_some());
+//! assert!(board.end.world().leader().is_none());
+//! ```
+//!
+//! - [`stops_in`] finds the stops in the text, without a simulation.
+//! - A [`Walk`] is a position in the story, and advances move by move or within a budget.
+//! - A [`Storyboard`] is the result of a whole walk.
+
+mod script;
+mod walk;
+mod aftermath;
+
+use alloc::vec::Vec;
+
+pub use raft_sim_engine::world::run::by_move::Line;
+use raft_sim_scenario::labels::Labelled;
+
+pub use script::{StopText, hidden_steps, prelude_of, stops_in};
+pub use walk::{Ending, Move, Reached, Walk};
+
+/// A story from its beginning to its end.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Storyboard {
+    /// The position after the hidden set-up.
+    pub beginning: Walk,
+    /// The stops that the run reaches.
+    pub stops: Vec<Stop>,
+    /// The moves after the last stop.
+    pub last_moves: Vec<Move>,
+    /// The position after all moves.
+    pub end: Walk,
+    /// The reason why the story ends there.
+    pub ending: Ending,
+}
+
+/// A captioned moment.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Stop {
+    /// Its caption and its question.
+    pub text: StopText,
+    /// The moves since the previous stop, or since the beginning.
+    pub moves: Vec<Move>,
+    /// Its position, with the world, the card and the highlight.
+    pub at: Walk,
+}
+
+impl Storyboard {
+    /// Plays a story to its end.
+    pub fn of(story: &Labelled) -> Storyboard {
+        let beginning = Walk::new(story);
+        let mut walk = beginning.clone();
+        let mut stops = Vec::new();
+        let mut moves = Vec::new();
+        loop {
+            match walk.advance(usize::MAX, &mut moves) {
+                Reached::Stop(index) => {
+                    let text = walk.stops()[index].clone();
+                    stops.push(Stop { text, moves: core::mem::take(&mut moves), at: walk.clone() });
+                }
+                Reached::End(ending) => return Storyboard { beginning, stops, last_moves: moves, end: walk, ending },
+                Reached::Budget => {}
+            }
+        }
+    }
+
+    /// Returns the position of the first picture: the first stop of a drawn story, or else the beginning.
+    pub fn opening(&self) -> &Walk {
+        self.stops.first().filter(|_| self.beginning.story().is_drawn()).map_or(&self.beginning, |stop| &stop.at)
+    }
+}

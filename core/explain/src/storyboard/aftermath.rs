@@ -1,0 +1,61 @@
+//! The events after the last step that still belong to a story, such as the copying of its last write.
+
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::Network;
+
+/// The longest time for which a story plays on. It covers an election with timeouts of up to two seconds.
+const MAX_TIME: Time = Time::seconds(3);
+
+/// The same in events, which a copy of the world plays within one frame.
+const MAX_EVENTS: usize = 2_000;
+
+/// Returns the number of the last event of a story whose script is over in this world.
+///
+/// That is the first event with the least pending work. So the story does not wait for what never ends, such as the
+/// elections of an isolated server.
+pub(super) fn last_event(world: &World) -> u64 {
+    // Only the timers of a manual network would go on, and later events could cover the traces of a violation.
+    if world.settings().network() == Network::Manual || !world.checker().violations().is_empty() {
+        return world.events();
+    }
+    let deadline = world.now() + MAX_TIME;
+    let mut ahead = world.clone();
+    let mut trace = Trace::silent();
+    let (mut least, mut last) = (pending(world), world.events());
+    for _ in 0..MAX_EVENTS {
+        if least == 0 || ahead.question().is_some() || ahead.next_due().is_none_or(|due| due > deadline) {
+            break;
+        }
+        ahead.step(&mut trace);
+        let left = pending(&ahead);
+        if left < least {
+            (least, last) = (left, ahead.events());
+        }
+    }
+    last
+}
+
+/// Counts the requests without a result, an unfinished transfer or join, and the running members that are not in step
+/// with a leader.
+fn pending(world: &World) -> usize {
+    let clients = world.clients().iter().filter(|client| !client.is_paused());
+    let requests: usize = clients.map(|client| client.wishes.len() + usize::from(client.waits_for().is_some())).sum();
+    // Under load, some entry is always on its way.
+    let has_load = world.settings().all().load > 0;
+    let is_in_step = |server: &Server, leader: &Server| {
+        let end = leader.log().last();
+        // An entry of an older term can stay uncommitted for good (§5.4.2).
+        let commit = if end.term == leader.term() { end.index } else { leader.commit() };
+        server.term() == leader.term() && (has_load || server.log().last() == end && server.commit() >= commit)
+    };
+    let leader = world.leading();
+    let cluster = world.cluster();
+    let members = world.servers().iter().filter(|server| server.is_up() && cluster.contains(server.id));
+    let is_changing = leader.and_then(Server::view).is_some_and(|view| view.transfer.or(view.joining).is_some());
+    requests
+        + usize::from(is_changing)
+        + members.filter(|server| !leader.is_some_and(|leader| is_in_step(server, leader))).count()
+}

@@ -1,0 +1,298 @@
+//! A position in a story, and the moves from there to its end.
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+use core::ops::Range;
+
+use raft_core::{Note, Time};
+use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Failure, Record, Trace, What};
+use raft_sim_engine::world::run::Run;
+use raft_sim_engine::world::run::by_move::{Line, Moved, RunByMove};
+use raft_sim_picture::Moment;
+use raft_sim_picture::card::MessageFacts;
+use raft_sim_picture::mentions::{Mention, stressed};
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{Action, Scenario};
+
+use super::aftermath;
+use super::script::{StopText, hidden_steps, stops_in};
+use crate::figure_2::next_delivery;
+
+/// The number of moves that a walk can make beyond its limit of events. One step can hold millions of deliveries.
+const MAX_EXTRA_MOVES: u64 = 200_000;
+
+/// A position in a story. As an iterator, it makes the moves up to the story's end.
+///
+/// It keeps no history, so a copy costs about as much as its world.
+#[derive(Clone, Debug)]
+pub struct Walk {
+    story: Labelled,
+    stops: Arc<[StopText]>,
+    run: RunByMove,
+    trace: Trace,
+    stops_reached: usize,
+    moves_made: u64,
+    max_events: u64,
+    /// The number of the story's last event, which is known when the script is over.
+    last_event: Option<u64>,
+    /// The records that the picture depends on.
+    recent: Vec<Record>,
+    card: Option<MessageFacts>,
+    /// The card of the delivery that the open step has yet to make.
+    coming_card: Option<MessageFacts>,
+}
+
+/// An event of the queue, an action, or one delivery of an action such as `settle`.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Move {
+    /// Its time.
+    pub at: Time,
+    /// The line of its action, if it has one.
+    pub line: Option<Line>,
+    /// Its records.
+    pub records: Vec<Record>,
+    /// The numbers of the messages that it sends.
+    pub sent: Range<u64>,
+    /// True for a text, a mark, an expectation or a wait, which changes nothing but the time.
+    pub is_remark: bool,
+    /// The index of the stop that it reaches.
+    pub stop: Option<usize>,
+}
+
+/// The reason why a walk has paused.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Reached {
+    /// The stop with this index.
+    Stop(usize),
+    /// The end of the story.
+    End(Ending),
+    /// The end of the budget.
+    Budget,
+}
+
+/// The reason why a story ends.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Ending {
+    /// Its script is over, and the pending work has its result.
+    Complete,
+    /// A step is impossible or its condition never holds, as the last failure says; or a program has not answered.
+    Halted,
+    /// It exceeds the limit of events.
+    TooLong,
+}
+
+impl Walk {
+    /// Returns the beginning of a story, which follows its hidden set-up.
+    pub fn new(story: &Labelled) -> Walk {
+        Walk::after_steps(story, hidden_steps(story))
+    }
+
+    /// Returns the start of a run, before any set-up.
+    pub fn from_start(story: &Labelled) -> Walk {
+        Walk::after_steps(story, 0)
+    }
+
+    fn after_steps(story: &Labelled, hidden: usize) -> Walk {
+        let mut trace = Trace::new();
+        let mut run = Run::new(story.scenario.clone(), &mut trace);
+        while run.steps_done() < hidden && !run.is_halted() && run.step(&mut trace) {
+            trace = Trace::new();
+        }
+        let mut walk = Walk {
+            story: story.clone(),
+            stops: stops_in(story).into(),
+            run: RunByMove::new(run),
+            trace,
+            stops_reached: 0,
+            moves_made: 0,
+            max_events: MAX_LINKED_EVENT,
+            last_event: None,
+            recent: Vec::new(),
+            card: None,
+            coming_card: None,
+        };
+        walk.find_end();
+        walk
+    }
+
+    /// Returns the walk with another limit than that of links.
+    #[must_use]
+    pub fn with_max_events(self, max_events: u64) -> Walk {
+        Walk { max_events, ..self }
+    }
+
+    /// Returns a walk that goes on after the story's end, up to its limit of events.
+    #[must_use]
+    pub fn endless(self) -> Walk {
+        Walk { last_event: Some(u64::MAX), ..self }
+    }
+
+    /// Makes at most `budget` moves towards the next stop, and appends them to `moves`.
+    pub fn advance(&mut self, budget: usize, moves: &mut Vec<Move>) -> Reached {
+        for next in self.by_ref().take(budget) {
+            let stop = next.stop;
+            moves.push(next);
+            if let Some(index) = stop {
+                return Reached::Stop(index);
+            }
+        }
+        self.ending().map_or(Reached::Budget, Reached::End)
+    }
+
+    /// Returns the time of the next move, even after the story's end.
+    pub fn next_due(&self) -> Option<Time> {
+        self.run.next_due()
+    }
+
+    /// Moves the clock towards a time, at most to that of the next move.
+    pub fn pass_time(&mut self, time: Time) {
+        let before = self.world().now();
+        self.run.pass_time(time);
+        if self.world().now() > before {
+            self.card = None;
+        }
+    }
+
+    /// Returns the reason why the story ends here; `None` if it goes on.
+    pub fn ending(&self) -> Option<Ending> {
+        let has_reached = |last: u64| self.event().is_some_and(|event| event >= last);
+        if self.last_event.is_some_and(has_reached) || self.next_due().is_none() {
+            let is_complete = self.steps_done() == self.story.scenario.steps.len();
+            return Some(if is_complete { Ending::Complete } else { Ending::Halted });
+        }
+        let max_moves = self.max_events.saturating_add(MAX_EXTRA_MOVES);
+        (has_reached(self.max_events) || self.moves_made >= max_moves).then_some(Ending::TooLong)
+    }
+
+    /// Returns the story.
+    pub fn story(&self) -> &Labelled {
+        &self.story
+    }
+
+    /// Returns all stops of the story's text.
+    pub fn stops(&self) -> &[StopText] {
+        &self.stops
+    }
+
+    /// Returns the stop that comes next.
+    pub fn next_stop(&self) -> Option<&StopText> {
+        self.stops.get(self.stops_reached)
+    }
+
+    /// Returns the world.
+    pub fn world(&self) -> &World {
+        self.run.run().world()
+    }
+
+    /// Returns the number of events so far; `None` inside a step, which no event number addresses.
+    pub fn event(&self) -> Option<u64> {
+        (!self.run.is_inside_step()).then(|| self.world().events())
+    }
+
+    /// Returns the number of finished steps.
+    pub fn steps_done(&self) -> usize {
+        self.run.run().steps_done()
+    }
+
+    /// Returns true if no step and no expectation is left.
+    pub fn is_script_over(&self) -> bool {
+        self.run.run().is_over()
+    }
+
+    /// Returns the false expectations so far, and the step that has halted the script.
+    pub fn failures(&self) -> &[Failure] {
+        self.run.run().failures()
+    }
+
+    /// Returns the content of the picture, in the story's look.
+    pub fn moment(&self) -> Moment<'_> {
+        let mut moment = Moment::of(self.world(), &self.recent);
+        moment.read_scenario(&self.story.scenario);
+        moment
+    }
+
+    /// Returns the card of the message that a step of its own has just delivered.
+    pub fn card(&self) -> Option<&MessageFacts> {
+        self.card.as_ref()
+    }
+
+    /// Returns the things that keep their colour beside a caption in the reader's language. A drawn story has none,
+    /// because it looks as it did on the whiteboard.
+    pub fn highlight(&self, said: &str) -> Vec<Mention> {
+        if self.story.is_drawn() { Vec::new() } else { stressed(said) }
+    }
+
+    /// Returns an ordinary run in which the current event is over.
+    pub fn run_after_step(&self) -> Run {
+        self.run.after_step()
+    }
+
+    /// Returns the scenario up to the last finished line. At a stop, its run ends in this world.
+    pub fn scenario_until_here(&self) -> Scenario {
+        self.run.scenario_until_here()
+    }
+
+    fn find_end(&mut self) {
+        let run = self.run.run();
+        match self.last_event {
+            None if run.is_halted() => self.last_event = Some(run.world().events()),
+            None if run.is_over() => self.last_event = Some(aftermath::last_event(run.world())),
+            _ => {}
+        }
+    }
+
+    /// Keeps what [`Moment::of`] looks for: each client's last request, each server's last truncation, and the last
+    /// record that is no text.
+    fn remember(&mut self, records: &[Record]) {
+        let is_lasting = |what: &What| matches!(what, What::Asks { .. } | What::Decided(_, Note::Truncates { .. }));
+        for record in records.iter().filter(|record| !record.what.is_text()) {
+            let replaced = record.what.subject().filter(|_| is_lasting(&record.what));
+            self.recent.retain(|earlier| is_lasting(&earlier.what) && earlier.what.subject() != replaced);
+            self.recent.push(record.clone());
+        }
+    }
+}
+
+impl Iterator for Walk {
+    type Item = Move;
+
+    fn next(&mut self) -> Option<Move> {
+        if self.ending().is_some() {
+            return None;
+        }
+        if !self.run.is_inside_step() {
+            // A card costs a copy of the run, so the events of the queue get none.
+            let run = self.run.run();
+            self.coming_card = if run.is_script_next() { next_delivery(run) } else { None };
+        }
+        let before = self.world().now();
+        let first_sent = self.world().flights_sent() + 1;
+        let moved = self.run.advance(&mut self.trace)?;
+        self.moves_made += 1;
+
+        let at = self.world().now();
+        let records: Vec<Record> = self.trace.drain().collect();
+        let line = if let Moved::Action(line) = moved { Some(line) } else { None };
+        let action = line.map(|line| &self.story.scenario.steps[line.step].actions[line.action]);
+        let is_remark = action.map_or(moved == Moved::Wait, Action::is_remark);
+        // A card stays until the world changes again.
+        match action {
+            Some(Action::Deliver(_)) => self.card.clone_from(&self.coming_card),
+            Some(Action::Set(_)) if at == before => {}
+            _ if is_remark && at == before => {}
+            _ => self.card = None,
+        }
+        self.remember(&records);
+        self.find_end();
+
+        let is_at_stop = self.next_stop().is_some_and(|stop| stop.line < self.run.next_line());
+        let stop = is_at_stop.then_some(self.stops_reached);
+        self.stops_reached += usize::from(is_at_stop);
+        Some(Move { at, line, records, sent: first_sent..self.world().flights_sent() + 1, is_remark, stop })
+    }
+}
