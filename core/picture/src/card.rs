@@ -91,14 +91,21 @@ impl MessageFacts {
         let (regular, bold) = (Font::regular(size), Font::bold(size));
         let title = [view.say(&self.name), view.say(&self.route)].join(" · ");
         sheet.write(&title, left, width, Font::bold(size + 1.0), Colour::of(self.term));
-        for pair in self.fields.chunks(2) {
-            sheet.y += regular.height();
-            for ((name, value), x) in pair.iter().zip([left, left + width / 2.0]) {
-                let (y, indent) = (sheet.y - regular.height() / 2.0, regular.width(name) + 4.0);
-                let value = bold.fit(view.say(value), if pair.len() == 1 { width } else { width / 2.0 } - indent);
-                sheet.put(point(x, y), (*name).into(), regular, Colour::Soft);
-                sheet.put(point(x + indent, y), value, bold, Colour::Ink);
+        // Two fields share a line only if both fit, because the values are what the checks compare.
+        let mut free = None;
+        for (name, value) in &self.fields {
+            let indent = regular.width(name) + 4.0;
+            let value = bold.fit(view.say(value), width - indent);
+            let needed = indent + bold.width(&value);
+            let beside = free.take().filter(|free| free + needed <= width);
+            if beside.is_none() {
+                sheet.y += regular.height();
+                free = Some(needed + PADDING);
             }
+            let x = left + beside.map_or(0.0, |free: f64| free.max((width / 2.0).min(width - needed)));
+            let y = sheet.y - regular.height() / 2.0;
+            sheet.put(point(x, y), (*name).into(), regular, Colour::Soft);
+            sheet.put(point(x + indent, y), value, bold, Colour::Ink);
         }
         sheet.head = sheet.y + 6.0;
         sheet.y += 8.0;
