@@ -36,7 +36,7 @@ pub use json::{json, to_json};
 pub use one_file::page_with_run;
 pub use raft_sim_picture::link::{MOST_PICTURE_BYTES, link_in, linked};
 pub use reel::{FRAME, MOST_FRAMES, Reel};
-pub use report::report;
+pub use report::{report, story_report};
 pub use sequence::{mermaid, plantuml};
 #[doc(hidden)]
 pub use svg::escaped;

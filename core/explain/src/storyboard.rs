@@ -19,6 +19,7 @@
 mod script;
 mod walk;
 mod aftermath;
+mod picture;
 
 use alloc::vec::Vec;
 

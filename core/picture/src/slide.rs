@@ -26,6 +26,7 @@ pub const HEIGHT: f64 = 720.0;
 const LEFT: f64 = 48.0;
 const RIGHT: f64 = WIDTH - LEFT;
 const PICTURE: Rect = Rect::new(32.0, 112.0, WIDTH - 32.0, 560.0);
+const FOOT: Rect = Rect::new(LEFT, 684.0, 1_060.0, 706.0);
 
 /// The distance between two lines, and between two paragraphs, in sizes of their type.
 const LINE: f64 = 1.2;
@@ -52,6 +53,9 @@ pub struct Slide {
     /// The deed between this slide and the next one.
     #[doc(hidden)]
     pub next: String,
+    /// The broken rules and violated properties of its run. They take the place of `next`, which only a lesson has.
+    #[doc(hidden)]
+    pub warning: String,
     #[doc(hidden)]
     pub notes: Vec<String>,
     /// The words of its link, and the address.
@@ -88,7 +92,7 @@ pub struct SlideStyle {
     pub labels: Labels,
     /// True if the servers are on a ring, without their logs.
     pub is_ring: bool,
-    /// True for a still of the whiteboard, which shows `nextIndex` and leaves the conclusions to its caption.
+    /// True for a stop of the whiteboard, which shows `nextIndex` and leaves the conclusions to its caption.
     pub is_whiteboard: bool,
     /// True if the picture also gets the room of the paragraphs.
     pub has_no_text: bool,
@@ -298,18 +302,24 @@ impl Slide {
             (TextRole::Aside, (across(22.0, 44.0), 17.0), line(&self.label, false)),
             (TextRole::Heading, heading, line(&self.heading, true)),
             (TextRole::Body, body, self.paragraphs.clone()),
-            (TextRole::Aside, (Rect::new(LEFT, 684.0, 1_000.0, 706.0), 17.0), line(&self.next, false)),
-            (TextRole::Link, (Rect::new(1_000.0, 684.0, RIGHT, 706.0), 17.0), line(&self.link.0, false)),
+            (TextRole::Aside, (FOOT, 17.0), line(&self.next, false)),
+            (TextRole::Link, (Rect { left: FOOT.right, right: RIGHT, ..FOOT }, 17.0), line(&self.link.0, false)),
         ];
         let written = texts.into_iter().filter(|(.., paragraphs)| paragraphs.iter().any(|it| !it.words.is_empty()));
-        written.map(|(role, (area, size), paragraphs)| SlideText::fitted(role, area, size, paragraphs)).collect()
+        let warning = (!self.warning.is_empty()).then(|| SlideText {
+            colour: light(Colour::Fault),
+            ..SlideText::fitted(TextRole::Aside, FOOT, 17.0, line(&self.warning, false))
+        });
+        written
+            .map(|(role, (area, size), paragraphs)| SlideText::fitted(role, area, size, paragraphs))
+            .chain(warning)
+            .collect()
     }
 
     /// Returns its picture alone: the area, the SVG, and the picture in words.
     pub fn picture(&self) -> Option<(Rect, String, &str)> {
         let picture = self.picture.as_ref()?;
-        let area = Rect::new(0.0, 0.0, picture.area.width(), picture.area.height());
-        Some((picture.area, self.file(area, &picture.placed(area)), &picture.description))
+        Some((picture.area, linked(&picture.svg(&self.heading), self.link()), &picture.description))
     }
 
     /// Returns the whole slide as SVG.
@@ -321,23 +331,31 @@ impl Slide {
                 _ => text.elements(),
             };
         }
-        self.file(Rect::new(0.0, 0.0, WIDTH, HEIGHT), &elements)
-    }
-
-    fn file(&self, area: Rect, elements: &str) -> String {
-        let (width, height, title) = (area.width() as u32, area.height() as u32, escaped(&self.heading));
-        let description = escaped(self.picture.as_ref().map_or("", |picture| &picture.description));
-        let svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
-             height=\"{height}\" role=\"img\" font-family=\"{FONTS}\">\n<title>{title}</title>\n<desc>{description}</desc>\n\
-             <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{elements}</svg>\n",
-            light(Colour::Card)
-        );
-        linked(&svg, self.link())
+        let description = self.picture.as_ref().map_or("", |picture| &picture.description);
+        linked(&file(Rect::new(0.0, 0.0, WIDTH, HEIGHT), &self.heading, description, &elements), self.link())
     }
 }
 
+fn file(area: Rect, title: &str, description: &str, elements: &str) -> String {
+    let (width, height) = (area.width() as u32, area.height() as u32);
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
+         height=\"{height}\" role=\"img\" font-family=\"{FONTS}\">\n<title>{}</title>\n<desc>{}</desc>\n\
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{elements}</svg>\n",
+        escaped(title),
+        escaped(description),
+        light(Colour::Card)
+    )
+}
+
 impl SlidePicture {
+    /// Returns the picture alone as SVG.
+    #[doc(hidden)]
+    pub fn svg(&self, title: &str) -> String {
+        let area = Rect::new(0.0, 0.0, self.area.width(), self.area.height());
+        file(area, title, &self.description, &self.placed(area))
+    }
+
     fn placed(&self, area: Rect) -> String {
         let [x, y, width, height, own_width, own_height] =
             [area.left, area.top, area.width(), area.height(), self.size.0, self.size.1].map(tenths);

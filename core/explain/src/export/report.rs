@@ -1,121 +1,134 @@
-//! The report of an observation: a web page with a picture of the cluster and of its logs at each mark of a run, and
-//! with the texts that the observer wrote between them.
+//! The report of a story or an observation: a web page with the texts of a run, and a picture at each stop and mark.
 
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Time;
-use raft_sim_engine::world::event_log::{Trace, What};
-use raft_sim_engine::world::run::Run;
+use raft_sim_engine::world::event_log::What;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Scenario};
 
 use super::svg::{clock, escaped};
-use super::{Excerpt, log, ring};
-use crate::narration::{Weight, line};
+use crate::narration::line;
+use crate::storyboard::{Ending, Move, Walk};
 
-/// The maximum number of marks with pictures. Later marks have only their names.
-const MOST_PICTURES: usize = 30;
+/// The maximum number of pictures. Later stops and marks have only their words.
+const MAX_PICTURES: usize = 100;
 
 const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}\
-    svg{display:block;max-width:100%;height:auto;margin:1rem 0}";
+    body>svg{display:block;max-width:100%;height:auto;margin:1rem 0}h2{margin-top:2.5rem}";
 
-/// Returns the report of a run up to a time; without a time, up to its last step. `budget` limits the events.
+/// Returns the report of a run up to a time; without a time, up to the end of its story. `budget` limits the events.
 pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> String {
-    let mut trace = Trace::new();
-    let mut report = HtmlReport::new(Run::new(scenario, &mut trace));
-    for _ in 0..budget {
-        report.part.take(&mut trace);
-        let run = &report.part.run;
-        let (now, due) = (run.world().now(), run.next_due());
-        let over = run.has_reached(until);
-        // All events of a moment come before its picture.
-        if over || due.is_none_or(|due| due > now) {
-            report.tell(now);
-        }
-        if over || !report.part.run.step(&mut trace) {
-            break;
-        }
+    story_report(&Labelled::plain(scenario), until, budget)
+}
+
+/// Returns the [`report`] of a story, with its names and its look.
+#[doc(hidden)]
+pub fn story_report(story: &Labelled, until: Option<Time>, budget: usize) -> String {
+    let walk = Walk::new(story).with_max_events(budget as u64);
+    let mut report = HtmlReport::new(if until.is_some() { walk.endless() } else { walk });
+    while report.walk.next_due().zip(until).is_none_or(|(due, until)| due <= until)
+        && let Some(step) = report.walk.next()
+    {
+        report.read(&step);
     }
-    report.done()
+    report.finish()
 }
 
 /// A report that is being written.
 struct HtmlReport {
     html: String,
-    /// The events since the last mark.
-    part: Excerpt,
-    /// The number of these events that are told.
-    told: usize,
+    walk: Walk,
+    /// The names of the marks since the last section.
+    marks: Vec<String>,
+    /// The violations and failures since the last section.
+    warnings: Vec<Text>,
+    /// The time of the last picture, until a move changes the world.
+    pictured_at: Option<Time>,
     pictures: usize,
 }
 
 impl HtmlReport {
-    fn new(run: Run) -> HtmlReport {
-        let scenario = run.scenario();
-        let language = scenario.lang.as_deref().unwrap_or("en");
-        let part = Excerpt::empty(run.clone(), Time::ZERO, None);
-        let title = escaped(part.title());
-        let mut html = format!(
-            "<!doctype html>\n<html lang=\"{}\">\n<meta charset=\"utf-8\">\n<title>{title}</title>\n<style>{STYLE}</style>\n\
-             <h1>{title}</h1>\n",
-            escaped(language)
+    fn new(walk: Walk) -> HtmlReport {
+        let scenario = walk.story().scenario.clone();
+        let language = escaped(scenario.lang.as_deref().unwrap_or("en"));
+        let title = escaped(if scenario.title.is_empty() { "A run of Raft" } else { &scenario.title });
+        let html = format!(
+            "<!doctype html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
+             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{title}</title>\n<style>{STYLE}</style>\n\
+             <h1>{title}</h1>\n"
         );
-        for text in scenario.author.iter().chain(&scenario.about) {
-            html.push_str(&format!("<p>{}</p>\n", escaped(text)));
+        let mut report =
+            HtmlReport { html, walk, marks: Vec::new(), warnings: Vec::new(), pictured_at: None, pictures: 0 };
+        scenario.author.iter().chain(&scenario.about).for_each(|text| report.add("p", text));
+        for (rule, explanation) in report.walk.broken_rules() {
+            report.html += &format!("<p><strong>{}</strong> {}</p>\n", escaped(&rule), escaped(&explanation));
         }
-        HtmlReport { html, part, told: 0, pictures: 0 }
+        report
     }
 
-    /// Adds the texts and marks of a moment.
-    fn tell(&mut self, now: Time) {
-        let new = self.part.records.split_off(self.told);
-        let is_text = |what: &What| matches!(what, What::Marks(_) | What::Says(_) | What::Stops(_) | What::Poses(_));
-        let (texts, events): (Vec<_>, Vec<_>) = new.into_iter().partition(|record| is_text(&record.what));
-        // Pictures have a description with the story since the mark before.
-        self.part.records.extend(events.into_iter().filter(|record| line(record).weight == Weight::Story));
-        for record in texts {
+    fn read(&mut self, step: &Move) {
+        self.pictured_at.take_if(|at| !step.is_remark || *at != step.at);
+        for record in &step.records {
             match &record.what {
-                What::Marks(name) => self.mark(now, name),
-                What::Says(text) | What::Stops(text) if !text.is_empty() => self.text(now, text),
-                What::Poses(quiz) => {
-                    self.text(now, &quiz.question);
-                    if let Answers::Text(answer) = &quiz.answers
-                        && !answer.is_empty()
-                    {
-                        self.html.push_str(&format!("<blockquote>{}</blockquote>\n", escaped(answer)));
-                    }
-                }
+                What::Marks(name) => self.marks.push(name.clone()),
+                What::Violates(_) | What::Fails(_) => self.warnings.push(line(record).text),
                 _ => {}
             }
         }
-        self.told = self.part.records.len();
-    }
-
-    fn text(&mut self, now: Time, text: &str) {
-        self.html.push_str(&format!("<p>{}: {}</p>\n", clock(now), escaped(text)));
-    }
-
-    fn mark(&mut self, now: Time, name: &str) {
-        self.html.push_str(&format!("<h2>{}: {}</h2>\n", clock(now), escaped(name)));
-        if self.pictures == MOST_PICTURES {
-            return;
+        // A mark shares the picture of the next stop in its step, or else shows the end of this step.
+        if step.stop.is_some() || !self.marks.is_empty() && self.walk.event().is_some() {
+            self.add_section(step.stop);
         }
-        self.pictures += 1;
-        self.part.to = now;
-        self.html.push_str(&ring(&self.part));
-        self.html.push_str(&log(&self.part));
-        self.part.records.clear();
-        (self.part.from, self.part.to) = (now, Time(u64::MAX));
     }
 
-    /// Returns the report. A run without a mark has a picture of its end.
-    fn done(mut self) -> String {
-        if self.pictures == 0 {
-            self.mark(self.part.world().now(), "the end");
+    /// Adds the present moment, with the words of a stop if it is one.
+    fn add_section(&mut self, stop: Option<usize>) {
+        let now = self.walk.world().now();
+        let name = match stop.filter(|_| self.marks.is_empty()) {
+            Some(index) => format!("Stop {}", index + 1),
+            None => core::mem::take(&mut self.marks).join(" · "),
+        };
+        let heading = if self.walk.story().is_drawn() { name } else { format!("{}: {name}", clock(now)) };
+        self.add("h2", &heading);
+        let text = stop.map(|index| self.walk.stops()[index].clone());
+        let caption = text.as_ref().map(|text| text.caption().to_string()).unwrap_or_default();
+        if self.pictured_at.replace(now).is_none() && self.pictures < MAX_PICTURES {
+            self.pictures += 1;
+            self.html += &self.walk.picture(&caption, false, String::from, &self.walk.style()).svg(&heading);
         }
-        self.html.push_str("</html>\n");
-        self.html
+        self.add("p", &caption);
+        if let Some(quiz) = text.and_then(|text| text.question) {
+            self.add("p", &quiz.question);
+            if let Answers::Text(answer) = &quiz.answers {
+                self.add("blockquote", answer);
+            }
+        }
+        for warning in self.warnings.drain(..) {
+            self.html += &format!("<p><strong>{}</strong></p>\n", escaped(&self.walk.story().labels.named(warning)));
+        }
+    }
+
+    /// Adds an element, unless its text is empty.
+    fn add(&mut self, tag: &str, text: &str) {
+        if !text.is_empty() {
+            self.html += &format!("<{tag}>{}</{tag}>\n", escaped(text));
+        }
+    }
+
+    /// Returns the report, with a picture of the end unless the last one shows it.
+    fn finish(mut self) -> String {
+        if self.walk.ending() == Some(Ending::TooLong) {
+            self.warnings.push(Text::verbatim("The run is too long, so the report ends before it does."));
+        }
+        if self.pictured_at.is_none() || !self.warnings.is_empty() {
+            self.marks.push("The end".into());
+            self.add_section(None);
+        }
+        self.html + "</html>\n"
     }
 }

@@ -299,16 +299,17 @@ fn a_report_has_the_pictures_of_each_mark_and_the_texts_between_them() {
     let html = report(observed);
     let at = |part: &str| html.find(part).unwrap_or_else(|| panic!("{part} is missing"));
     let order =
-        ["<h1>A &lt;b&gt;crash", "<p>Ada", "<h2>100 ms: elected", "100 ms: S1 &lt;i&gt;leads", "<h2>200 ms: no leader"];
+        ["<h1>A &lt;b&gt;crash", "<p>Ada", "<h2>100 ms: elected", "<p>S1 &lt;i&gt;leads", "<h2>200 ms: no leader"];
     assert!(order.is_sorted_by_key(|part| at(part)), "{html}");
-    assert_eq!(html.matches("<svg").count(), 4, "the cluster and its logs at each mark");
-    // The first picture shows the leader, and the third one its crash.
-    let pictures: Vec<&str> = html.split("<svg").collect();
-    assert!(
-        pictures[1].contains(">leader<") && !pictures[1].contains(">crashed<") && pictures[3].contains(">crashed<")
-    );
+    let pictures: Vec<&str> = html.split("<svg xmlns").skip(1).collect();
+    let shown = pictures.iter().map(|picture| (picture.contains(">leader<"), picture.contains(">crashed<")));
+    assert_eq!(shown.collect::<Vec<_>>(), [(true, false), (false, true), (true, true)], "two marks and the end");
     assert!(!html.contains("<script") && !html.contains("<i>"));
-    assert_eq!(report("raft 1\nat 0ms timeout S1\n").matches("<svg").count(), 2, "the end of a run without marks");
+    assert_eq!(
+        report("raft 1\nat 0ms timeout S1\n").matches("<svg xmlns").count(),
+        1,
+        "the end of a run without marks"
+    );
 }
 
 #[test]

@@ -4,7 +4,7 @@ use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::Network;
+use raft_sim_scenario::{Network, Predicate};
 
 /// The longest time for which a story plays on. It covers an election with timeouts of up to two seconds.
 const MAX_TIME: Time = Time::seconds(3);
@@ -15,12 +15,14 @@ const MAX_EVENTS: usize = 2_000;
 /// Returns the number of the last event of a story whose script is over in this world.
 ///
 /// That is the first event with the least pending work. So the story does not wait for what never ends, such as the
-/// elections of an isolated server.
-pub(super) fn last_event(world: &World) -> u64 {
+/// elections of an isolated server. `asked` is the condition of a question that the run has yet to answer.
+pub(super) fn last_event(world: &World, asked: Option<&Predicate>) -> u64 {
     // Only the timers of a manual network would go on, and later events could cover the traces of a violation.
     if world.settings().network() == Network::Manual || !world.checker().violations().is_empty() {
         return world.events();
     }
+    let pending =
+        |world: &World| pending_work(world) + usize::from(asked.is_some_and(|condition| !world.holds(condition)));
     let deadline = world.now() + MAX_TIME;
     let mut ahead = world.clone();
     let mut trace = Trace::silent();
@@ -40,7 +42,7 @@ pub(super) fn last_event(world: &World) -> u64 {
 
 /// Counts the requests without a result, an unfinished transfer or join, and the running members that are not in step
 /// with a leader.
-fn pending(world: &World) -> usize {
+fn pending_work(world: &World) -> usize {
     let clients = world.clients().iter().filter(|client| !client.is_paused());
     let requests: usize = clients.map(|client| client.wishes.len() + usize::from(client.waits_for().is_some())).sum();
     // Under load, some entry is always on its way.

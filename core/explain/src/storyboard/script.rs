@@ -8,7 +8,7 @@ use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Quiz, Scenario, Select, Step, Trigger, Which};
+use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Select, Step, Trigger, Which};
 
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]
@@ -28,6 +28,11 @@ impl StopText {
     /// Returns its texts as one; empty if it has only a question.
     pub fn caption(&self) -> Text {
         Text::sentences(self.texts.iter().cloned().map(Text::from))
+    }
+
+    /// Returns the condition of its question, if the run decides the answer.
+    pub fn condition(&self) -> Option<&Predicate> {
+        if let Answers::Run(condition) = &self.question.as_ref()?.answers { Some(condition) } else { None }
     }
 }
 

@@ -14,7 +14,7 @@ use raft_sim_picture::Moment;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_scenario::labels::Labelled;
-use raft_sim_scenario::{Action, Scenario};
+use raft_sim_scenario::{Action, Predicate, Scenario};
 
 use super::aftermath;
 use super::script::{StopText, hidden_steps, stops_in};
@@ -227,6 +227,24 @@ impl Walk {
         if self.story.is_drawn() { Vec::new() } else { stressed(said) }
     }
 
+    /// Returns whether a condition holds after some event up to the next `stop` or `ask`, or up to the story's end;
+    /// `None` if the story is too long to tell.
+    pub fn comes_true(&self, condition: &Predicate) -> Option<bool> {
+        let mut ahead = self.clone();
+        let mut is_due = false;
+        loop {
+            if ahead.event().is_some() {
+                let holds = ahead.world().holds(condition);
+                if holds || is_due {
+                    return Some(holds);
+                }
+            }
+            let Some(step) = ahead.next() else { return (ahead.ending() != Some(Ending::TooLong)).then_some(false) };
+            let mut later = step.records.iter().filter(|record| record.event > self.world().events());
+            is_due |= later.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
+        }
+    }
+
     /// Returns an ordinary run in which the current event is over.
     pub fn run_after_step(&self) -> Run {
         self.run.after_step()
@@ -241,7 +259,10 @@ impl Walk {
         let run = self.run.run();
         match self.last_event {
             None if run.is_halted() => self.last_event = Some(run.world().events()),
-            None if run.is_over() => self.last_event = Some(aftermath::last_event(run.world())),
+            None if run.is_over() => {
+                let asked = self.stops.last().and_then(StopText::condition);
+                self.last_event = Some(aftermath::last_event(run.world(), asked));
+            }
             _ => {}
         }
     }

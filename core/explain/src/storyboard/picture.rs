@@ -1,0 +1,51 @@
+//! A position of a story on paper: its picture, and the warnings beside it. Slides and reports share both.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_sim_picture::slide::{SlidePicture, SlideStyle};
+use raft_sim_scenario::Action;
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::text::Text;
+
+use super::Walk;
+
+impl Walk {
+    /// Returns the style with the story's names and look, and with the present card.
+    pub fn style(&self) -> SlideStyle {
+        let mut style = SlideStyle::default();
+        style.labels = Labels::clone(&self.story().labels);
+        style.is_whiteboard = self.story().is_drawn();
+        style.card = self.card().cloned();
+        style
+    }
+
+    /// Draws the present moment beside a caption. A question hides the facts that would answer it.
+    pub fn picture(
+        &self,
+        said: &str,
+        is_asked: bool,
+        translate: fn(Text) -> String,
+        style: &SlideStyle,
+    ) -> SlidePicture {
+        let mut moment = self.moment();
+        let mut actions = self.story().scenario.steps.iter().flat_map(|step| &step.actions);
+        if !actions.any(|action| matches!(action, Action::Request { .. })) {
+            moment.clients.retain(|client| client.operation.is_some());
+            moment.hide_values();
+        }
+        SlidePicture::styled(moment, said, is_asked, translate, style)
+    }
+
+    /// Returns each difference from correct Raft: a short statement, and its explanation, which may be empty.
+    pub fn broken_rules(&self) -> Vec<(Text, Text)> {
+        let bugs = self.world().bugs().iter().map(|bug| {
+            let row = bug.row();
+            let explanation = text!("Correct: {rule} Here: {instead}", rule = row.rule, instead = row.instead);
+            (text!("Broken rule: {name}.", name = Text::verbatim(row.name)), explanation)
+        });
+        let edited = self.world().edited_rules().iter();
+        bugs.chain(edited.map(|rule| (text!("Changed rule: {rule}.", rule = Text::verbatim(rule)), Text::default())))
+            .collect()
+    }
+}
