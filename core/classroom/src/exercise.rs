@@ -22,6 +22,7 @@ use raft_sim_engine::share_link::{Link, LinkError, Source, View};
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::{PATIENCE, Run};
 use raft_sim_scenario::budget::{Budget, Fault};
+use raft_sim_scenario::document::Document;
 use raft_sim_scenario::rule::{Comparison, Rule};
 use raft_sim_scenario::{
     Action, Answers, Change, Lines, Predicate, Scenario, Set, Step, Trigger, format_action, format_predicate,
@@ -143,7 +144,7 @@ impl Exercise {
 
     /// Judges the run in a link.
     pub fn grade(&self, link: &str) -> Graded {
-        match share_link::decode(link) {
+        match share_link::decode_ignoring_labels(link) {
             Ok(Link { source: Source::Scenario(solution, lines), view }) => self.graded(*solution, &lines, &view),
             Ok(_) => Graded::without_run(Verdict::Elsewhere),
             Err(error) => Graded::without_run(Verdict::Unreadable(error)),
@@ -152,7 +153,7 @@ impl Exercise {
 
     /// Judges the run in the text of a scenario.
     pub fn grade_text(&self, text: &str) -> Graded {
-        match raft_sim_scenario::read(text) {
+        match Document::read_ignoring_labels(text) {
             Ok(parsed) => self.graded(parsed.scenario, &parsed.lines, &View::default()),
             Err(mut mistakes) => {
                 let error = LinkError::Scenario(mistakes.swap_remove(0));

@@ -70,7 +70,7 @@ impl Deck {
     pub fn add_text(&mut self, heading: Text, paragraphs: Vec<Text>, notes: Vec<Text>, link: String) {
         let mut slide = Slide::new(String::new(), self.say(heading), self.link(link));
         paragraphs.into_iter().for_each(|words| slide.add(self.say(words), false));
-        slide.notes = notes.into_iter().map(self.translate).collect();
+        slide.notes = notes.into_iter().map(|note| (self.translate)(self.style.labels.named(note))).collect();
         self.slides.push(slide);
     }
 

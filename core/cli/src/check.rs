@@ -142,11 +142,11 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
 }
 
 fn check_scenario(loaded: Loaded) -> (FileVerdict, Vec<Warning>) {
-    let mut warnings: Vec<Warning> = texts_that_name_servers(&loaded.parsed).collect();
-    let impossible = Logs::of_start(&loaded.parsed.scenario).and_then(|logs| logs.objection());
+    let mut warnings: Vec<Warning> = texts_that_name_servers(&loaded.parsed()).collect();
+    let impossible = Logs::of_start(&loaded.labelled.scenario).and_then(|logs| logs.objection());
     warnings.extend(impossible.map(|reason| Warning { line: None, text: reason.at_start().into() }));
-    let lines = loaded.parsed.lines;
-    let (run, is_over) = Run::played(loaded.parsed.scenario, MOST_EVENTS);
+    let (run, is_over) = Run::played(loaded.scenario(), MOST_EVENTS);
+    let lines = loaded.lines;
     let (world, mut failures) = (run.world(), failures(&run, &lines));
     if !is_over {
         let text = format!("not at its last step after {MOST_EVENTS} events");

@@ -13,7 +13,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{LinkError, MAX_LINK, View, only_link};
 use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
 use raft_sim_scenario::document::{Document, DocumentKind};
-use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError, format};
+use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError};
 
 use crate::output::note;
 use crate::source::{extension, read_bytes, read_text};
@@ -140,13 +140,10 @@ impl OpenDocument {
                 Route { detour: self.detour.clone(), stop: self.stop.clone(), ..Place::Text(text).into() }
             }
             DocumentKind::Level => Route { moves: self.moves.clone(), ..self.place_of_level(text)?.into() },
-            _ => {
-                let plain = self.document.plain().map(|parsed| Place::Scenario(parsed.scenario.into()));
-                Route {
-                    view: View { seed: None, servers: None, ..self.view },
-                    ..plain.unwrap_or(Place::Text(text)).into()
-                }
-            }
+            _ => Route {
+                view: View { seed: None, servers: None, ..self.view },
+                ..Place::Scenario(self.document.first_run().labelled()).into()
+            },
         };
         Some(route.to_string()).filter(|link| link.len() <= MAX_LINK).ok_or_else(|| too_long(LinkError::TooLong))
     }
@@ -168,7 +165,7 @@ impl OpenDocument {
 /// Returns the text of the document that a link contains or names.
 fn text_at(place: Place) -> Result<String, String> {
     match place {
-        Place::Scenario(scenario) => Ok(format(&scenario)),
+        Place::Scenario(run) => Ok(run.format()),
         Place::Text(text) => Ok(text),
         Place::Demo(name) => scenarios::find(&name)
             .map(|shipped| shipped.text.into())

@@ -175,7 +175,7 @@ impl Explore {
         let loaded = load(file)?;
         // A link can show a moment before the end.
         let moment = loaded.time(None);
-        let mut scenario = loaded.parsed.scenario;
+        let mut scenario = loaded.scenario();
         self.must_fit(scenario.protocol)?;
         for bug in &self.bugs {
             if !scenario.bugs.contains(bug) {

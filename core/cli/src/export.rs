@@ -11,7 +11,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
 use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel};
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};
@@ -121,18 +121,18 @@ impl Export {
         }
         let loaded = Loaded::of_any(&open)?;
         let to = loaded.time(self.to);
-        let scenario = Arc::new(loaded.parsed.scenario);
+        let scenario = loaded.labelled.scenario;
         if format == Format::Frames {
-            return self.write_frames(scenario, &loaded.labels, to, out);
+            return self.write_frames(scenario, &loaded.labelled.labels, to, out);
         }
         let text = match format {
             Format::Trace => foreign_traces::write(scenario, to, MOST_EVENTS),
             Format::Report => export::report(scenario, to, MOST_EVENTS),
             Format::Svg => {
-                let excerpt = self.excerpt(scenario.clone(), to)?.labelled(&loaded.labels);
+                let excerpt = self.excerpt(scenario.clone(), to)?.labelled(&loaded.labelled.labels);
                 export::linked(
                     &self.text(format, &excerpt),
-                    &format!("{}&at={}", self.link(&scenario, &loaded.labels)?, excerpt.to),
+                    &format!("{}&at={}", self.link(&scenario, &loaded.labelled.labels)?, excerpt.to),
                 )
             }
             format => self.text(format, &self.excerpt(scenario, to)?),
@@ -187,7 +187,7 @@ impl Export {
     /// Returns the link to the start of a run. Without an address, it still opens when its picture is dropped on the page.
     fn link(&self, scenario: &Arc<Scenario>, labels: &Labels) -> Result<String, String> {
         Ok(known_address(self.url.clone())?.unwrap_or_default()
-            + &Route::from(Place::of_run(scenario, labels)).to_string())
+            + &Route::from(Place::of_run(&Labelled::new(scenario.clone(), labels.clone()))).to_string())
     }
 
     /// Writes slides to the folder of `--out`, and their headings and notes to standard output.

@@ -108,7 +108,7 @@ impl Grade {
             let homework = homework::of(&[open])?;
             return self.judge(|results, submission| results.add_levels(&homework, submission), out);
         }
-        let scenario = Loaded::of_scenario(&open)?.parsed.scenario;
+        let scenario = Loaded::of_scenario(&open)?.scenario();
         let exercise = Exercise::new(scenario)
             .ok_or_else(|| format!("{}: no exercise: it has no line `goal …`", self.exercise))?;
         self.judge(|results, submission| results.add(&exercise, submission), out)

@@ -5,8 +5,8 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_scenario::document::DocumentKind;
-use raft_sim_scenario::labels::Labels;
-use raft_sim_scenario::{Lines, Parsed};
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{Lines, Parsed, Scenario};
 
 use crate::check::MOST_EVENTS;
 use crate::document::OpenDocument;
@@ -34,12 +34,12 @@ impl Input {
 
 /// A scenario and its source.
 pub struct Loaded {
-    /// The scenario with the lines of its steps.
-    pub parsed: Parsed,
+    /// The scenario with its names and its look.
+    pub labelled: Labelled,
+    /// The lines of its steps.
+    pub lines: Lines,
     /// The moment that a link shows.
     pub view: View,
-    /// The names of its servers, and its first column.
-    pub labels: Labels,
 }
 
 impl Loaded {
@@ -55,7 +55,7 @@ impl Loaded {
                 open.name
             )
         })?;
-        Ok(Loaded { parsed, view: open.view, labels })
+        Ok(Loaded { labelled: Labelled::new(parsed.scenario, labels), lines: parsed.lines, view: open.view })
     }
 
     /// Returns the run of any document: of a lesson up to a stop, and of a level after the moves of its link.
@@ -72,17 +72,24 @@ impl Loaded {
             DocumentKind::Level => (open.game()?.scenario(), None),
             _ => return Loaded::of_scenario(open),
         };
-        Ok(Loaded {
-            parsed: Parsed { scenario, lines: Lines::default() },
-            view: View { event, ..View::default() },
-            labels: Labels::default(),
-        })
+        let view = View { event, ..View::default() };
+        Ok(Loaded { labelled: Labelled::plain(scenario), lines: Lines::default(), view })
+    }
+
+    /// Returns the scenario alone, for a command that only simulates it.
+    pub fn scenario(&self) -> Scenario {
+        Scenario::clone(&self.labelled.scenario)
+    }
+
+    /// Returns the scenario with the lines of its steps.
+    pub fn parsed(&self) -> Parsed {
+        Parsed { scenario: self.scenario(), lines: self.lines.clone() }
     }
 
     /// Returns the time of an option, or else of the link. `None` is the last step.
     pub fn time(&self, option: Option<Time>) -> Option<Time> {
         let event = || {
-            let mut timeline = Timeline::new(self.parsed.scenario.clone());
+            let mut timeline = Timeline::new(self.scenario());
             timeline.seek_event(self.view.event?);
             Some(timeline.now())
         };
@@ -91,7 +98,7 @@ impl Loaded {
 
     /// Runs to the time of an option, or else to the moment of the link, or else to the last step.
     pub fn timeline(self, option: Option<Time>) -> Timeline {
-        let mut timeline = Timeline::new(self.parsed.scenario);
+        let mut timeline = Timeline::new(self.scenario());
         let view = if option.is_some() { View::default() } else { self.view };
         match (option.or(view.at), view.event) {
             (Some(time), _) => _ = timeline.approach(time, MOST_EVENTS),

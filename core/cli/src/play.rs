@@ -12,7 +12,9 @@ use std::sync::{Mutex, PoisonError};
 use clap::{Args, ValueHint};
 use raft_core::Time;
 use raft_sim_engine::programs::checks::Problem;
-use raft_sim_engine::share_link::{self, View};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Scenario, format, parse};
 use raft_sim_suite::run::Until;
 use raft_sim_suite::{Played, What, refused};
@@ -47,22 +49,27 @@ pub struct Play {
 impl Play {
     /// Serves the page until the user ends the program.
     pub fn run(mut self, out: &mut Output) -> Outcome {
-        let scenario = match &self.file {
+        let labelled = match &self.file {
             Some(file) => {
-                let parsed = load(file)?.parsed;
-                if let Some(refusal) = refused(&parsed.scenario) {
+                let labelled = load(file)?.labelled;
+                if let Some(refusal) = refused(&labelled.scenario) {
                     return Err(format!("{file}: {}", refusal.reason).into());
                 }
-                parsed.scenario
+                labelled
             }
-            None => Scenario { title: self.program.name(), servers: Scenario::first_servers(3), ..Scenario::default() },
+            None => Labelled::plain(Scenario {
+                title: self.program.name(),
+                servers: Scenario::first_servers(3),
+                ..Scenario::default()
+            }),
         };
         self.program.build()?;
         // A program that cannot start is a mistake of the command line.
-        let played = play_until(&self.program, &scenario, &mut Until(Time::ZERO))?.played;
+        let played = play_until(&self.program, &labelled.scenario, &mut Until(Time::ZERO))?.played;
         let view = if self.program.lab.is_some() { view_of_failure(&played) } else { View::default() };
         let key = format!("{:016x}{:016x}", random(), random());
-        let (first, link) = (format(&scenario), share_link::encode(&scenario, &view));
+        let first = format(&labelled.scenario);
+        let link = Route { view, ..Place::of_run(&labelled).into() };
         let element = format!("<script data-play=\"{key}\" data-scenario=\"{link}\"></script>");
         let page = with_element(&self.page.read()?, &element)?;
         // The page may ask this command, and nobody else.

@@ -94,7 +94,7 @@ fn read(text: &str) -> Result<Vec<EditedRule>, String> {
     if is_rule && !is_file(text) {
         return EditedRule::parse(line).map(|rule| vec![rule]).map_err(|error| error.to_string());
     }
-    let rules = load(text)?.parsed.scenario.rules;
+    let rules = load(text)?.scenario().rules;
     if rules.is_empty() {
         return Err(format!("{text}: the scenario has no rule: add a line such as \"rule majority = voters / 2\""));
     }

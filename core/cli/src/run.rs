@@ -84,7 +84,7 @@ impl Run {
     /// Runs the scenario and prints what the options ask for.
     pub fn run(self, out: &mut Output) -> Outcome {
         let loaded = self.input.load()?;
-        for Warning { line, text } in texts_that_name_servers(&loaded.parsed) {
+        for Warning { line, text } in texts_that_name_servers(&loaded.parsed()) {
             note(format!("line {}: {text}", line.unwrap_or_default()));
         }
         if let Some(seeds) = self.seeds.clone() {
@@ -92,7 +92,7 @@ impl Run {
         }
         let mut until = self.until;
         if let Some(predicate) = &self.until_true {
-            let mut timeline = Timeline::new(loaded.parsed.scenario.clone());
+            let mut timeline = Timeline::new(loaded.scenario());
             if !run_until(&mut timeline, predicate, until).map_err(|error| format!("--until-true: {error}"))? {
                 return Ok(verdict(false));
             }
@@ -101,11 +101,11 @@ impl Run {
         let from = self.from.unwrap_or_default();
         if self.metrics {
             let to = loaded.time(until);
-            return print_metrics(loaded.parsed.scenario, from, to, self.csv, out);
+            return print_metrics(loaded.scenario(), from, to, self.csv, out);
         }
         if self.json {
             let to = loaded.time(until);
-            let excerpt = export::Excerpt::of(Arc::new(loaded.parsed.scenario), from, to, MOST_EVENTS)
+            let excerpt = export::Excerpt::of(loaded.labelled.scenario, from, to, MOST_EVENTS)
                 .ok_or_else(|| format!("{}: the run is longer than {MOST_EVENTS} events", self.input.file))?;
             note_late_start(from, excerpt.to);
             out.write_all(export::json(&excerpt).as_bytes())?;

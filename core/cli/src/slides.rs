@@ -2,7 +2,6 @@
 
 use std::io;
 use std::path::Path;
-use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
@@ -28,10 +27,9 @@ pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, S
     }
     let loaded = Loaded::of_any(&open)?;
     let until = loaded.time(until).unwrap_or_default();
-    let scenario = Arc::new(loaded.parsed.scenario);
-    let link = format!("{address}{}", Route::from(Place::of_run(&scenario, &loaded.labels)));
-    deck.set_style(&loaded.labels, false);
-    deck.add_run(scenario, until, &link);
+    let link = format!("{address}{}", Route::from(Place::of_run(&loaded.labelled)));
+    deck.set_style(&loaded.labelled.labels, false);
+    deck.add_run(loaded.labelled.scenario, until, &link);
     if deck.is_cut() {
         note(format!("the slides end before the run does: the limit is {MOST_SLIDES} slides, or 100,000 events"));
     }

@@ -1,6 +1,6 @@
 //! Share links: a scenario and its view in the fragment of an address.
 //!
-//! - `#s2.…` contains the canonical text of a scenario, compressed by `short.rs`. It is the current form.
+//! - `#s2.…` contains the canonical text of a document, compressed by `short.rs`. It is the current form.
 //! - `#s1.…` contains the deflated text as base64url without padding. It is the form of version 1. Today it is used for
 //!   texts that are too long for `s2.`.
 //! - `#demo=NAME` names a scenario of the page.
@@ -32,9 +32,11 @@ use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use raft_core::{ServerId, Time};
+use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{
-    self as scenario, Lines, MAX_BYTES, MAX_SERVER_NUMBER, MAX_SERVERS, ParseError, Scenario, Speed, characters, units,
+    self as scenario, Lines, MAX_BYTES, MAX_SERVER_NUMBER, MAX_SERVERS, ParseError, Parsed, Scenario, Speed,
+    characters, units,
 };
 
 use crate::timeline::compare::Contrast;
@@ -205,28 +207,19 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
 
 /// Returns the fragment with a scenario and a view: `#s2.…&at=1.2s`.
 pub fn encode(scenario: &Scenario, view: &View) -> String {
-    let text = scenario::format(scenario);
-    match short::pack(&text) {
-        Some(packed) => format!("#s2.{packed}{view}"),
-        None => format!("{}{view}", deflated(&text)),
-    }
+    format!("{}{view}", shortened(&scenario::format(scenario)))
 }
 
-/// Returns the fragment with a text as it is, such as a lesson or a level.
+/// Returns the fragment with a text in the current form, unless the text is too long for it.
+fn shortened(text: &str) -> String {
+    short::pack(text).map_or_else(|| deflated(text), |packed| format!("#s2.{packed}"))
+}
+
+/// Returns the fragment with a text exactly as it is.
 #[doc(hidden)]
 pub fn deflated(text: &str) -> String {
     const TIGHTEST: u8 = 10;
     format!("#s1.{}", BASE64.encode(compress_to_vec(text.as_bytes(), TIGHTEST)))
-}
-
-/// Returns the text in a link with `s1.` or `text=`, also if it is no plain scenario.
-#[doc(hidden)]
-pub fn text_of(link: &str) -> Option<String> {
-    match form_of(fragment_of(link.trim_matches(is_blank))).ok().filter(|_| link.len() <= MAX_LINK)? {
-        (LinkForm::Deflated, rest) => inflate(&plain_parts(rest).ok()?.0).ok(),
-        (LinkForm::Text, rest) => Some(written(rest).ok()?.0),
-        _ => None,
-    }
 }
 
 impl Link {
@@ -327,6 +320,20 @@ enum LinkForm {
 
 /// Reads a link: an address with a fragment, a fragment, or its content.
 pub fn decode(link: &str) -> Result<Link, LinkError> {
+    decode_with(link, scenario::parse)
+}
+
+/// Reads a link for a check of its run. Unlike [`decode`], it accepts labels, and leaves them out.
+#[doc(hidden)]
+pub fn decode_ignoring_labels(link: &str) -> Result<Link, LinkError> {
+    decode_with(link, |text| {
+        let document = Document::parse(text).map_err(|mut mistakes| mistakes.swap_remove(0))?;
+        // The plain parser names the line that makes the text a lesson or a level.
+        document.labelled().map_or_else(|| scenario::parse(text), |(parsed, _)| Ok(parsed))
+    })
+}
+
+fn decode_with(link: &str, parse: fn(&str) -> Result<Parsed, ParseError>) -> Result<Link, LinkError> {
     if link.len() > MAX_LINK {
         return Err(LinkError::TooLong);
     }
@@ -337,13 +344,15 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
         Err(_) => percent_decode(fragment).map_or(Cow::Borrowed(fragment), Cow::Owned),
     };
     let (form, rest) = form_of(&fragment)?;
-    match form {
-        LinkForm::Deflated => packed(rest, inflate),
-        LinkForm::Short => packed(rest, short::unpack),
-        LinkForm::Demo => demo(rest),
-        LinkForm::Src => src(rest),
-        LinkForm::Text => text(rest),
-    }
+    let (text, view) = match form {
+        LinkForm::Deflated => packed(rest, inflate)?,
+        LinkForm::Short => packed(rest, short::unpack)?,
+        LinkForm::Text => written(rest)?,
+        LinkForm::Demo => return demo(rest),
+        LinkForm::Src => return src(rest),
+    };
+    let parsed = parse(&text).map_err(LinkError::Scenario)?;
+    Ok(Link { source: Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
 }
 
 /// Returns true if a link lacks its end. This does not unpack the scenario, if the form allows it.
@@ -399,12 +408,10 @@ fn form_of(fragment: &str) -> Result<(LinkForm, &str), LinkError> {
     })
 }
 
-/// Reads a form with a compressed scenario and a view: `…&at=1.2s`.
-fn packed(rest: &str, unpack: fn(&str) -> Result<String, LinkError>) -> Result<Link, LinkError> {
+/// Reads a form with a compressed text and a view: `…&at=1.2s`.
+fn packed(rest: &str, unpack: fn(&str) -> Result<String, LinkError>) -> Result<(String, View), LinkError> {
     let (payload, view) = plain_parts(rest)?;
-    let scenario = unpack(&payload)?;
-    let parsed = scenario::parse(&scenario).map_err(LinkError::Scenario)?;
-    Ok(Link { source: Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
+    Ok((unpack(&payload)?, view))
 }
 
 /// Returns the text of a link with the prefix `s1.`.
@@ -497,12 +504,6 @@ fn src(rest: &str) -> Result<Link, LinkError> {
 }
 
 /// Reads `text=`. The text can contain white space and punctuation, so nothing is removed.
-fn text(rest: &str) -> Result<Link, LinkError> {
-    let (text, view) = written(rest)?;
-    let parsed = scenario::parse(&text).map_err(LinkError::Scenario)?;
-    Ok(Link { source: Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
-}
-
 fn written(rest: &str) -> Result<(String, View), LinkError> {
     let (text, view) = split_view(rest.trim_matches(is_blank))?;
     Ok((decoded(text, |text| text.contains(char::is_whitespace)), view))

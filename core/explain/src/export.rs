@@ -145,7 +145,7 @@ impl Excerpt {
     /// Returns everything that a picture shows of the end.
     fn moment(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), &self.recent);
-        moment.read_scenario(self.run.scenario());
+        moment.read_labelled(self.run.scenario(), &self.labels);
         moment
     }
 

@@ -293,7 +293,8 @@ impl Scenario {
         )
     }
 
-    /// Returns true for a story as the whiteboard draws it: it has stills, its network is manual, and no time passes.
+    /// Guesses whether a text without the line `drawn` comes from the whiteboard: it has stops, its network is manual,
+    /// and no time passes.
     #[doc(hidden)]
     pub fn is_drawn_story(&self) -> bool {
         let mut actions = self.steps.iter().flat_map(|step| &step.actions);

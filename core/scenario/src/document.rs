@@ -24,7 +24,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use self::statements::STATEMENTS;
-use crate::labels::Labels;
+use crate::labels::{Labelled, Labels};
 use crate::operation::{ClientId, Operation};
 use crate::parse::{Statement, complete_in};
 use crate::{Action, Help, Lines, ParseError, Parsed, Scenario, repair};
@@ -72,7 +72,7 @@ pub struct DocumentRun {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Extras {
-    /// `name` and `first-index`.
+    /// `drawn`, `name` and `first-index`.
     pub labels: Labels,
     /// `show`: some of [`PICTURE_PARTS`]. `None` shows the whole picture.
     pub shown_parts: Option<Vec<&'static str>>,
@@ -151,6 +151,12 @@ impl Document {
         Ok(Document { runs: repair::document(text)?.0, source: text.into() })
     }
 
+    /// Reads the text of a scenario for a check of its run. Unlike [`read`](crate::read()), it accepts labels, and
+    /// leaves them out.
+    pub fn read_ignoring_labels(text: &str) -> Result<Parsed, Vec<ParseError>> {
+        Document::read(text)?.labelled().map_or_else(|| crate::read(text), |(parsed, _)| Ok(parsed))
+    }
+
     /// Returns the repaired text that [`Document::parse`] accepts, with its comments.
     pub fn repaired(text: &str) -> Result<String, Vec<ParseError>> {
         Ok(repair::document(text)?.1)
@@ -203,6 +209,13 @@ impl Document {
     /// Returns the text that it was read from; empty if it was made from a scenario.
     pub fn source(&self) -> &str {
         &self.source
+    }
+}
+
+impl DocumentRun {
+    /// Returns its scenario with its names and its look.
+    pub fn labelled(&self) -> Labelled {
+        Labelled::new(self.scenario.clone(), self.extras.labels.clone())
     }
 }
 

@@ -1,4 +1,4 @@
-//! The labels of a drawn story: the names of its servers, and the first index that its picture shows. They change no
+//! The labels of a run: the names of its servers, the first index that its picture shows, and its look. They change no
 //! event, so statements and JSON keep `S1`.
 
 use alloc::format;
@@ -15,10 +15,10 @@ use crate::{Scenario, units, whole_clean_text};
 pub const MAX_NAME: usize = 20;
 
 /// The labels of a run without any.
-pub static NO_LABELS: Labels = Labels { names: Vec::new(), hidden_entries: 0 };
+pub static NO_LABELS: Labels = Labels { names: Vec::new(), hidden_entries: 0, says_drawn: false };
 
 /// A scenario with its names and its look. Whatever shows a run to a person takes this value, so it cannot forget them.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Labelled {
     /// The scenario.
@@ -40,22 +40,45 @@ impl Labelled {
 
     /// Returns true for a story of the whiteboard.
     pub fn is_drawn(&self) -> bool {
-        self.scenario.is_drawn_story()
+        self.labels.is_drawn(&self.scenario)
+    }
+
+    /// Returns a variant of this run, with the same names and the same look.
+    #[must_use]
+    pub fn with_scenario(&self, scenario: impl Into<Arc<Scenario>>) -> Labelled {
+        let mut variant = Labelled::new(scenario, self.labels.clone());
+        // An older text is only guessed to be drawn, and the change can spoil the guess.
+        if self.is_drawn() && !variant.is_drawn() {
+            Arc::make_mut(&mut variant.labels).says_drawn = true;
+        }
+        variant
+    }
+
+    /// Returns the canonical text.
+    pub fn format(&self) -> String {
+        self.labels.format(&self.scenario)
     }
 }
 
-/// The statements `name` and `first-index`.
+/// The statements `drawn`, `name` and `first-index`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
     names: Vec<(ServerId, String)>,
     hidden_entries: u64,
+    /// True if the text has the line `drawn`.
+    pub says_drawn: bool,
 }
 
 impl Labels {
     /// Returns true if the run has no labels.
     pub fn is_empty(&self) -> bool {
         *self == NO_LABELS
+    }
+
+    /// Returns true if a scenario with these labels is a story of the whiteboard.
+    pub fn is_drawn(&self, scenario: &Scenario) -> bool {
+        self.says_drawn || scenario.is_drawn_story()
     }
 
     /// Returns the name that the author gave to a server.
@@ -113,6 +136,7 @@ impl Labels {
 
     pub(crate) fn lines(&self) -> Vec<String> {
         let names = self.names.iter().map(|(server, name)| format!("name {server} {name}"));
-        names.chain((self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()))).collect()
+        let first_index = (self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()));
+        self.says_drawn.then(|| "drawn".into()).into_iter().chain(names).chain(first_index).collect()
     }
 }

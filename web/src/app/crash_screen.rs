@@ -2,7 +2,6 @@
 //! moment before the panic.
 
 use std::cell::RefCell;
-use std::sync::Arc;
 
 use leptos::mount::mount_to;
 use leptos::prelude::*;
@@ -10,8 +9,7 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::Element;
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
-use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::NO_LABELS;
+use raft_sim_scenario::labels::Labelled;
 
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, js};
@@ -21,13 +19,13 @@ use crate::text::language::t;
 
 // A panic has no context, and may have left the state of the page in use.
 thread_local! {
-    static LAST_GOOD: RefCell<Option<(Arc<Scenario>, Time)>> = const { RefCell::new(None) };
+    static LAST_GOOD: RefCell<Option<(Labelled, Time)>> = const { RefCell::new(None) };
     static BRANCHES: RefCell<Vec<Branch>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Stores this scenario and moment as the last good ones.
-pub fn all_is_well(scenario: &Arc<Scenario>, now: Time) {
-    LAST_GOOD.with_borrow_mut(|last| *last = Some((scenario.clone(), now)));
+/// Stores this run and moment as the last good ones.
+pub fn all_is_well(run: Labelled, now: Time) {
+    LAST_GOOD.with_borrow_mut(|last| *last = Some((run, now)));
 }
 
 /// Stores the other branches, because a link contains only one.
@@ -43,12 +41,16 @@ pub fn watch() {
     }));
 }
 
+/// Returns the last good run and moment, unless the panic occurred while they were being stored.
+fn last_good() -> Option<(Labelled, Time)> {
+    LAST_GOOD.try_with(|last| last.try_borrow().ok().and_then(|last| last.clone())).ok().flatten()
+}
+
 fn show(what: &str) {
     // Otherwise `boot.js` would cover this screen with its own message.
     browser::set(&browser::root(), "data-boot", "stopped");
-    // If the panic occurred while the state was being stored, there may be nothing to read.
-    let last = LAST_GOOD.try_with(|last| last.try_borrow().ok().and_then(|last| last.clone())).ok().flatten();
-    let (what, link) = (what.to_owned(), last.map(|(scenario, now)| link_to(&scenario, &NO_LABELS, now, None)));
+    let what = what.to_owned();
+    let link = last_good().map(|(run, now)| link_to(&run, now, None));
     // A dialog is above all other elements.
     if let Some(dialog) = browser::find("dialog[open]") {
         js::call(&dialog, "close", &[]);
@@ -93,13 +95,14 @@ fn CrashCard(what: String, link: Option<String>) -> impl IntoView {
 #[component]
 fn OtherBranches() -> impl IntoView {
     let stored = BRANCHES.try_with(|all| all.try_borrow().ok().map(|all| all.clone())).ok().flatten()?;
+    let (run, _) = last_good()?;
     let item = |branch: &Branch| {
         // The name comes from the reader and is not translated.
         let name = match branch.name.is_empty() {
             true => format!("{} – {}", common::moment(branch.from), common::moment(branch.end)),
             false => branch.name.clone(),
         };
-        let href = link_to(&branch.scenario, &NO_LABELS, branch.end, None);
+        let href = link_to(&run.with_scenario(branch.scenario.clone()), branch.end, None);
         view! {
             <li>
                 <OuterLink href>{name}</OuterLink>

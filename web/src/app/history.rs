@@ -3,15 +3,13 @@
 //! Another place adds an entry, and an action or a pause replaces the current one. An embed does neither.
 
 use std::cell::{Cell, RefCell};
-use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_engine::share_link::MAX_LINK;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::timeline::Branch;
-use raft_sim_scenario::labels::Labels;
-use raft_sim_scenario::{Scenario, format};
+use raft_sim_scenario::labels::Labelled;
 
 use super::screen_route::{self, dialog_of};
 use crate::dom::signal::react;
@@ -53,10 +51,8 @@ struct Entry {
 #[derive(Clone)]
 pub struct LeftRun {
     fragment: String,
-    /// The scenario, with the answers of a program or a recording.
-    pub scenario: Arc<Scenario>,
-    /// Its labels.
-    pub labels: Arc<Labels>,
+    /// The run, with the answers of a program or a recording.
+    pub run: Labelled,
     branch_name: String,
     branches: Vec<Branch>,
     is_live: bool,
@@ -159,7 +155,7 @@ pub fn end_opening(page: Page, arrival: Arrival) {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), false));
         entry.visit = page.visit.get_untracked();
         // The plain link of an exercise follows a stored preference, so the next write has to name the layout.
-        if first_run::kind_of(&page.scenario()).has_task() && matches!(entry.route.place, Place::Demo(_)) {
+        if first_run::kind_of(&page.labelled()).has_task() && matches!(entry.route.place, Place::Demo(_)) {
             entry.route.frame = None;
         }
     }
@@ -261,7 +257,7 @@ fn fitted(mut route: Route, max_bytes: usize) -> (String, String) {
         _ if route.back.take_if(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_))).is_some() => {
             return fitted(route, max_bytes);
         }
-        Place::Scenario(scenario) => format(scenario),
+        Place::Scenario(run) => run.format(),
         Place::Text(text) => text.clone(),
         _ => return (fragment, String::new()),
     };
@@ -271,8 +267,7 @@ fn fitted(mut route: Route, max_bytes: usize) -> (String, String) {
 fn keep_run(page: Page) {
     let left = page.read(|playback| LeftRun {
         fragment: history(page).entry.borrow().fragment.clone(),
-        scenario: playback.scenario().clone(),
-        labels: playback.labels.clone(),
+        run: playback.labelled(),
         branch_name: playback.name().into(),
         branches: playback.branches().into(),
         is_live: playback.live,

@@ -14,6 +14,7 @@ use leptos::web_sys::Response;
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Pair;
 use raft_sim_explain::narration::line;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format};
@@ -198,18 +199,18 @@ pub fn run(page: Page) {
 pub fn show(page: Page, text: &str) {
     if let Some(played) = recording::read(text) {
         let at = played.end.since(BEFORE);
-        open(page, recording::shown(played), at);
+        open(page, Labelled::plain(recording::shown(played)), at);
         own(page).is_of_test.set(true);
     }
 }
 
 fn begin(page: Page, played: Played) {
-    open(page, played.scenario, Time::ZERO);
+    open(page, page.labelled().with_scenario(played.scenario), Time::ZERO);
     own(page).is_of_test.set(false);
 }
 
-fn open(page: Page, scenario: Scenario, at: Time) {
-    page.load(scenario, at, true);
+fn open(page: Page, run: Labelled, at: Time) {
+    page.load(run, at, true);
     page.change(|playback| playback.live = true);
     own(page).has_program.set(true);
     editor::say(page, says::PLAYS);

@@ -5,13 +5,12 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_engine::share_link::route::{MAX_LINKED_EVENT, Overlay, Place, Route};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Speed, format};
 
 use super::missing;
-use super::url::MAX_LINKED_EVENT;
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::first_run;
@@ -55,19 +54,19 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
     if let Some(route) = activity.fixed_route() {
         return Route { overlay, ..route };
     }
-    let scenario = page.scenario();
+    let run = page.labelled();
     let mut route = page.with(|model| {
         let playback = &model.playback;
-        let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &scenario));
+        let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
         let mut route = match origin.map(|origin| &origin.route) {
-            _ if playback.is_recording => Place::Recording(id_of(&format(&scenario))).into(),
+            _ if playback.is_recording => Place::Recording(id_of(&format(&run.scenario))).into(),
             Some(Route { place, view, .. }) => {
                 let view = View { seed: view.seed, servers: view.servers, ..View::default() };
                 Route { view, ..place.clone().into() }
             }
-            None => Route::from(Place::of_run(&scenario, &playback.labels)),
+            None => Route::from(Place::of_run(&run)),
         };
-        route.needs_program = scenario.programs.are_needed() && !playback.is_recording;
+        route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
         let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
         if origin.is_none() || !(model.untouched || is_backdrop || playback.playing && !is_leaving) {
             (route.view.at, route.view.event) = moment(model);
@@ -75,11 +74,11 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         route.view.compare = page.contrast.get().filter(|_| overlay == Some(Overlay::CompareSettings));
         if let Some(Pace { of, in_ }) = playback.pace
             && activity.layout(false) == Layout::Tools
-            && playback.pace != Pace::of_scenario(&scenario)
+            && playback.pace != Pace::of_scenario(&run.scenario)
         {
             route.view.speed = Speed::parse(&format!("{of}/{in_}"));
         }
-        activity.complete(route, first_run::kind_of(&scenario))
+        activity.complete(route, first_run::kind_of(&run))
     });
     // In another browser, a URL without a fragment opens the home page.
     if route == preferred_start().into() && (overlay.is_some() || route.place == Place::Home) {
@@ -87,7 +86,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
     }
     route.overlay = overlay;
     if matches!(route.place, Place::Src(_)) && route != (Route { view: route.view, ..route.place.clone().into() }) {
-        route.place = Place::of_run(&scenario, &page.labels());
+        route.place = Place::of_run(&run);
     }
     route
 }
@@ -104,7 +103,7 @@ fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
         if now == Time::ZERO { events > 0 } else { playback.run().next_due().is_some_and(|due| due <= now) };
     (
         Some(now),
-        ((is_between || playback.waits.is_some() || playback.is_by_hand) && events <= MAX_LINKED_EVENT)
+        ((is_between || playback.waits.is_some() || playback.is_by_hand()) && events <= MAX_LINKED_EVENT)
             .then_some(events),
     )
 }

@@ -9,6 +9,7 @@ use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::timeline::compare::{Contrast, Pair};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
 use super::modes::Setup;
@@ -73,6 +74,8 @@ impl Pairing {
 pub(crate) struct Compared {
     pub(crate) names: [Text; 2],
     pub(crate) sides: Vec<Timeline>,
+    /// The names and the look, which the runs share.
+    pub(crate) labels: Arc<Labels>,
     /// The earliest time in the view.
     pub(crate) start: Time,
     /// The commit index of each run at that time.
@@ -128,7 +131,21 @@ impl Compared {
             let at = if third.is_some() { start } else { playback.now().min(end) };
             let states = (choice == Pairing::Raft).then(States::default);
             let pair = Pair::new(scenarios);
-            Ok(Compared { names, sides, start, committed_at_start, impossible, pair, at, end, carry: 0, states })
+            // The modes have clusters of their own.
+            let labels = if third.is_some() { Arc::default() } else { playback.labelled().labels };
+            Ok(Compared {
+                names,
+                sides,
+                labels,
+                start,
+                committed_at_start,
+                impossible,
+                pair,
+                at,
+                end,
+                carry: 0,
+                states,
+            })
         })
     }
 

@@ -1,7 +1,7 @@
 //! The view of two runs side by side: their first difference, their metrics, their servers.
 
 use leptos::prelude::*;
-use raft_sim_engine::timeline::compare::{Difference, Measure, Owner, Unit, differences};
+use raft_sim_engine::timeline::compare::{Aspect, Difference, Measure, Owner, Unit, differences};
 use raft_sim_explain::narration::line;
 use raft_sim_picture::moment::sides;
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
@@ -80,7 +80,7 @@ fn of_states(names: &[Text; 2], States { until, found, .. }: &States) -> (Text, 
     }
     let said = found.iter().take(MOST_FOUND).map(|difference| {
         let [first, second] = &difference.values;
-        let name = format!("{} {}", says::owner(difference.of), says::aspect(difference.aspect));
+        let name = format!("{} {}", t(says::owner(difference.of)), t(says::aspect(difference.aspect)));
         (Text::verbatim(name), says::both(names, first, second))
     });
     (says::servers_part(common::moment(*until)), said.collect())
@@ -209,7 +209,7 @@ fn found(compared: &Compared) -> Option<Vec<Difference>> {
 fn draw(compared: &Compared, side: usize, arrangement: Arrangement, width: f64, is_moving: bool) -> Picture {
     let timeline = &compared.sides[side];
     let mut moment = Moment::of(timeline.run().world(), timeline.records());
-    moment.sites = &timeline.scenario().sites;
+    moment.read_labelled(timeline.scenario(), &compared.labels);
     if compared.sides.len() > 2 {
         // The modes write only a load, whose values mean nothing.
         moment.servers.iter_mut().for_each(|server| server.store = None);
@@ -225,6 +225,7 @@ fn draw(compared: &Compared, side: usize, arrangement: Arrangement, width: f64, 
     };
     let mut view = View::new(width, height, arrangement);
     (view.server_notes, view.translate) = (&notes, translated);
+    view.labels = &compared.labels;
     // A pause of the modes keeps the forms of their messages, which are many and alike.
     (view.has_wide_lane, view.is_moving) = (true, is_moving || arrangement == Arrangement::Ring);
     view.has_key = arrangement == Arrangement::Rows;
@@ -233,7 +234,7 @@ fn draw(compared: &Compared, side: usize, arrangement: Arrangement, width: f64, 
 
 fn sentences(compared: &Compared, side: usize) -> Vec<Text> {
     let servers = Moment::of(compared.sides[side].run().world(), &[]).servers;
-    servers.iter().map(|server| common::server_with_log(&server.id.to_string(), server)).collect()
+    servers.iter().map(|server| common::server_with_log(&compared.labels.name(server.id), server)).collect()
 }
 
 /// A table under its title.
@@ -257,10 +258,13 @@ fn DifferenceTable(names: [Text; 2], found: Vec<Difference>) -> impl IntoView {
         return view! { <p>{t(says::NONE)}</p> }.into_any();
     }
     let row = |Difference { of, aspect, values }| {
+        // Only a verbatim `S1` gets the name of its server.
+        let is_server = matches!(aspect, Aspect::Leader | Aspect::Vote);
+        let values = values.map(|value| if is_server { Text::verbatim(value) } else { Text::from(value) });
         view! {
             <tr>
                 <th scope="row">{t(says::owner(of))} " " {t(says::aspect(aspect))}</th>
-                {values.map(|value| view! { <td>{t(Text::from(value))}</td> }).collect_view()}
+                {values.map(|value| view! { <td>{t(value)}</td> }).collect_view()}
             </tr>
         }
     };

@@ -6,8 +6,8 @@ use std::cell::Cell;
 use leptos::prelude::*;
 use leptos::web_sys::Event;
 use raft_core::Time;
-use raft_sim_engine::share_link::route::{Overlay, Workload};
-use raft_sim_engine::share_link::{View, encode};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route, Workload};
 use raft_sim_engine::timeline::compare::{Contrast, Knob};
 use raft_sim_scenario::text::Text;
 
@@ -308,7 +308,7 @@ fn ComparisonLink(desk: Desk) -> impl IntoView {
             return None;
         }
         let view = View { at: Some(desk.read(|compared| compared.at)?), compare: Some(contrast), ..View::default() };
-        let fragment = page.read(|playback| encode(playback.scenario(), &view));
+        let fragment = Route { view, ..Place::Scenario(page.labelled()).into() }.to_string();
         Some([browser::published(), fragment].concat())
     });
     let field = |link: String| view! { <CopyField id="compare-link" name=says::LINK text=move || link.clone() /> };

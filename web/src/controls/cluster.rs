@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::ServerId;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_SERVERS, Reconfiguration, Scenario, Who, text};
 
@@ -55,7 +56,7 @@ fn NewCluster() -> impl IntoView {
             let scenario = Scenario { servers: Scenario::first_servers(count as u32), ..scenarios::first() };
             let at = first_run::opening_time(&scenario);
             popover::close(page, Popover::Cluster);
-            page.load(scenario, at, true);
+            page.load(Labelled::plain(scenario), at, true);
         };
         view! {
             <button aria-label=t(common::servers(count)) on:click=start>

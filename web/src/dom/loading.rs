@@ -16,7 +16,7 @@ use leptos::wasm_bindgen::closure::Closure;
 use super::flow::Anew;
 use super::{browser, js};
 
-/// A part of the code that loads on demand. `app/chunks.rs` lists the tables of each.
+/// A part of the code that loads on demand. `app/chunk_contents.rs` lists the tables of each.
 #[derive(Clone, Copy)]
 pub enum Chunk {
     /// The lessons with their texts, exercises, and the course "Write Raft".
@@ -43,12 +43,19 @@ impl Chunk {
     }
 }
 
-/// Declares a table of functions that belong to a chunk, and the static that gives access to it.
+/// Declares a table of functions that belong to a chunk, and the static that gives access to it. A table without
+/// its functions gets them from [`split_functions!`].
 ///
-/// The table's `link` must be called in `app/chunks.rs`, and nowhere else.
+/// The table's `link` must be called in `app/chunk_contents.rs`, and nowhere else.
 macro_rules! split_points {
     ($(#[$about:meta])* $vis:vis static $lazy:ident: $table:ident in $chunk:ident {
         $($name:ident: $signature:ty = $function:expr;)*
+    }) => {
+        split_points! { $(#[$about])* $vis static $lazy: $table in $chunk { $($name: $signature;)* } }
+        $crate::dom::loading::split_functions! { $lazy: $table { $($name = $function;)* } }
+    };
+    ($(#[$about:meta])* $vis:vis static $lazy:ident: $table:ident in $chunk:ident {
+        $($name:ident: $signature:ty;)*
     }) => {
         $(#[$about])*
         $vis static $lazy: $crate::dom::loading::Lazy<$table> =
@@ -57,7 +64,13 @@ macro_rules! split_points {
         pub(crate) struct $table {
             $($vis $name: $signature,)*
         }
+    };
+}
+pub(crate) use split_points;
 
+/// Gives a table of [`split_points!`] its functions.
+macro_rules! split_functions {
+    ($lazy:ident: $table:ident { $($name:ident = $function:expr;)* }) => {
         impl $table {
             pub(crate) fn link() {
                 static TABLE: $table = $table { $($name: $function,)* };
@@ -66,7 +79,7 @@ macro_rules! split_points {
         }
     };
 }
-pub(crate) use split_points;
+pub(crate) use split_functions;
 
 /// A table of [`split_points!`] whose chunk may not have arrived yet.
 pub struct Lazy<T: 'static> {
@@ -88,6 +101,11 @@ impl<T: Sync> Lazy<T> {
         }
     }
 
+    /// Returns the chunk with which the table arrives.
+    pub fn chunk(&self) -> Chunk {
+        self.chunk
+    }
+
     /// Returns the table if its chunk has arrived, and starts no download.
     pub fn get(&self) -> Option<&'static T> {
         self.table.get().copied()
@@ -97,7 +115,7 @@ impl<T: Sync> Lazy<T> {
     pub fn with(&'static self, run: impl FnOnce(&'static T) + 'static) {
         match self.get() {
             Some(table) => run(table),
-            None => self.download("code", Box::new(run)),
+            None => self.download(Purpose::Other, Box::new(run)),
         }
     }
 
@@ -107,7 +125,7 @@ impl<T: Sync> Lazy<T> {
         if let Some(table) = self.get() {
             return open(table);
         }
-        self.download("codeToOpen", Box::new(move |table| _ = open(table)));
+        self.download(Purpose::OpenRun, Box::new(move |table| _ = open(table)));
         true
     }
 
@@ -124,10 +142,28 @@ impl<T: Sync> Lazy<T> {
         view! { <Anew view=content /> }.into_any()
     }
 
-    fn download(&'static self, method: &str, then: Box<dyn FnOnce(&'static T)>) {
-        let arrived = move |_| then(self.get().expect("app/chunks.rs links each table with its chunk"));
-        ask(method, &[self.chunk.name().into(), callback(Box::new(arrived))]);
+    fn download(&'static self, purpose: Purpose, then: Box<dyn FnOnce(&'static T)>) {
+        let arrived = move || then(self.get().expect("app/chunk_contents.rs links each table with its chunk"));
+        load_chunk(self.chunk, purpose, Box::new(arrived));
     }
+}
+
+/// The reason for the download of a chunk.
+#[derive(Clone, Copy)]
+pub enum Purpose {
+    /// A run needs it, so the commands of an embedding page wait for it.
+    OpenRun,
+    /// A dialog, a panel or a command needs it.
+    Other,
+}
+
+/// Loads a chunk, and then calls a function, unless the reader gives up.
+pub fn load_chunk(chunk: Chunk, purpose: Purpose, then: Box<dyn FnOnce()>) {
+    let method = match purpose {
+        Purpose::OpenRun => "codeToOpen",
+        Purpose::Other => "code",
+    };
+    ask(method, &[chunk.name().into(), callback(Box::new(|_| then()))]);
 }
 
 /// Loads a scenario of the library and its fix, and then calls a function, unless the reader gives up.

@@ -14,7 +14,7 @@ fn read(text: &str) -> Parsed {
 #[test]
 fn an_action_on_the_page_adds_a_line_to_the_text() {
     let parsed = read(TEXT);
-    let mut playback = Playback::new(parsed.scenario.clone());
+    let mut playback = Playback::plain(parsed.scenario.clone());
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
     let text = merged(TEXT, &parsed, playback.scenario());
@@ -138,7 +138,7 @@ fn positions_are_converted_between_bytes_letters_and_utf_16() {
 #[test]
 fn a_draft_follows_the_run_and_unfinished_text_stays() {
     let parsed = read(TEXT);
-    let mut playback = Playback::new(parsed.scenario.clone());
+    let mut playback = Playback::plain(parsed.scenario.clone());
     let mut draft = Draft::of(playback.scenario(), None);
     draft.write(TEXT.to_owned());
     assert!(draft.news().is_none() && !draft.follow(&playback.scenario().clone(), None));

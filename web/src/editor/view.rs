@@ -5,9 +5,10 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use raft_sim_scenario::ParseError;
 use raft_sim_scenario::document::{Document, DocumentKind};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{ParseError, Scenario};
 
 use super::controls::{EditorBar, EditorStatus, OutdatedCard, TextLinkCard};
 use super::field::{EditorFrame, Field};
@@ -22,7 +23,6 @@ use crate::state::keymap::Command;
 use crate::state::side_panel::{Panel, PanelId, from_the_top};
 use crate::state::tasks::Task;
 use crate::text::common;
-use crate::text::language;
 use crate::text::language::t;
 
 /// The time without typing before a text is run, in milliseconds.
@@ -45,25 +45,25 @@ impl Default for EditorTexts {
 }
 
 impl EditorTexts {
-    fn draft_of(&self, now: &Arc<Scenario>) -> Draft {
-        Draft::of(now, self.source(now).as_deref())
+    fn draft_of(&self, now: &Labelled) -> Draft {
+        Draft::of(&now.scenario, self.source(now).as_deref())
     }
 
-    fn follows(&self, draft: &mut Draft, now: &Arc<Scenario>) -> bool {
-        draft.follow(now, self.source(now).as_deref())
+    fn follows(&self, draft: &mut Draft, now: &Labelled) -> bool {
+        draft.follow(&now.scenario, self.source(now).as_deref())
     }
 
     /// Returns the text that the run came from, unless the run has other labels by now.
-    fn source(&self, now: &Arc<Scenario>) -> Option<String> {
-        let (labels, came) = (language::names(), self.came.borrow().clone());
+    fn source(&self, now: &Labelled) -> Option<String> {
+        let came = self.came.borrow().clone();
         let is_current = |text: &String| {
-            let draft = Draft::of(now, Some(text));
-            draft.text == *text && draft.labels().as_ref() == Some(&*labels)
+            let draft = Draft::of(&now.scenario, Some(text));
+            draft.text == *text && draft.labels().as_ref() == Some(&*now.labels)
         };
-        if labels.is_empty() && came.as_ref().is_none_or(|text| !has_labels(text)) {
+        if now.labels.is_empty() && came.as_ref().is_none_or(|text| !has_labels(text)) {
             return came;
         }
-        came.filter(is_current).or_else(|| Some(labels.format(now)))
+        came.filter(is_current).or_else(|| Some(now.format()))
     }
 
     /// Reads or changes the text in the editor, if it has been open.
@@ -87,7 +87,7 @@ pub fn came_as(page: Page, text: &str) {
 
 /// Returns true if the run has comments that a link omits.
 pub fn run_has_comments(page: Page) -> bool {
-    let (texts, run) = (texts(page), page.scenario());
+    let (texts, run) = (texts(page), page.labelled());
     let text = texts.with_draft(|draft| {
         texts.follows(draft, &run);
         (draft.news().is_none() && draft.kind_apart().is_none()).then(|| draft.text.clone())
@@ -183,7 +183,7 @@ fn EditorPanel() -> impl IntoView {
 impl Editor {
     /// Continues with the text of the last panel, or starts with the text of the run.
     fn new(page: Page) -> Editor {
-        let (texts, now) = (texts(page), page.scenario());
+        let (texts, now) = (texts(page), page.labelled());
         let mut draft = texts.draft.borrow_mut();
         // The whiteboard can rename servers and leave the scenario as it is.
         draft.take_if(|draft| draft.news().is_none() && draft.labels().is_some_and(|own| own != *page.labels()));
@@ -228,7 +228,7 @@ impl Editor {
 
     /// Writes the current run into the text, and marks its current line.
     fn follow(self) {
-        let (now, done) = self.page.read(|playback| (playback.scenario().clone(), playback.run().steps_done()));
+        let (now, done) = self.page.read(|playback| (playback.labelled(), playback.run().steps_done()));
         let texts = texts(self.page);
         let seen = texts.with_draft(|draft| {
             let text = texts.follows(draft, &now).then(|| draft.text.clone());
@@ -304,7 +304,7 @@ impl Editor {
 
     /// Replaces the text by that of the run.
     pub(super) fn take_run(self) {
-        let draft = texts(self.page).draft_of(&self.page.scenario());
+        let draft = texts(self.page).draft_of(&self.page.labelled());
         self.put_all(&draft.text);
         texts(self.page).draft.replace(Some(draft));
         self.rest();
@@ -345,5 +345,5 @@ fn run(page: Page) {
     if let Some(scenario) = texts(page).with_draft(|draft| draft.news().cloned()).flatten() {
         page.dispatch(Task::Rewrite(Box::new(scenario)));
     }
-    texts(page).with_draft(|draft| draft.labels()).flatten().into_iter().for_each(|it| page.set_labels(Arc::new(it)));
+    texts(page).with_draft(|draft| draft.labels()).flatten().into_iter().for_each(|it| page.edit_labels(Arc::new(it)));
 }

@@ -21,7 +21,9 @@ use super::{commands, figure};
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, loading, scheduler};
 use crate::scene::history::told;
+use crate::state::activity::Layout;
 use crate::state::app_state::{Notice, Page};
+use crate::state::keymap::Command;
 use crate::state::tasks::Task;
 use crate::text::common;
 
@@ -97,7 +99,7 @@ fn obey(page: Page, request: Request, reply: Reply) {
     match request {
         Request::LoadText(text) => return load(page, Task::OpenText(text, View::default()), reply),
         Request::LoadLink(link) => return load(page, Task::OpenLink(link), reply),
-        Request::Play => page.play(),
+        Request::Play => play(page),
         Request::Pause => page.pause(),
         Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
         Request::Seek(to) => {
@@ -108,6 +110,17 @@ fn obey(page: Page, request: Request, reply: Reply) {
         Request::State => {}
     }
     reply(Ok(state(page)));
+}
+
+/// Plays up to the next stop. No time passes on the whiteboard, so the run leaves it after the last one.
+fn play(page: Page) {
+    if page.layout.get_untracked() == Layout::Board {
+        if page.dispatch(Task::Command(Command::Play)) {
+            return;
+        }
+        page.show_tools();
+    }
+    page.play();
 }
 
 /// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.

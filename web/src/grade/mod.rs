@@ -21,9 +21,10 @@ use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
 use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
-use raft_sim_engine::share_link::{Source, decode};
+use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::document::Document;
 
 /// The work that a class has got.
 #[derive(Debug)]
@@ -96,11 +97,11 @@ impl Class {
     /// Returns the run of a student; `None` if the solution cannot be read.
     pub fn run(&self, row: usize) -> Option<Scenario> {
         match self.solution(row)? {
-            Solution::Link(link) => match decode(link).ok()?.source {
+            Solution::Link(link) => match decode_ignoring_labels(link).ok()?.source {
                 Source::Scenario(scenario, _) => Some(*scenario),
                 _ => None,
             },
-            Solution::Text(text) => scenario::read(text).ok().map(|parsed| parsed.scenario),
+            Solution::Text(text) => Document::read_ignoring_labels(text).ok().map(|parsed| parsed.scenario),
         }
     }
 

@@ -136,7 +136,7 @@ mod tests {
 
     #[test]
     fn the_page_and_the_grader_agree_about_a_reached_goal() {
-        let mut playback = Playback::new(shipped("two-leaders"));
+        let mut playback = Playback::plain(shipped("two-leaders"));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         assert!(playback.seek(Time::seconds(1)));
         assert_eq!(attempt.at(playback.now()), None);
@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn an_action_beyond_the_limits_is_reported_at_once() {
-        let mut playback = Playback::new(shipped("two-leaders"));
+        let mut playback = Playback::plain(shipped("two-leaders"));
         assert!(playback.seek(Time::seconds(1)));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn an_action_before_the_given_steps_is_reported() {
-        let mut playback = Playback::new(shipped("two-leaders"));
+        let mut playback = Playback::plain(shipped("two-leaders"));
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
         assert!(attempt.look(playback.scenario()));

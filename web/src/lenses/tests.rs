@@ -5,7 +5,7 @@ use crate::state::playback::Playback;
 use raft_sim_scenario::parse;
 
 fn at_time(text: &str, at: u64) -> Playback {
-    let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }
@@ -13,7 +13,7 @@ fn at_time(text: &str, at: u64) -> Playback {
 fn shelf(name: &str, at: u64) -> Playback {
     let text = crate::state::scenarios::find(name).expect("on the shelf").text;
     let scenario = parse(text).expect("a scenario").scenario;
-    let mut playback = Playback::new(scenario);
+    let mut playback = Playback::plain(scenario);
     while !playback.seek(Time::millis(at)) {}
     playback
 }

@@ -4,7 +4,8 @@
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Samples, csv};
-use raft_sim_engine::share_link::{View, encode};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 
@@ -157,7 +158,8 @@ fn SeedResults() -> impl IntoView {
     let save = move |_| {
         let text = known(page).with_untracked(|known| {
             let known = known.as_ref()?;
-            let link = browser::published() + &encode(known.plan.scenario(), &View::default());
+            let run = page.labelled().with_scenario(known.plan.scenario().clone());
+            let link = browser::published() + &Route::from(Place::Scenario(run)).to_string();
             let of_seed = |seed| format!("{link}{}", View { seed: Some(seed), ..View::default() });
             Some(csv(&known.samples, &known.summary, of_seed))
         });

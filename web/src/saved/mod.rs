@@ -16,8 +16,6 @@ use raft_sim_scenario::text::Text;
 
 use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_engine::share_link::route::{Place, Route};
-use raft_sim_scenario::document::Document;
 use raft_sim_traces::value::Value;
 
 use crate::state::progress::Done;
@@ -272,7 +270,7 @@ fn run(item: &Value<'_>) -> Result<SavedRun, Wrong> {
     if !link.starts_with('#') {
         return Err(Wrong::Link("it begins with #".into()));
     }
-    decode(link).map_err(|error| Wrong::Link(error.text()))?;
+    share_link::decode_ignoring_labels(link).map_err(|error| Wrong::Link(error.text()))?;
     let branches = saved_branch::read(link, item.field("futures")).map_err(Wrong::Futures)?;
     let branch = text("future").map(clean).unwrap_or_default();
     Ok(SavedRun { name, at, link: link.to_owned(), branch, branches })
@@ -289,15 +287,6 @@ fn quote(out: &mut String, text: &str) {
         }
     }
     out.push('"');
-}
-
-/// Reads the link of a run. Unlike the released `decode`, it accepts labels, and leaves them out.
-pub(crate) fn decode(link: &str) -> Result<share_link::Link, share_link::LinkError> {
-    share_link::decode(link).or_else(|error| {
-        let Ok(Route { place: Place::Text(text), view, .. }) = Route::parse(link) else { return Err(error) };
-        let (parsed, _) = Document::parse(&text).ok().and_then(|document| document.labelled()).ok_or(error)?;
-        Ok(share_link::Link { source: share_link::Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
-    })
 }
 
 #[cfg(test)]

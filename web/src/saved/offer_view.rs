@@ -6,7 +6,7 @@ use js_sys::Function;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::Event;
-use raft_sim_engine::share_link::Source;
+use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
 use raft_sim_scenario::text::Text;
 
 use super::text as says;
@@ -77,7 +77,7 @@ pub(super) fn fragment(page: Page) -> String {
 pub fn begin(page: Page) {
     if browser::fragment().is_empty()
         && let Some(link) = browser::stored(LAST)
-        && super::decode(&link).is_ok()
+        && decode_ignoring_labels(&link).is_ok()
     {
         offered(page).set(Some(Offer::Continue(link)));
         for action in ["click", "keydown", "drop", "hashchange"] {
@@ -142,7 +142,7 @@ fn OfferCard(offer: Offer) -> impl IntoView {
 }
 
 fn about(link: &str) -> Text {
-    let Ok(link) = super::decode(link) else { return Text::default() };
+    let Ok(link) = decode_ignoring_labels(link) else { return Text::default() };
     let Source::Scenario(scenario, _) = link.source else { return Text::default() };
     let title = if scenario.title.is_empty() { common::UNTITLED } else { &scenario.title };
     says::at(title, common::moment(link.view.at.unwrap_or_default()))

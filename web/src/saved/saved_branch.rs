@@ -22,7 +22,7 @@ pub struct SavedBranch {
     pub name: String,
     /// The time of the first difference, in microseconds.
     pub from: u64,
-    /// Its link, at the latest time that was shown.
+    /// Its link, at the latest time that was shown. The names and the look are in the link of its run.
     pub link: String,
 }
 

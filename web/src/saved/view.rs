@@ -5,6 +5,7 @@ use js_sys::Date;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::{KeyboardEvent, SubmitEvent};
+use raft_sim_engine::share_link::decode_ignoring_labels;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
@@ -112,7 +113,7 @@ impl SavedRunsDesk {
     fn save(self, name: &str) {
         let (name, link) = (clean(name), fragment(self.page));
         let name = if name.is_empty() { common::UNTITLED.to_owned() } else { name };
-        if super::decode(&link).is_err() {
+        if decode_ignoring_labels(&link).is_err() {
             return self.tell(says::TOO_LONG);
         }
         let (branch, all) = self.page.read(|playback| {

@@ -26,10 +26,10 @@ use raft_core::Term;
 
 pub use cluster::{ClientScene, ClusterState, Cut, ServerScene, VotingRole};
 
-/// Returns a text of the picture in the reader's language.
+/// Returns a text of the picture in the reader's language. A picture takes the names from its own run.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn translated(text: raft_sim_scenario::text::Text) -> String {
-    crate::text::language::Say::said(text)
+    crate::text::language::in_language(text)
 }
 
 /// Returns the number of the style for a term's colour. There are six colours, and the number of the term

@@ -486,7 +486,7 @@ mod tests {
     use raft_sim_scenario::parse;
 
     fn drawn(text: &str, at: Time) -> (Frame, Drawing) {
-        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
         while !playback.seek(at) {}
         let servers: Vec<_> = playback.world().servers().iter().map(|server| server.id).collect();
         let clients: Vec<_> = playback.world().clients().iter().map(|client| client.id).collect();

@@ -16,7 +16,6 @@ use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
 use crate::dom::take_away::{CopyField, address_of};
 use crate::state::app_state::{Page, use_page};
-use crate::text::language;
 use crate::text::language::t;
 
 /// The maximum number of events for an export on the page. `raftlab` has no such limit.
@@ -189,5 +188,5 @@ pub fn SavedPicture(svg: String, at: Time, file: &'static str) -> impl IntoView 
 
 /// Returns the part of a run between two times, unless the run is too long for the page.
 pub fn excerpt(scenario: Arc<Scenario>, from: Time, to: Time) -> Option<Excerpt> {
-    Excerpt::of(scenario, from, Some(to), MOST_EVENTS).map(|excerpt| excerpt.labelled(&language::names()))
+    Excerpt::of(scenario, from, Some(to), MOST_EVENTS).map(|excerpt| excerpt.labelled(&use_page().labels()))
 }

@@ -22,6 +22,7 @@ use crate::state::open_lesson::OpenLesson;
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::text::common;
+use crate::text::language::t;
 
 /// The maximum number of messages that the keyboard can reach.
 const TARGETS: usize = 60;
@@ -46,8 +47,8 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     let (links, message_notes) = (links(highlight, chosen, *pointed_link), message_notes(playback, chosen, focus));
     let mut view = choices(page, playback);
     (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
-    view.labels = &playback.labels;
-    view.has_facts &= !playback.is_by_hand || moment.has_lost_entry();
+    view.labels = playback.labels();
+    view.has_facts &= !playback.is_by_hand() || moment.has_lost_entry();
     (view.circled, view.links, view.message_notes) = (&highlight.messages, &links, &message_notes);
     for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
         if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
@@ -63,7 +64,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
         let resting = seating.servers.iter().filter(|_| !stage.is_sliding());
         page.seats.set_if_new(resting.map(|seat| seating.body(seat)).collect());
     }
-    if playback.level().is_some() || playback.is_by_hand {
+    if playback.level().is_some() || playback.is_by_hand() {
         let rows = if view.is_board { stage.picture.seating.board_rows() } else { Vec::new() };
         page.state::<BoardState>().rows.set_if_new(rows);
     }
@@ -105,8 +106,8 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
     view.has_facts = !is_asked && !page.figure.exam && knower.is_none() && !playback.is_won_level();
     view.has_progress =
-        (has_tools || playback.is_by_hand) && knower.is_none_or(|id| playback.world().leader() == Some(id));
-    (view.is_whiteboard, view.deciding) = (playback.is_by_hand, page.state::<BoardState>().deciding.get_untracked());
+        (has_tools || playback.is_by_hand()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
+    (view.is_whiteboard, view.deciding) = (playback.is_by_hand(), page.state::<BoardState>().deciding.get_untracked());
     view.has_idle_clients = has_tools && !page.embed || playback.is_staged();
     view.has_wide_lane = !playback.is_staged();
     view.is_moving = playback.playing;
@@ -137,7 +138,7 @@ fn message_notes(playback: &Playback, chosen: Option<Chosen>, focus: Option<Fact
         return Vec::new();
     }
     let flights = playback.world().flights().into_iter().filter(|flight| is_noted(flight.id));
-    flights.map(|flight| (flight.id, translated(words::label(flight)))).collect()
+    flights.map(|flight| (flight.id, t(words::label(flight)))).collect()
 }
 
 /// Returns the messages that keyboard and pointer can select while time is paused.

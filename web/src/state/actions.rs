@@ -37,7 +37,7 @@ impl Page {
             Ok(()) => {
                 self.tried.update(|tried| tried.wall |= is_wall);
                 self.keep_way_to_origin();
-                if self.layout.get_untracked() == Layout::Start && first_run::kind_of(&self.scenario()) != RunKind::Home
+                if self.layout.get_untracked() == Layout::Start && first_run::kind_of(&self.labelled()) != RunKind::Home
                 {
                     self.show_tools();
                 }

@@ -184,8 +184,9 @@ impl Activity {
     /// Returns the activity that shows the same run without the tools, if there is one.
     pub fn without_tools(&self, run: RunKind) -> Option<Activity> {
         let sandbox = self.sandbox()?;
-        if sandbox.answer.is_some() || run == RunKind::Exercise || run.has_task() && sandbox.library_scenario.is_some()
-        {
+        // Without the tools, only the library's steps of "Write Raft" have a field for a rule.
+        let is_rule_step = run == RunKind::RuleTask && sandbox.library_scenario.is_some();
+        if sandbox.answer.is_some() || run == RunKind::Exercise || is_rule_step {
             return Some(Sandbox { hides_tools: true, ..sandbox.clone() }.into());
         }
         (run == RunKind::Home).then_some(Activity::Home)
@@ -193,10 +194,14 @@ impl Activity {
 
     /// Returns the activity for the route of a run. The caller has looked up the names of the route for `sandbox`.
     pub fn of_run(route: &Route, sandbox: Sandbox, run: RunKind, prefers_tools: bool) -> Activity {
-        let is_drawn = run == RunKind::DrawnStory && sandbox.library_scenario.is_none();
-        let is_by_hand =
-            route.frame.map_or(is_drawn || matches!(route.place, Place::Board(_)), |it| it == Frame::Board);
+        let is_by_hand = match route.frame {
+            Some(frame) => frame == Frame::Board,
+            None if matches!(route.place, Place::Board(_)) => true,
+            // A scenario of the library can pass for a drawn story, but its texts are written for the tools.
+            None => run == RunKind::DrawnStory && sandbox.library_scenario.is_none(),
+        };
         let hides_tools = match route.frame {
+            // The URL does not say to which layout "Auto" leads from the whiteboard.
             Some(Frame::Board) => run.has_task() && !prefers_tools,
             Some(frame) => frame != Frame::Tools,
             None if route.place == Place::Home => true,
@@ -221,21 +226,31 @@ impl Activity {
             Layout::Board => Frame::Board,
             _ => Frame::Tools,
         };
-        let usual_frame = match route.place {
-            Place::Home => Frame::Home,
-            Place::Board(_) => Frame::Board,
-            _ => Frame::Tools,
-        };
-        let names_frame = frame != usual_frame
-            || route.needs_program
-            || run == RunKind::DrawnStory
-            || matches!(route.place, Place::Scenario(_))
-            || sandbox.library_scenario.is_some() && (run.has_task() || has_moment(&route.view));
-        route.frame = names_frame.then_some(frame);
+        route.frame = (implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);
         if library_scenario(&route) != sandbox.library_scenario {
             route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
         }
         Route { answer: sandbox.answer.map(|it| it.name), typed_rule: sandbox.typed_rule, back: sandbox.back, ..route }
+    }
+}
+
+/// Returns the frame that the URL of the screen can leave out; `None` if a URL without a frame means something else.
+fn implied_frame(route: &Route, sandbox: &Sandbox, run: RunKind) -> Option<Frame> {
+    let is_of_library = sandbox.library_scenario.is_some();
+    match route.place {
+        // It would be a share link, which runs the built-in Raft in place of the missing program.
+        _ if route.needs_program => None,
+        // It would be a share link, and the next action would offer a way back to it.
+        Place::Scenario(_) => None,
+        // The layout of a task would follow the preference of whoever opens it.
+        _ if is_of_library && run.has_task() => None,
+        // A link to a moment shows only the run, without the library's texts around it.
+        _ if is_of_library && has_moment(&route.view) => None,
+        Place::Board(_) => Some(Frame::Board),
+        // It would open on the whiteboard or with the tools, depending on where it comes from.
+        _ if run == RunKind::DrawnStory => None,
+        Place::Home => Some(Frame::Home),
+        _ => Some(Frame::Tools),
     }
 }
 

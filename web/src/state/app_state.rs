@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_picture::Arrangement;
@@ -20,7 +20,7 @@ use raft_sim_picture::geometry::Rect;
 use raft_sim_picture::marks::Columns;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::labels::{Labelled, Labels};
 
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
 use super::embed_options::{Figure, Part};
@@ -454,6 +454,11 @@ impl Page {
         self.read(|playback| read(playback.world()))
     }
 
+    /// Returns the scenario of the run with its names and its look.
+    pub fn labelled(&self) -> Labelled {
+        self.read(Playback::labelled)
+    }
+
     /// Returns the scenario of the run.
     pub fn scenario(&self) -> Arc<Scenario> {
         self.read(|playback| playback.scenario().clone())
@@ -483,14 +488,14 @@ impl Page {
         result
     }
 
-    /// Shows a scenario at a time, in the same activity.
-    pub fn replace_run(&self, scenario: Scenario, at: Time, playing: bool) {
+    /// Shows a run at a time, in the same activity.
+    pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
         self.forget_choices();
         self.update(|model| {
             model.untouched = false;
             model.stay();
             model.origin = None;
-            model.playback = Playback::new(scenario);
+            model.playback = Playback::new(run);
             model.painter.forget();
             model.stage.settle();
             model.logs.settle();
@@ -572,7 +577,9 @@ impl Page {
 
     /// Returns the link to a time of the run.
     pub fn link_at(&self, at: Time, digest: Option<u64>) -> String {
-        link_to(&self.scenario(), &self.labels(), at, digest)
+        // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
+        let frame = self.read(Playback::has_left_drawing).then_some(Frame::Tools);
+        browser::published() + &Route { frame, ..route_to(&self.labelled(), at, digest) }.to_string()
     }
 
     /// Returns the names of the servers, and the first column.
@@ -580,8 +587,8 @@ impl Page {
         self.read(|playback| playback.labels.clone())
     }
 
-    /// Gives the run other labels.
-    pub fn set_labels(&self, labels: Arc<Labels>) {
+    /// Applies the user's edit of the labels. The run stays at its moment, because they change no event.
+    pub fn edit_labels(&self, labels: Arc<Labels>) {
         if self.labels() != labels {
             self.update(|model| (model.playback.labels, model.origin) = (labels, None));
             self.version.update(|_| ());
@@ -591,7 +598,7 @@ impl Page {
 
     /// Returns the canonical text of the run.
     pub fn text(&self) -> String {
-        self.labels().format(&self.scenario())
+        self.labelled().format()
     }
 
     /// Returns the link to the open exercise of the library, without the steps of the reader.
@@ -630,8 +637,12 @@ impl Page {
 }
 
 /// Returns the complete link to a moment of a run.
-pub fn link_to(scenario: &Arc<Scenario>, labels: &Labels, now: Time, digest: Option<u64>) -> String {
-    let needs_program = scenario.programs.are_needed();
+pub fn link_to(run: &Labelled, now: Time, digest: Option<u64>) -> String {
+    browser::published() + &route_to(run, now, digest).to_string()
+}
+
+fn route_to(run: &Labelled, now: Time, digest: Option<u64>) -> Route {
+    let needs_program = run.scenario.programs.are_needed();
     let view = View { at: Some(now), digest: digest.filter(|_| !needs_program), ..View::default() };
-    browser::published() + &Route { view, needs_program, ..Place::of_run(scenario, labels).into() }.to_string()
+    Route { view, needs_program, ..Place::of_run(run).into() }
 }

@@ -3,6 +3,8 @@
 //! The options are in the query of an iframe, or in the attributes of `<raft-playground>` (`www/embed/v1.js`).
 //! [`table`] describes both, also for `docs/embed.md`.
 
+use raft_sim_engine::share_link::route::Frame;
+
 use super::keymap::Command;
 
 #[cfg(test)]
@@ -71,6 +73,17 @@ pub const CONTROLS: [(&str, Control); 7] = [
     ("faults", Control::Faults),
 ];
 
+/// The parts and controls that the author of a figure has chosen.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Choice {
+    /// Neither `view` nor `controls`.
+    Nothing,
+    /// Only `view=rows,legend`, which Share adds to each run with logs.
+    Rows,
+    /// Anything else.
+    Own,
+}
+
 /// The appearance of the page inside another page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Figure {
@@ -78,6 +91,7 @@ pub struct Figure {
     parts: u8,
     /// The visible controls, with one bit for each [`Control`].
     controls: u8,
+    choice: Choice,
     /// True if the figure links to the full page.
     pub links: bool,
     /// True if the reader can move in time and change nothing.
@@ -97,6 +111,7 @@ impl Figure {
     pub const WHOLE: Figure = Figure {
         parts: u8::MAX,
         controls: u8::MAX,
+        choice: Choice::Nothing,
         links: true,
         readonly: false,
         exam: false,
@@ -118,6 +133,11 @@ impl Figure {
         let mut figure = Figure {
             parts: bits(value("view"), view, &PARTS.map(|(name, part)| (name, part as u8))),
             controls: bits(value("controls"), controls, &CONTROLS.map(|(name, control)| (name, control as u8))),
+            choice: match (value("view").as_deref(), value("controls")) {
+                (None, None) => Choice::Nothing,
+                (Some("rows,legend"), None) => Choice::Rows,
+                _ => Choice::Own,
+            },
             links: !exam && !off("links"),
             readonly,
             exam,
@@ -142,6 +162,16 @@ impl Figure {
         figure.poster &= figure.shows(Part::Ring);
         figure.has_caption &= figure.shows(Part::Ring);
         figure
+    }
+
+    /// Returns the frame of a run in the figure, given that of its link. `None` leaves it to the run.
+    pub fn frame(self, linked: Option<Frame>, is_drawn: bool) -> Option<Frame> {
+        match (self.choice, linked) {
+            (Choice::Nothing | Choice::Rows, Some(Frame::Board)) => linked,
+            (Choice::Nothing, None) => None,
+            // The whiteboard has its own parts and controls, and would ignore those of the options.
+            _ => is_drawn.then_some(Frame::Tools),
+        }
     }
 
     /// Returns true if the figure shows this part.

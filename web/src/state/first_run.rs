@@ -2,6 +2,7 @@
 
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Change, Replication, Scenario, Scope, Set, Start};
 
 use super::activity::RunKind;
@@ -25,14 +26,15 @@ pub fn with_value() -> Scenario {
 
 /// Returns the kind of a run. The home page promises that five servers keep x safe, so its run has only faults
 /// that Raft survives.
-pub fn kind_of(scenario: &Scenario) -> RunKind {
+pub fn kind_of(run: &Labelled) -> RunKind {
+    let scenario = &*run.scenario;
     let breaks_promise = |action: &Action| {
         use Action::{ForceNewCluster, ForgetVote, Lose, Reconfigure, Wipe};
         matches!(action, Wipe(_) | Lose { .. } | ForceNewCluster(_) | ForgetVote(_) | Reconfigure { .. })
     };
     if !scenario.goals.is_empty() {
         RunKind::Exercise
-    } else if scenario.is_drawn_story() {
+    } else if run.is_drawn() {
         RunKind::DrawnStory
     } else if !scenario.rules_to_write.is_empty() {
         RunKind::RuleTask
@@ -47,7 +49,7 @@ pub fn kind_of(scenario: &Scenario) -> RunKind {
 
 /// Returns the time at which a first visit begins: shortly before the first election, if it starts within 200 events.
 pub fn opening_time(scenario: &Scenario) -> Time {
-    let mut playback = Playback::new(scenario.clone());
+    let mut playback = Playback::plain(scenario.clone());
     for _ in 0..200 {
         if playback.history.marks.iter().any(|mark| mark.sign == Sign::Campaigns) {
             return playback.now().since(Time::millis(5));
@@ -67,7 +69,7 @@ mod tests {
     fn every_server_has_the_value_from_the_beginning_also_in_a_share_link() {
         let scenario = parse(&format(&with_value())).expect("a scenario").scenario;
         assert_eq!(scenario, with_value());
-        let playback = Playback::new(scenario);
+        let playback = Playback::plain(scenario);
         let values: Vec<_> = playback.world().servers().iter().map(|server| server.store()?.value("x")).collect();
         assert_eq!(values, [Some("1"); 5]);
     }

@@ -60,7 +60,7 @@ impl Page {
         let (scenario, event) = (self.scenario(), self.world(|world| world.events()));
         let view = View { at: Some(self.now()), event: Some(event), ..View::default() };
         let needs_program = scenario.programs.are_needed();
-        Route { view, needs_program, frame: Some(Frame::Board), ..Place::of_run(&scenario, &self.labels()).into() }
+        Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.labelled()).into() }
     }
 
     /// Leads back to the story on the whiteboard, if the next move removes some of its steps.

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labelled;
 
 use super::activity::{Activity, Layout, Sandbox, has_moment};
 use super::app_state::Page;
@@ -67,18 +68,16 @@ impl Page {
         self.activity.get()
     }
 
-    /// Opens a scenario at a time, as a new place with all tools.
-    pub fn load(&self, scenario: Scenario, at: Time, playing: bool) {
+    /// Opens a run at a time, as a new place with all tools.
+    pub fn load(&self, run: Labelled, at: Time, playing: bool) {
         self.enter(self.activity.with_untracked(Activity::with_new_run));
-        self.replace_run(scenario, at, playing);
+        self.replace_run(run, at, playing);
     }
 
     /// Opens the present run with another seed or setting. If it comes from pasted logs, it still stays out of the URL.
     pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
         let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
-        let labels = self.labels();
-        self.load(scenario, at, playing);
-        self.set_labels(labels);
+        self.load(self.labelled().with_scenario(scenario), at, playing);
         self.update(|model| model.playback.is_recording = is_of_logs);
     }
 
@@ -112,7 +111,7 @@ impl Page {
     pub fn choose_fewer_tools(&self) {
         prefer_tools(false);
         let activity = self.activity.get_untracked();
-        match activity.without_tools(first_run::kind_of(&self.scenario())) {
+        match activity.without_tools(first_run::kind_of(&self.labelled())) {
             Some(calm) => self.enter(calm),
             None => _ = self.go(activity.way_back().map_or(Place::Home.into(), |back| *back)),
         }
@@ -131,7 +130,7 @@ impl Page {
         let Some(Origin { mut route, scenario }) = self.update(|model| model.origin.take()) else { return };
         match route.place {
             Place::Home | Place::FreePlay | Place::Board(_) => return,
-            Place::Src(_) => route.place = Place::of_run(&scenario, &self.labels()),
+            Place::Src(_) => route.place = Place::Scenario(self.labelled().with_scenario(scenario)),
             _ => {}
         }
         if has_moment(&route.view) && route.frame.is_none() && route.back.is_none() {
@@ -143,12 +142,7 @@ impl Page {
     pub(super) fn choose_pace(&self) {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
-        self.update(|model| {
-            model.playback.is_by_hand = layout == Layout::Board;
-            model.playback.playing &= layout != Layout::Board;
-            model.playback.has_speed_choice = layout == Layout::Tools;
-            model.playback.has_caption = !has_own_texts && self.figure.has_caption;
-        });
+        self.update(|model| model.playback.adapt_to(layout, !has_own_texts && self.figure.has_caption));
     }
 
     /// Returns true if a lesson is open, and does not subscribe to that.

@@ -22,11 +22,12 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_explain::narration::{Weight, line};
-use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Change, Scenario, Speed, Step, Trigger, format_action};
 
+use super::activity::Layout;
 use super::quiz::{Asked, Halt};
 use super::quiz_text;
 use crate::scene::history::History;
@@ -149,31 +150,45 @@ impl Pace {
     }
 }
 
+/// The way in which a run moves, which follows from the activity around it.
+#[derive(Clone, Debug)]
+enum Drive {
+    /// Time runs until the user or the scenario pauses it.
+    Clock {
+        /// False in a layout that has no control for the speed, and therefore plays at the automatic pace.
+        obeys_speed: bool,
+        /// True if the layout shows the caption, so that the automatic pace leaves time to read it.
+        has_caption: bool,
+    },
+    /// On the whiteboard, time never runs.
+    ByHand,
+    /// A lesson moves to its next stop. Only an embedding page or a key can choose its speed.
+    Lesson { stop: NextStop, obeys_speed: bool },
+    /// A level stands at the end of the player's moves.
+    Level(ShownLevel),
+}
+
+impl Drive {
+    /// The drive of a run with all tools.
+    const FREE: Drive = Drive::Clock { obeys_speed: true, has_caption: true };
+}
+
 /// A run with its playback state.
 pub struct Playback {
     timeline: Timeline,
     /// The history of the run, the future after the present moment included.
     pub history: History,
-    /// The names of the servers, and the first column.
-    pub labels: Arc<Labels>,
-    /// True on the whiteboard, where time never runs.
-    pub is_by_hand: bool,
+    /// The names and the look, which all branches share.
+    pub(super) labels: Arc<Labels>,
+    drive: Drive,
     /// True while time runs.
     pub playing: bool,
     /// The chosen speed; `None` for the automatic pace.
     pub pace: Option<Pace>,
-    /// False in a layout that has no control for the speed, and therefore always plays at the automatic pace.
-    pub has_speed_choice: bool,
-    /// True if the layout shows the caption, so that the automatic pace leaves time to read it.
-    pub has_caption: bool,
     /// The remainder of the last frame in fractions of a microsecond.
     carry: u64,
     guide: Guide,
     reading: Option<Reading>,
-    /// The next stop, if the run is a lesson.
-    lesson: Option<NextStop>,
-    /// The level, if the run is a game.
-    level: Option<ShownLevel>,
     /// The reason why the run waits for the reader.
     pub waits: Option<Halt>,
     /// The question whose answer the run determines.
@@ -193,7 +208,7 @@ pub struct Playback {
 impl Default for Playback {
     /// The run of a first visit.
     fn default() -> Playback {
-        Playback::new(super::scenarios::first())
+        Playback::plain(super::scenarios::first())
     }
 }
 
@@ -207,22 +222,23 @@ impl Playback {
         }
     }
 
-    /// Creates the playback of a scenario, paused at its start.
-    pub fn new(scenario: Scenario) -> Playback {
+    /// Creates the playback of a scenario that has no labels.
+    pub fn plain(scenario: Scenario) -> Playback {
+        Playback::new(Labelled::plain(scenario))
+    }
+
+    /// Creates the playback of a run, paused at its start.
+    pub fn new(Labelled { scenario, labels, .. }: Labelled) -> Playback {
         let mut playback = Playback {
             pace: Pace::of_scenario(&scenario),
-            timeline: Timeline::new(scenario),
+            timeline: Timeline::new(Arc::unwrap_or_clone(scenario)),
             history: History::default(),
-            labels: Arc::default(),
-            is_by_hand: false,
+            labels,
+            drive: Drive::FREE,
             playing: false,
-            has_speed_choice: true,
-            has_caption: true,
             carry: 0,
             guide: Guide::default(),
             reading: None,
-            lesson: None,
-            level: None,
             waits: None,
             answered: None,
             next: VecDeque::new(),
@@ -247,7 +263,17 @@ impl Playback {
         self.timeline.run()
     }
 
-    /// Returns the scenario, which a share link contains.
+    /// Returns the scenario with its names and its look, which a share link contains.
+    pub fn labelled(&self) -> Labelled {
+        Labelled::new(self.scenario().clone(), self.labels.clone())
+    }
+
+    /// Returns the names and the look.
+    pub fn labels(&self) -> &Labels {
+        &self.labels
+    }
+
+    /// Returns the scenario.
     pub fn scenario(&self) -> &Arc<Scenario> {
         self.timeline.scenario()
     }
@@ -321,13 +347,39 @@ impl Playback {
             self.carry %= pace.in_;
             return Limit { step, ..Limit::NONE };
         }
-        let limit = if self.has_caption { self.read_for(real) } else { Limit::NONE };
+        let has_caption = matches!(self.drive, Drive::Clock { has_caption: true, .. });
+        let limit = if has_caption { self.read_for(real) } else { Limit::NONE };
         Limit { step: self.guide.step(self.timeline.run(), real).min(limit.step), ..limit }
     }
 
     /// Returns the speed at which the run plays; `None` for the automatic pace.
     pub fn fixed_pace(&self) -> Option<Pace> {
-        self.pace.filter(|_| self.has_speed_choice)
+        self.pace.filter(|_| self.obeys_speed())
+    }
+
+    fn obeys_speed(&self) -> bool {
+        matches!(self.drive, Drive::Clock { obeys_speed: true, .. } | Drive::Lesson { obeys_speed: true, .. })
+    }
+
+    /// Sets the speed, even in a layout that has no control for it.
+    pub fn set_pace(&mut self, pace: Option<Pace>) {
+        self.pace = pace;
+        if let Drive::Clock { obeys_speed, .. } | Drive::Lesson { obeys_speed, .. } = &mut self.drive {
+            *obeys_speed = true;
+        }
+    }
+
+    /// Lets the run move as a layout needs it. A lesson and a level stay what they are.
+    pub fn adapt_to(&mut self, layout: Layout, has_caption: bool) {
+        match &mut self.drive {
+            Drive::Lesson { obeys_speed, .. } => *obeys_speed = false,
+            Drive::Level(_) => {}
+            drive if layout == Layout::Board => {
+                *drive = Drive::ByHand;
+                self.playing = false;
+            }
+            drive => *drive = Drive::Clock { obeys_speed: layout == Layout::Tools, has_caption },
+        }
     }
 
     /// Waits for the reader if the scenario asked for it since `before`.
@@ -447,7 +499,7 @@ impl Playback {
     pub fn play(&mut self) {
         self.count_note_as_read();
         self.waits = self.next.pop_front();
-        self.playing = self.waits.is_none() && !self.is_by_hand;
+        self.playing = self.waits.is_none() && !self.is_by_hand();
         self.carry = 0;
     }
 
@@ -598,7 +650,7 @@ impl Playback {
     }
 
     fn replace_to_violation(&mut self, scenario: Scenario) -> bool {
-        if self.is_by_hand {
+        if self.is_by_hand() {
             self.show_steps(scenario, self.run().steps_done());
             return true;
         }
@@ -682,6 +734,10 @@ impl Playback {
     fn look(&mut self) {
         let scenario = self.timeline.scenario();
         if !self.version.1.as_ref().is_some_and(|known| Arc::ptr_eq(known, scenario)) {
+            // No move on the whiteboard may change the look of a story.
+            if let (Drive::ByHand, Some(before)) = (&self.drive, self.version.1.take()) {
+                self.labels = Labelled::new(before, self.labels.clone()).with_scenario(scenario.clone()).labels;
+            }
             self.version = (LAST_VERSION.fetch_add(1, Ordering::Relaxed) + 1, Some(scenario.clone()));
         }
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
@@ -709,7 +765,7 @@ mod tests {
     #[test]
     fn a_frame_of_a_crowded_run_has_no_more_events_than_it_has_time_for() {
         let text = "raft 1\nservers 9\nset load 5000/s\nset speed 100\nat 0ms timeout S1\n";
-        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
         playback.seek(Time::seconds(1));
         playback.play();
         let (events, now) = (playback.world().events(), playback.now());
@@ -725,7 +781,7 @@ mod tests {
     }
 
     fn at(text: &str, millis: u64) -> Playback {
-        let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
         assert!(playback.seek(Time::millis(millis)));
         playback
     }
@@ -760,7 +816,7 @@ mod tests {
     fn a_stop_does_not_depend_on_the_length_of_frames() {
         let text = "raft 1\nservers 3\nat 0ms timeout S1\nat 57ms stop Look.\nat 1s write x=1\n";
         let waits_at = |frame| {
-            let mut playback = Playback::new(parse(text).expect("a scenario").scenario);
+            let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
             playback.pace = Pace::from_number(10.0);
             playback.play();
             while playback.tick(frame, || true) {}

@@ -215,10 +215,7 @@ impl Page {
     /// Sets the speed; `None` is the automatic pace.
     pub fn set_pace(&self, pace: Option<Pace>) {
         self.pace.set(pace);
-        self.change(|playback| {
-            playback.pace = pace;
-            playback.has_speed_choice = true;
-        });
+        self.change(|playback| playback.set_pace(pace));
     }
 
     /// Returns the current time.

@@ -24,7 +24,7 @@ const KEPT: usize = 4_000;
 thread_local! {
     static FOREIGN: Cell<bool> = const { Cell::new(false) };
     static SPOKEN: RefCell<Spoken> = RefCell::default();
-    /// The names of the servers in the open run.
+    /// The names with which [`t`] calls the servers. Like the language, they apply to every sentence of the page.
     static LABELS: RefCell<Arc<Labels>> = RefCell::default();
     /// The tag of the wanted language and its table that did not load.
     static MISSING: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
@@ -50,8 +50,7 @@ pub trait Say {
 
 impl Say for Text {
     fn said(self) -> String {
-        let named = LABELS.with_borrow(|labels| labels.named(self));
-        if FOREIGN.get() { translated(&named) } else { named.into() }
+        in_language(LABELS.with_borrow(|labels| labels.named(self)))
     }
 }
 
@@ -90,19 +89,14 @@ pub fn verbatim(text: impl Into<String>) -> String {
     text.into()
 }
 
-/// Lets all sentences from now on call the servers by these names.
+/// Returns a text in the language of the page, without the names of the open run.
+pub fn in_language(text: Text) -> String {
+    if FOREIGN.get() { translated(&text) } else { text.into() }
+}
+
+/// Lets all sentences from now on call the servers by these names. Only `Page::follow_run` calls it.
 pub fn use_names(labels: &Arc<Labels>) {
     LABELS.set(labels.clone());
-}
-
-/// Returns the labels of the open run.
-pub fn names() -> Arc<Labels> {
-    LABELS.with_borrow(Arc::clone)
-}
-
-/// Returns the name of a server in the open run.
-pub fn server_name(id: raft_core::ServerId) -> String {
-    LABELS.with_borrow(|labels| labels.name(id))
 }
 
 /// Returns true if readers see or hear the value of this attribute.

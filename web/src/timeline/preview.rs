@@ -107,6 +107,7 @@ pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> 
     (moment.clients, moment.messages, moment.sites) = (Vec::new(), Vec::new(), &run.scenario().sites);
     let mut view = View::new(RING.0, RING.1, Arrangement::Ring);
     (view.has_key, view.translate) = (false, translate);
+    view.labels = playback.labels();
     Some(raft_sim_picture::picture(&moment, &view))
 }
 
@@ -123,7 +124,7 @@ mod tests {
         at 150ms pause S4\nat 200ms partition S1 S2 | S3 S4 S5\nat 300ms heal\nat 350ms crash S1\n";
 
     fn played() -> Playback {
-        let mut playback = Playback::new(parse(STORY).expect("a scenario").scenario);
+        let mut playback = Playback::plain(parse(STORY).expect("a scenario").scenario);
         while !playback.seek(Time::millis(400)) {}
         playback
     }

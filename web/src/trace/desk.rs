@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use leptos::web_sys::File;
 use raft_core::Time;
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_suite::recording;
 use raft_sim_traces::problems::Advice;
@@ -230,7 +231,7 @@ impl TraceDesk {
     pub fn open_run(self, scenario: Scenario, at: Time) {
         let page = self.page;
         page.leave_dialog(move || {
-            page.load(scenario, at, true);
+            page.load(Labelled::plain(scenario), at, true);
             page.update(|model| model.playback.is_recording = true);
         });
     }

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_classroom::possible_logs::{LogTable, QUESTION};
 use raft_sim_classroom::whiteboard::{Setup, SetupRow};
-use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger, text};
 
@@ -31,7 +31,7 @@ pub(super) struct Draft {
     /// True if the answers are unfolded, because the link was about them.
     pub shows_answers: Cell<bool>,
     /// The start and the labels that the run had when the draft last agreed with it.
-    basis: RefCell<Option<(Scenario, Arc<Labels>)>>,
+    basis: RefCell<Option<Labelled>>,
     /// The setup of a link that is about to open, and true if it is a question.
     linked: RefCell<Option<(Setup, bool)>>,
 }
@@ -41,14 +41,16 @@ pub(super) fn draft(page: Page) -> &'static Draft {
 }
 
 /// Returns the run of a template.
-pub fn template(name: &str) -> Option<(Scenario, Labels)> {
-    Setup::template(name).map(|(setup, scenario)| (scenario, setup.labels))
+pub fn template(name: &str) -> Option<Labelled> {
+    Setup::template(name).map(|(setup, scenario)| Labelled::new(scenario, setup.labels))
 }
 
 /// Returns the run of a `#logs=` link. Logs that no scenario can have appear only in the draft.
-pub fn linked_logs(page: Page, link: &str) -> Option<(Scenario, Labels)> {
-    let (setup, (_, empty)) = (Setup::of_table(&LogTable::from_link(link)?), Setup::template("")?);
-    let run = (setup.applied_to(&empty).unwrap_or(empty), setup.labels.clone());
+pub fn linked_logs(page: Page, link: &str) -> Option<Labelled> {
+    let mut setup = Setup::of_table(&LogTable::from_link(link)?);
+    setup.labels.says_drawn = true;
+    let (_, empty) = Setup::template("")?;
+    let run = Labelled::new(setup.applied_to(&empty).unwrap_or(empty), setup.labels.clone());
     draft(page).linked.replace(Some((setup, link.trim().ends_with(QUESTION))));
     Some(run)
 }
@@ -71,11 +73,11 @@ pub(super) fn is_drawable(page: Page) -> bool {
     !page.figure.readonly && !page.figure.exam && page.watch(|playback| Setup::can_draw(playback.scenario()))
 }
 
-fn basis(page: Page) -> (Scenario, Arc<Labels>) {
+fn basis(page: Page) -> Labelled {
     let scenario = page.scenario();
     let steps = scenario.steps[..Setup::steps_in(&scenario)].to_vec();
     let (servers, starts) = (scenario.servers.clone(), scenario.starts.clone());
-    (Scenario { servers, starts, steps, ..Scenario::default() }, page.labels())
+    Labelled::new(Scenario { servers, starts, steps, ..Scenario::default() }, page.labels())
 }
 
 /// Reads the draft from the run, unless it still describes it: only the draft knows which terms were typed.
@@ -143,7 +145,9 @@ pub(super) fn edit(page: Page, change: impl FnOnce(&mut Setup) -> Result<(), Tex
     if refused.is_some() {
         return false;
     }
-    page.set_labels(Arc::new(changed.labels.clone()));
+    // A pasted table or a template replaces the names, but not the look.
+    changed.labels.says_drawn = page.labels().says_drawn;
+    page.edit_labels(Arc::new(changed.labels.clone()));
     match changed.applied_to(&page.scenario()) {
         Ok(scenario) => {
             let steps = steps_before_moves(&scenario);

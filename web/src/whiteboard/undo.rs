@@ -8,7 +8,7 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::Setup;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::labels::Labelled;
 
 use crate::dom::signal::react;
 use crate::state::app_state::Page;
@@ -19,8 +19,7 @@ const MAX_UNDOS: usize = 200;
 /// The story at one moment.
 #[derive(Clone)]
 struct Snapshot {
-    scenario: Arc<Scenario>,
-    labels: Arc<Labels>,
+    story: Labelled,
     now: Time,
     event: u64,
     back: Option<Box<Route>>,
@@ -38,13 +37,14 @@ impl Snapshot {
     fn of(page: Page) -> Snapshot {
         let back = untrack(|| page.activity()).sandbox().and_then(|sandbox| sandbox.back.clone());
         let event = page.world(|world| world.events());
-        Snapshot { scenario: page.scenario(), labels: page.labels(), now: page.now(), event, back }
+        Snapshot { story: page.labelled(), now: page.now(), event, back }
     }
 
     /// Returns true for the same story. The answers of a program are no change.
     fn has_story_of(&self, other: &Snapshot) -> bool {
-        let written = || Scenario { programs: other.scenario.programs.clone(), ..Scenario::clone(&self.scenario) };
-        self.labels == other.labels && (Arc::ptr_eq(&self.scenario, &other.scenario) || written() == *other.scenario)
+        let (own, other) = (&self.story, &other.story);
+        let written = || Scenario { programs: other.scenario.programs.clone(), ..Scenario::clone(&own.scenario) };
+        own.labels == other.labels && (Arc::ptr_eq(&own.scenario, &other.scenario) || written() == *other.scenario)
     }
 }
 
@@ -84,10 +84,10 @@ pub(super) fn is_possible(page: Page) -> bool {
 pub(super) fn undo(page: Page) {
     let UndoStack { earlier, latest, .. } = page.state();
     match earlier.try_update(Vec::pop).flatten() {
-        Some(Snapshot { scenario, labels, now, event, back }) => {
-            page.set_labels(labels);
+        Some(Snapshot { story, now, event, back }) => {
             page.change_sandbox(|sandbox| sandbox.back = back);
-            page.change(|playback| playback.show_moment(Scenario::clone(&scenario), now, event));
+            page.change(|playback| playback.show_moment(Scenario::clone(&story.scenario), now, event));
+            page.edit_labels(story.labels);
         }
         None if untrack(|| can_remove_last_step(page)) => {
             let mut scenario = Scenario::clone(&page.scenario());

@@ -1,5 +1,7 @@
 //! The answer to "Could these logs exist?" for a drawn start. The details stay folded, because a class may be watching.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Index;
 use raft_sim_classroom::possible_logs::exam::{MOST_OWN_QUESTIONS, OwnQuestion, QuestionKind};
@@ -18,7 +20,7 @@ use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
 use crate::state::modal::DialogButton;
 use crate::state::tasks::Task;
-use crate::text::language::{server_name, t};
+use crate::text::language::t;
 
 /// The entries that contradict each other.
 #[derive(Default)]
@@ -103,8 +105,10 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
         answer.history.iter().chain(&table.assumptions()).map(|text| view! { <li>{t(text)}</li> }).collect_view();
     let run = answer.origin.scenario.clone();
     let play = move |_| {
-        let (run, labels) =
-            (raft_sim_scenario::parse(&run).expect("the run to some logs is a scenario"), page.labels());
+        let run = raft_sim_scenario::parse(&run).expect("the run to some logs is a scenario");
+        // This run has the same servers, but it plays by itself.
+        let mut labels = Arc::unwrap_or_clone(page.labels());
+        labels.says_drawn = false;
         page.dispatch(Task::OpenText(labels.format(&run.scenario), View::default()));
     };
     let first = table.first();
@@ -178,9 +182,10 @@ fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
 /// The table that says which entries are safe.
 #[component]
 fn EntryFates(first: Index, answer: LogAnswer) -> impl IntoView {
+    let labels = use_page().labels();
     let head = |name| view! { <th scope="col">{t(name)}</th> };
     let row = |(fate, risk): (&Fate, &EntryRisk)| {
-        let servers: Vec<String> = fate.servers.iter().copied().map(server_name).collect();
+        let servers: Vec<String> = fate.servers.iter().map(|id| labels.name(*id)).collect();
         view! {
             <tr>
                 <td>{fate.at.index.to_string()}</td>

@@ -61,7 +61,8 @@ impl Deck {
         let has_texts = scenario.steps.iter().flat_map(|step| &step.actions).any(is_text);
         let is_shown = if has_texts { is_authors } else { is_turn };
         // A drawn story has exactly its stills.
-        let (mut trace, first, mut has_violation) = (Trace::new(), self.slides.len(), scenario.is_drawn_story());
+        let (mut trace, first, mut has_violation) =
+            (Trace::new(), self.slides.len(), self.style.labels.is_drawn(&scenario));
         let run = Run::new(scenario, &mut trace);
         let mut walk = SlideWalk { run, records: Vec::new(), shown: 0, answer: String::new(), link, card: None };
         for left in (0..MOST_EVENTS).rev() {
@@ -114,7 +115,7 @@ impl Deck {
         let link = format!("{}&event={}", walk.link, world.events());
         let mut slide = self.slide(names.join(" · "), &said, question, link);
         let mut moment = Moment::of(world, &walk.records);
-        moment.read_scenario(scenario);
+        moment.read_labelled(scenario, &self.style.labels);
         let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
         let has_requests = actions.any(|action| matches!(action, Action::Request { .. }));
         moment.clients.retain(|client| has_requests || client.operation.is_some());
@@ -122,7 +123,7 @@ impl Deck {
             moment.hide_values();
         }
         let mut style = self.style.clone();
-        (style.is_whiteboard, style.card) = (scenario.is_drawn_story(), walk.card.clone());
+        (style.is_whiteboard, style.card) = (style.labels.is_drawn(scenario), walk.card.clone());
         style.is_ring &= !style.is_whiteboard;
         style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
         slide.picture = Some(SlidePicture::styled(moment, &said, question.is_some(), self.translate, &style));

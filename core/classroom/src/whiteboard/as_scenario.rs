@@ -49,7 +49,8 @@ impl Setup {
     /// Returns a template with the scenario that it starts from.
     pub fn template(name: &str) -> Option<(Setup, Scenario)> {
         let (_, title, logs) = TEMPLATES.iter().find(|(known, ..)| *known == name)?;
-        let setup = Setup::of_table(&LogTable::read([*logs]).expect("a template is a table"));
+        let mut setup = Setup::of_table(&LogTable::read([*logs]).expect("a template is a table"));
+        setup.labels.says_drawn = true;
         let settings = Vec::from([Set { change: Change::Network(Network::Manual), on: Scope::All }]);
         let empty = Scenario { title: String::from(*title), settings, ..Scenario::default() };
         let scenario = setup.applied_to(&empty).expect("a test applies each template");

@@ -11,8 +11,9 @@ use std::time::{Duration, Instant};
 
 use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{MEASURES, Plan, Sample, Summary, csv};
-use raft_sim_engine::share_link::{View, decode, encode};
-use raft_sim_scenario::Scenario;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::{View, decode_ignoring_labels};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::units::length;
 use serde::Serialize;
 
@@ -40,9 +41,9 @@ impl Run {
                 format!("--seeds {start}..{end}: at most {MOST_RUNS} runs at once: write {start}..{most}").into()
             );
         }
-        let links = Links::new(&loaded.parsed.scenario, self.url.map(convert::base).transpose()?);
+        let links = Links::new(&loaded.labelled, self.url.map(convert::base).transpose()?);
         let until = loaded.time(self.until);
-        let plan = Plan::new(loaded.parsed, self.from.unwrap_or_default(), until);
+        let plan = Plan::new(loaded.parsed(), self.from.unwrap_or_default(), until);
         let most = usize::try_from(end - start).unwrap_or(usize::MAX).max(1);
         let threads = threads(self.jobs).min(most);
         if self.protocols {
@@ -111,9 +112,9 @@ struct Links {
 }
 
 impl Links {
-    fn new(scenario: &Scenario, address: Option<String>) -> Links {
-        let link = encode(scenario, &View::default());
-        if let Err(error) = decode(&link) {
+    fn new(run: &Labelled, address: Option<String>) -> Links {
+        let link = Route::from(Place::of_run(run)).to_string();
+        if let Err(error) = decode_ignoring_labels(&link) {
             note(format!("the runs have no links: {error}"));
             return Links { base: None };
         }

@@ -181,7 +181,7 @@ impl TestSuite {
 
     /// Runs one scenario of a file.
     fn replay(&self, file: &str, out: &mut Output) -> Result<Report, Box<dyn std::error::Error>> {
-        let parsed = load(file)?.parsed;
+        let parsed = load(file)?.parsed();
         if let Some(refusal) = refused(&parsed.scenario) {
             let line = match refusal.place {
                 None => String::new(),

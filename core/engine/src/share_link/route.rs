@@ -8,14 +8,14 @@ mod tests;
 
 use alloc::boxed::Box;
 use alloc::string::{String, ToString};
-use alloc::sync::Arc;
 use core::fmt;
 
-use raft_sim_scenario::labels::Labels;
-use raft_sim_scenario::{Scenario, characters};
+use raft_sim_scenario::characters;
+use raft_sim_scenario::document::{Document, DocumentKind};
+use raft_sim_scenario::labels::Labelled;
 
 use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
-use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View};
+use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View, short};
 
 /// The highest event number that a link can open, and so the last one at which a stop or a slide can stand. The number
 /// in a link is untrusted.
@@ -62,9 +62,10 @@ pub enum Place {
     FreePlay,
     /// `#board`: an empty whiteboard, or with a name such as `#board=figure-7`, a template.
     Board(String),
-    /// `#s2.…`: a scenario. One that is too long for this form prints as its [`Place::Text`].
-    Scenario(Arc<Scenario>),
-    /// `#s1.…` or `#text=…`: the unchecked text of a scenario, a lesson or a level.
+    /// `#s2.…`: a scenario with its labels. One that is too long for this form prints as its [`Place::Text`].
+    Scenario(Labelled),
+    /// `#s1.…` or `#text=…`: the unchecked text of a scenario, a lesson or a level. The last two print as `#s2.…` if
+    /// that form restores their text.
     Text(String),
     /// `#demo=NAME`: a scenario of the library.
     Demo(String),
@@ -183,9 +184,18 @@ pub(super) const PARTS: [(&str, &str); 10] = [
 ];
 
 impl Place {
-    /// Returns the place of a run. Only the text of a document has room for labels.
-    pub fn of_run(scenario: &Arc<Scenario>, labels: &Labels) -> Place {
-        if labels.is_empty() { Place::Scenario(scenario.clone()) } else { Place::Text(labels.format(scenario)) }
+    /// Returns the place of a run.
+    pub fn of_run(run: &Labelled) -> Place {
+        Place::Scenario(run.clone())
+    }
+
+    /// Returns the place for the text in `#s2.…`.
+    fn of_unpacked(text: &str) -> Result<Place, LinkError> {
+        if DocumentKind::of(text) != DocumentKind::Scenario {
+            return Ok(Place::Text(short::with_usual_times(text)));
+        }
+        let document = Document::parse(text).map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)))?;
+        Ok(Place::Scenario(document.first_run().labelled()))
     }
 }
 
@@ -233,17 +243,20 @@ impl Route {
     /// Reads one of the forms of a share link.
     fn of_run(form: LinkForm, rest: &str) -> Result<Route, LinkError> {
         let of_link = |link: super::Link| match link.source {
-            Source::Scenario(scenario, _) => (Place::Scenario(Arc::new(*scenario)), link.view),
+            Source::Scenario(scenario, _) => (Place::Scenario(Labelled::plain(*scenario)), link.view),
             Source::Demo(name) => (Place::Demo(name), link.view),
             Source::Src(url) => (Place::Src(url), link.view),
         };
         let ((place, view), parts) = match form {
-            LinkForm::Short => (of_link(super::packed(rest, super::short::unpack)?), rest),
+            LinkForm::Short => {
+                let (text, view) = super::packed(rest, short::unpack)?;
+                ((Place::of_unpacked(&text)?, view), rest)
+            }
             LinkForm::Demo => (of_link(super::demo(rest)?), rest),
             LinkForm::Src => (of_link(super::src(rest)?), ""),
             LinkForm::Deflated => {
-                let (payload, view) = super::plain_parts(rest)?;
-                ((Place::Text(super::inflate(&payload)?), view), rest)
+                let (text, view) = super::packed(rest, super::inflate)?;
+                ((Place::Text(text), view), rest)
             }
             LinkForm::Text => {
                 let (written, parts) = rest.split_at(end_of_text(rest));
@@ -332,7 +345,11 @@ impl fmt::Display for Route {
             Place::FreePlay => f.write_str("#tools"),
             Place::Board(name) if name.is_empty() => f.write_str("#board"),
             Place::Board(name) => write!(f, "#board={name}"),
-            Place::Scenario(scenario) => f.write_str(&super::encode(scenario, &View::default())),
+            Place::Scenario(run) => f.write_str(&super::shortened(&run.format())),
+            // The text of a scenario would come back without its comments.
+            Place::Text(text) if DocumentKind::of(text) != DocumentKind::Scenario && short::can_restore(text) => {
+                f.write_str(&super::shortened(text))
+            }
             Place::Text(text) => f.write_str(&super::deflated(text)),
             Place::Demo(name) => write!(f, "#demo={name}"),
             Place::Lesson(name) => write!(f, "#lesson={name}"),

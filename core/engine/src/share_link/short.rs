@@ -61,6 +61,20 @@ pub fn unpack(payload: &str) -> Result<String, LinkError> {
     String::from_utf8(text).map_err(|_| LinkError::Corrupt)
 }
 
+/// Returns an unpacked text with the times of its steps in their usual units.
+pub fn with_usual_times(text: &str) -> String {
+    let usual = |line| match timed(line) {
+        Some((time, rest)) => format!("at {time}{rest}\n"),
+        None => format!("{line}\n"),
+    };
+    text.lines().map(usual).collect()
+}
+
+/// Returns true if [`unpack`] and [`with_usual_times`] restore a text to the letter.
+pub fn can_restore(text: &str) -> bool {
+    !text.as_bytes().contains(&TIMED) && with_usual_times(text) == text
+}
+
 /// Returns the letters after their number and checksum, and checks both.
 pub fn letters(payload: &str) -> Result<Vec<u8>, LinkError> {
     let mut letters = Vec::with_capacity(payload.len());

@@ -212,7 +212,7 @@ impl Walk {
     /// Returns the content of the picture, in the story's look.
     pub fn moment(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), &self.recent);
-        moment.read_scenario(&self.story.scenario);
+        moment.read_labelled(&self.story.scenario, &self.story.labels);
         moment
     }
 

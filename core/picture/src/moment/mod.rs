@@ -16,6 +16,7 @@ use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::operation::FILLER;
 use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
@@ -288,13 +289,19 @@ impl<'a> Moment<'a> {
 
     /// Adds what only the scenario knows: its sites, and whether its story is about values at all.
     pub fn read_scenario(&mut self, scenario: &'a Scenario) {
+        self.read_labelled(scenario, &NO_LABELS);
+    }
+
+    /// Does the same for a scenario with labels, which can give it the look of a drawn story.
+    #[doc(hidden)]
+    pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
         let is_drawn = self.given_term > Term(0) || scenario.settings.iter().any(|set| set.change == MANUAL);
         let is_filler = |operation: &Operation| &**operation.key() == FILLER;
         if is_drawn && scenario.operations().all(is_filler) {
             self.hide_values();
         }
-        if scenario.is_drawn_story() {
+        if labels.is_drawn(scenario) {
             // Without time, no timer runs and a lost message never disappears.
             self.messages.retain(|message| !message.is_lost);
             self.servers.iter_mut().for_each(|server| server.timer = None);

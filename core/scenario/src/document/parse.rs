@@ -164,7 +164,9 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<Doc
         }
         let problem = match row.parse.kinds {
             [DocumentKind::Level] => Problem::Expected("the line \"level NAME\" above a statement of a level"),
-            [DocumentKind::Scenario] => Problem::Expected("no \"name\" or \"first-index\" in a lesson or a level"),
+            [DocumentKind::Scenario] => {
+                Problem::Expected("no \"drawn\", \"name\" or \"first-index\" in a lesson or a level")
+            }
             _ => return None,
         };
         Some(Err(line.error_here(problem)))

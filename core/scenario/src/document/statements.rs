@@ -37,6 +37,13 @@ pub(crate) const LOST_WRITE: &str = "a saved write is lost";
 /// All statements in the order of the reference.
 pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
     Statement {
+        word: "drawn",
+        takes: "",
+        does: "Marks a story of the whiteboard: its link opens there, and its pictures have no timers.",
+        example: "drawn",
+        parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.says_drawn, true))),
+    },
+    Statement {
         word: "name",
         takes: "S1 TEXT",
         does: "The name of a server in pictures and sentences, at most 20 characters. Statements still say `S1`.",

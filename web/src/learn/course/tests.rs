@@ -38,7 +38,7 @@ fn script(lesson: &Lesson) -> LessonScript {
 }
 
 fn at(stop: &LessonStop) -> Playback {
-    let mut playback = Playback::new(stop.run.scenario().clone());
+    let mut playback = Playback::plain(stop.run.scenario().clone());
     playback.go_to_stop(stop, false);
     playback
 }
@@ -160,7 +160,6 @@ fn a_lesson_waits_exactly_at_its_stops_at_every_frame_rate() {
             if !playback.is_run_of(&pair[1]) {
                 continue;
             }
-            playback.has_caption = false;
             playback.go_to_stop(&pair[1], true);
             while playback.tick(frame, || true) {
                 real += frame;
@@ -320,7 +319,7 @@ fn shipped(name: &str) -> Scenario {
 #[test]
 fn a_scenario_is_done_when_its_end_is_reached_without_an_action_of_the_reader() {
     let mut watch = Watch::of(shipped("figure-8"));
-    let mut playback = Playback::new(shipped("figure-8"));
+    let mut playback = Playback::plain(shipped("figure-8"));
     assert!(!watch.looks(playback.run()));
     playback.seek(Time::seconds(2));
     assert!(watch.looks(playback.run()));
@@ -333,7 +332,7 @@ fn a_scenario_is_done_when_its_end_is_reached_without_an_action_of_the_reader() 
 fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
     let play = |crash: bool| {
         let mut watch = Watch::of(shipped("one-term-two-leaders"));
-        let mut playback = Playback::new(shipped("one-term-two-leaders"));
+        let mut playback = Playback::plain(shipped("one-term-two-leaders"));
         playback.seek(Time::millis(2));
         assert!(!watch.looks(playback.run()));
         if crash {

@@ -62,7 +62,7 @@ fn check_truth(says: &str, world: &World) {
 #[test]
 fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
     for patience in [0, 1, 3, 10, 40] {
-        let (mut playback, mut tried) = (Playback::new(first_run::with_value()), Tried::default());
+        let (mut playback, mut tried) = (Playback::plain(first_run::with_value()), Tried::default());
         let (mut deeds, mut said, mut waited) = (Vec::new(), String::new(), 0);
         while deeds.last() != Some(&Deed::Course) {
             assert!(playback.now() < Time::seconds(20), "{deeds:?}: {said}");
@@ -98,7 +98,7 @@ fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
 fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
     for seed in 0..40u64 {
         let scenario = raft_sim_scenario::Scenario { seed, ..first_run::with_value() };
-        let (mut playback, mut tried) = (Playback::new(scenario), Tried::default());
+        let (mut playback, mut tried) = (Playback::plain(scenario), Tried::default());
         for n in 1..600u64 {
             let chance = (seed * 1_000 + n).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 40;
             let who = Who::Server(ServerId(1 + (chance / 100 % 5) as u32));
@@ -118,7 +118,7 @@ fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
 #[test]
 fn a_leader_that_nobody_hears_is_not_praised() {
     let says = |fault: Option<Action>| {
-        let mut playback = Playback::new(scenarios::first());
+        let mut playback = Playback::plain(scenarios::first());
         playback.seek(Time::seconds(1));
         let leader = playback.world().leader().expect("a leader");
         if let Some(fault) = fault {
@@ -135,7 +135,7 @@ fn a_leader_that_nobody_hears_is_not_praised() {
 
 #[test]
 fn after_all_deeds_come_the_course_and_sharing() {
-    let mut playback = Playback::new(scenarios::first());
+    let mut playback = Playback::plain(scenarios::first());
     playback.seek(Time::seconds(1));
     let tried = Tried { crash: true, write: true, wall: true, ..Tried::default() };
     assert_eq!(hint(&playback, tried).deed, Deed::Course);

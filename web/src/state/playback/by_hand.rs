@@ -2,15 +2,26 @@
 
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::caption_of;
+use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::Refused;
 use raft_sim_explain::figure_2::next_delivery;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set, Step};
 
-use super::{EVENTS_A_SEEK, MAX_EVENTS_AHEAD, Playback};
+use super::{Drive, EVENTS_A_SEEK, Playback};
 use crate::scene::history::History;
 
 impl Playback {
+    /// Returns true on the whiteboard.
+    pub fn is_by_hand(&self) -> bool {
+        matches!(self.drive, Drive::ByHand)
+    }
+
+    /// Returns true if a drawn story has become a live run at the present moment: its messages travel by themselves.
+    pub fn has_left_drawing(&self) -> bool {
+        self.labels.says_drawn && !self.is_by_hand() && self.world().settings().network() != Network::Manual
+    }
+
     /// Returns true if the steps are graded. They then follow all steps of their exercise, and change no setting.
     fn is_solution(&self) -> bool {
         !self.scenario().goals.is_empty()
@@ -31,7 +42,7 @@ impl Playback {
                 | Action::Release(_)
                 | Action::Set(_)
         );
-        let mut actions = match (self.is_by_hand, is_manual) {
+        let mut actions = match (self.is_by_hand(), is_manual) {
             (true, false) => vec![Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All })],
             // Nothing would come of the action.
             (false, true) if !handles_messages => self.world().way_to_auto(self.scenario()),
@@ -61,7 +72,7 @@ impl Playback {
     pub fn show_steps(&mut self, scenario: Scenario, steps: usize) {
         self.begin_story(scenario);
         let timeline = &mut self.timeline;
-        while timeline.run().steps_done() < steps && timeline.events() < MAX_EVENTS_AHEAD as u64 && timeline.step() {
+        while timeline.run().steps_done() < steps && timeline.events() < MAX_LINKED_EVENT && timeline.step() {
             if timeline.run().is_halted() {
                 timeline.back();
                 break;

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use raft_sim_classroom::lesson::{LessonRun, LessonStop};
 use raft_sim_picture::Moment;
+use raft_sim_scenario::labels::NO_LABELS;
 
-use super::Playback;
+use super::{Drive, Playback};
 
 /// The stop at which a run waits, or to which it moves.
 #[derive(Clone, Debug)]
@@ -18,7 +19,8 @@ impl Playback {
     /// Goes to a stop of this run. With `plays`, the reader sees the way to a later stop.
     pub fn go_to_stop(&mut self, stop: &LessonStop, plays: bool) {
         self.forget_stop();
-        self.lesson = Some(NextStop { run: stop.run.clone(), event: stop.event });
+        let next = NextStop { run: stop.run.clone(), event: stop.event };
+        self.drive = Drive::Lesson { stop: next, obeys_speed: self.obeys_speed() };
         self.playing = true;
         if !plays || stop.event <= self.timeline.events() {
             self.pause();
@@ -27,7 +29,7 @@ impl Playback {
 
     /// Goes to the stop at once, if the run is a lesson that moves.
     pub(super) fn skip_to_stop(&mut self) {
-        if let Some(stop) = self.lesson.as_ref().filter(|_| self.playing) {
+        if let Some(stop) = self.next_stop().filter(|_| self.playing) {
             self.timeline.seek_event(stop.event);
             self.look();
         }
@@ -35,43 +37,47 @@ impl Playback {
 
     /// Makes the run an ordinary one.
     pub fn end_staging(&mut self) {
-        self.level = None;
-        self.lesson = None;
+        self.drive = Drive::FREE;
+    }
+
+    fn next_stop(&self) -> Option<&NextStop> {
+        if let Drive::Lesson { stop, .. } = &self.drive { Some(stop) } else { None }
     }
 
     /// Returns true if the run is a lesson.
     pub fn is_lesson(&self) -> bool {
-        self.lesson.is_some()
+        self.next_stop().is_some()
     }
 
     /// Returns true for a lesson and a level, which have their own sentences and buttons.
     pub fn is_staged(&self) -> bool {
-        self.lesson.is_some() || self.level.is_some()
+        matches!(self.drive, Drive::Lesson { .. } | Drive::Level(_))
     }
 
     /// Returns true if this is the run of a stop.
     pub fn is_run_of(&self, stop: &LessonStop) -> bool {
-        self.lesson.as_ref().is_some_and(|own| Arc::ptr_eq(&own.run, &stop.run))
+        self.next_stop().is_some_and(|own| Arc::ptr_eq(&own.run, &stop.run))
     }
 
     /// Returns true if a lesson has reached its stop.
     pub(super) fn is_at_stop(&self) -> bool {
-        self.lesson.as_ref().is_some_and(|stop| self.timeline.events() >= stop.event)
+        self.next_stop().is_some_and(|stop| self.timeline.events() >= stop.event)
     }
 
     /// Returns the present moment as the picture shows it.
     pub fn moment(&self) -> Moment<'_> {
-        let mut moment = match (&self.lesson, self.level()) {
+        let mut moment = match (self.next_stop(), self.level()) {
             (Some(stop), _) => stop.run.moment(self.world(), self.records()),
             (None, Some(level)) => level.moment(self.world(), self.records()),
             (None, None) => {
                 let mut moment = Moment::of(self.world(), self.records());
-                moment.read_scenario(self.scenario());
+                // Timers that run must be visible.
+                moment.read_labelled(self.scenario(), if self.has_left_drawing() { &NO_LABELS } else { &self.labels });
                 moment
             }
         };
         moment.sites = &self.scenario().sites;
-        if self.is_by_hand {
+        if self.is_by_hand() {
             // The messages are cards, and no timer runs.
             moment.messages.clear();
             moment.servers.iter_mut().for_each(|server| server.timer = None);

@@ -7,7 +7,7 @@ use raft_sim_classroom::level::Level;
 use raft_sim_picture::View;
 use raft_sim_scenario::Scenario;
 
-use super::Playback;
+use super::{Drive, Playback};
 
 /// The level of a run.
 #[derive(Clone, Debug)]
@@ -20,23 +20,27 @@ pub(super) struct ShownLevel {
 impl Playback {
     /// Replaces the run by a scenario of a level, and goes to its end.
     pub fn show_level(&mut self, level: Arc<Level>, scenario: Scenario, has_moves: bool) {
-        *self = Playback::new(scenario);
+        *self = Playback::plain(scenario);
         self.seek(Time::ZERO);
-        self.level = Some(ShownLevel { level, has_moves });
+        self.drive = Drive::Level(ShownLevel { level, has_moves });
+    }
+
+    fn shown_level(&self) -> Option<&ShownLevel> {
+        if let Drive::Level(shown) = &self.drive { Some(shown) } else { None }
     }
 
     /// Returns the level of the run.
     pub fn level(&self) -> Option<&Level> {
-        self.level.as_ref().map(|shown| &*shown.level)
+        self.shown_level().map(|shown| &*shown.level)
     }
 
     /// Returns true after a win, when a count of copies would only distract from the harm.
     pub fn is_won_level(&self) -> bool {
-        self.level.as_ref().is_some_and(|shown| !shown.has_moves)
+        self.shown_level().is_some_and(|shown| !shown.has_moves)
     }
 
     /// Returns true if a picture of this width needs room for the moves, or for the card of a win.
     pub fn is_board(&self, width: f64) -> bool {
-        self.is_by_hand || self.level.as_ref().is_some_and(|shown| shown.has_moves || width >= View::WIDE_BOARD)
+        self.is_by_hand() || self.shown_level().is_some_and(|shown| shown.has_moves || width >= View::WIDE_BOARD)
     }
 }

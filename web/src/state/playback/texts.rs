@@ -94,7 +94,7 @@ mod tests {
                         after 100ms crash leader\n";
 
     fn playback() -> Playback {
-        let mut playback = Playback::new(parse(TEXT).expect("a scenario").scenario);
+        let mut playback = Playback::plain(parse(TEXT).expect("a scenario").scenario);
         playback.play();
         assert!((0..10_000).any(|_| !playback.tick(10_000, || true)), "it waits");
         playback

@@ -6,7 +6,7 @@ use raft_core::{ServerId, Time};
 use raft_sim_scenario::{Speed, parse};
 
 use super::*;
-use crate::share_link::decode;
+use crate::share_link::{decode, decode_ignoring_labels, deflated};
 use crate::world::rng::Chance;
 
 fn maybe<T>(chance: &mut Chance, draw: impl FnOnce(&mut Chance) -> T) -> Option<T> {
@@ -43,7 +43,7 @@ fn any_plain_route(chance: &mut Chance) -> Route {
         // Packing a scenario is slow.
         2 if chance.once_in(8) => {
             let text = format!("raft 1\nseed {}\nat {}us crash S1\n", chance.below(99), chance.below(999_999));
-            Place::Scenario(Arc::new(parse(&text).expect("a scenario").scenario))
+            Place::Scenario(Labelled::plain(parse(&text).expect("a scenario").scenario))
         }
         2 | 3 => Place::Text(any_text(chance)),
         kind => [Place::Demo, Place::Lesson, Place::Level, Place::Large, Place::Recording][kind as usize - 4](
@@ -89,6 +89,31 @@ fn a_printed_route_parses_to_the_same_value() {
         if matches!(route.place, Place::Demo(_) | Place::Scenario(_)) {
             assert_eq!(decode(&url).map(|link| link.view), Ok(route.view), "the released reader: {url}");
         }
+    }
+}
+
+#[test]
+fn documents_have_short_links_that_the_released_reader_refuses() {
+    let story = "raft 1\nservers 3\ndrawn\nname S1 领导\nfirst-index 3\nat 0ms timeout S1\nat 1.5s stop Look.\n";
+    let lesson = "raft 1\nshow logs # for now\nat 1.5s stop Look.\n";
+    let level = "raft 1\nlevel mine\nat 0ms timeout S1\n";
+    let run = Document::parse(story).expect("a story").first_run().labelled();
+    for (text, place) in
+        [(story, Place::of_run(&run)), (lesson, Place::Text(lesson.into())), (level, Place::Text(level.into()))]
+    {
+        let link = Route::from(place.clone()).to_string();
+        assert!(link.starts_with("#s2.") && link.len() < deflated(text).len(), "{link}");
+        assert_eq!(Route::parse(&link), Ok(place.into()));
+        assert!(matches!(decode(&link), Err(LinkError::Scenario(_))), "{text}");
+        assert_eq!(decode_ignoring_labels(&link).is_ok(), text == story);
+    }
+}
+
+#[test]
+fn a_text_comes_back_to_the_letter() {
+    for text in ["level a\nat 1000ms x\n", "level a\r\n", "level a", "level a\n\u{1}\n", "level a\nat 2s\nat 1s\n\n"] {
+        let route = Route::from(Place::Text(text.into()));
+        assert_eq!(Route::parse(&route.to_string()), Ok(route));
     }
 }
 

@@ -20,7 +20,7 @@ fn any_fault(chance: &mut Chance) -> String {
 /// Returns an automatic run with random faults, at a random moment before its end.
 fn any_run(chance: &mut Chance) -> Playback {
     let setting = chance.pick(&["fsync 5ms", "pre-vote on", "loss 10%", "replication pipelined"]);
-    let mut playback = Playback::new(
+    let mut playback = Playback::plain(
         parse(&format!("raft 1\nseed {}\nset {setting}", chance.below(999))).expect("a scenario").scenario,
     );
     for _ in 0..6 {
@@ -36,10 +36,10 @@ fn any_run(chance: &mut Chance) -> Playback {
 fn a_switch_there_and_back_without_a_move_changes_nothing() {
     for seed in 0..40 {
         let [mut switched, mut untouched] = [0; 2].map(|_| any_run(&mut Chance::new(seed)));
-        switched.is_by_hand = true;
+        switched.drive = Drive::ByHand;
         switched.play();
         assert!(!switched.tick(50_000, || true), "the clock stands still");
-        switched.is_by_hand = false;
+        switched.drive = Drive::FREE;
         assert!(!switched.let_flow());
         for playback in [&mut switched, &mut untouched] {
             playback.seek(Time::seconds(2));
@@ -57,7 +57,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
     for seed in 0..40 {
         let (chance, mut earlier) = (&mut Chance::new(seed), Vec::new());
         let mut playback = any_run(chance);
-        playback.is_by_hand = true;
+        playback.drive = Drive::ByHand;
         for _ in 0..12 {
             let world = playback.world();
             let before = (Scenario::clone(playback.scenario()), world.now(), world.events(), world.digest());
@@ -71,7 +71,8 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
             assert_eq!(playback.now(), before.1, "a move takes no time");
             earlier.extend(done.is_ok().then_some(before));
         }
-        let mut replayed = Playback::new(parse(&format(playback.scenario())).expect("a story is a scenario").scenario);
+        let mut replayed =
+            Playback::plain(parse(&format(playback.scenario())).expect("a story is a scenario").scenario);
         replayed.seek_event(playback.world().events());
         replayed.pass_time(playback.now());
         assert_eq!(replayed.world().digest(), playback.world().digest(), "{}", format(playback.scenario()));
@@ -87,7 +88,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
 #[test]
 fn a_move_at_the_second_of_four_stills_lands_there() {
     let story = "raft 1\nservers 3\nset network manual\nat 0ms stop A\nat 0ms timeout S1\nat 0ms stop B\n";
-    let mut playback = Playback { is_by_hand: true, ..Playback::default() };
+    let mut playback = Playback { drive: Drive::ByHand, ..Playback::default() };
     playback.show_steps(
         parse(&format!("{story}at 0ms settle\nat 0ms stop C\nat 0ms stop D")).expect("a story").scenario,
         3,
@@ -101,11 +102,11 @@ fn check_goes_on(mut playback: Playback, place: &str) {
     let Some(id): Option<ServerId> = playback.world().servers().iter().find(|it| it.runs()).map(|it| it.id) else {
         return;
     };
-    playback.is_by_hand = true;
+    playback.drive = Drive::ByHand;
     let moved =
         playback.act(Action::Heartbeat(Who::Server(id))).or_else(|_| playback.act(Action::Timeout(Who::Server(id))));
     moved.unwrap_or_else(|why| panic!("{place}: {why}"));
-    playback.is_by_hand = false;
+    playback.drive = Drive::FREE;
     playback.let_flow();
     let (world, now) = (playback.world(), playback.now());
     assert!(!playback.run().is_halted() && playback.run().steps_done() == playback.scenario().steps.len(), "{place}");

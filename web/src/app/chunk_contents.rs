@@ -1,0 +1,104 @@
+//! The functions behind the tables of `chunks.rs`, and the tables that arrive with each chunk.
+
+use leptos::prelude::*;
+
+use super::bars::OpenCard;
+use super::chunks::{BOARD, Board, COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools};
+use super::dialogs::{self, OpenDialog};
+use super::{board, commands, dropped_file, own_program, play, side_panel, talk, tasks, url};
+use crate::dom::loading::split_functions;
+use crate::learn::chunks::{LearnCourse, LearnTools};
+use crate::learn::{answer_view, course_view, fault_view, found_rules_view, lesson_view};
+use crate::state::library_texts::LibraryTexts;
+use crate::{compare, game, grade, inspector, lenses, whiteboard};
+
+split_functions! {
+    TOOLS: Tools {
+        dialog = |dialog| view! { <OpenDialog dialog /> }.into_any();
+        card = |popover| view! { <OpenCard popover /> }.into_any();
+        panel = side_panel::tool_panel;
+        lens_panel = || lenses::view::LensPanel().into_any();
+        answer_strip = talk::answer_strip;
+        task = tasks::tool_task;
+        command = commands::tool_command;
+        open_overlay = dialogs::open_overlay;
+        find_answer = answer_view::find;
+        compare_protocols = compare::view::protocols;
+        open_files = dropped_file::open;
+        grade_drop = grade::view::take_drop;
+        start_program = own_program::start;
+        follow_program = own_program::follow;
+        look_through_lens = lenses::view::look_through;
+    }
+}
+
+split_functions! {
+    COURSE: Course {
+        open = course_view::open;
+        command = course_view::command;
+        head = || lesson_view::LessonHead().into_any();
+        strip = || lesson_view::LessonStrip().into_any();
+        found_rules = || found_rules_view::FoundRules().into_any();
+        fault_targets = || fault_view::FaultTargets().into_any();
+    }
+}
+
+split_functions! {
+    GAME: Game {
+        open = game::table::open;
+        command = game::table::command;
+        parts = || play::LevelParts().into_any();
+    }
+}
+
+split_functions! {
+    BOARD: Board {
+        parts = || board::BoardParts().into_any();
+        command = whiteboard::story::command;
+        template = whiteboard::draft::template;
+        linked_logs = whiteboard::draft::linked_logs;
+    }
+}
+
+split_functions! {
+    DETAILS: Details {
+        panel = inspector::view::PANEL.view;
+        repair = url::repair::repair;
+    }
+}
+
+/// Declares the tables that arrive with each chunk.
+macro_rules! chunks {
+    ($($chunk:ident: $($table:ident),*;)*) => {
+        /// Links a chunk whose files the loader has downloaded. Returns false if the browser refuses one of them.
+        #[cfg(feature = "split")]
+        #[wasm_bindgen::prelude::wasm_bindgen]
+        pub async fn link_chunk(name: String) -> bool {
+            $(
+                #[wasm_split_helpers::wasm_split($chunk, fallible)]
+                fn $chunk() -> Result<(), wasm_split_helpers::SplitLoaderError> {
+                    $($table::link();)*
+                    Ok(())
+                }
+            )*
+            match name.as_str() {
+                $(stringify!($chunk) => $chunk().await.is_ok(),)*
+                _ => false,
+            }
+        }
+
+        /// Links all chunks of a page that is one module.
+        #[cfg(not(feature = "split"))]
+        pub(super) fn link_all() {
+            $($($table::link();)*)*
+        }
+    };
+}
+
+chunks! {
+    course: Course, LearnCourse;
+    game: Game;
+    board: Board;
+    details: Details;
+    tools: Tools, LearnTools, LibraryTexts;
+}

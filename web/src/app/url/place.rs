@@ -1,0 +1,99 @@
+//! From a route to its lesson, level, dialog or run. The screen does not change before the last download.
+
+use raft_sim_classroom::lesson::is_lesson;
+use raft_sim_classroom::level::is_level;
+use raft_sim_engine::share_link::LinkError;
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
+use raft_sim_scenario::document::Document;
+use raft_sim_scenario::labels::Labelled;
+
+use super::refusal::Refusal;
+use super::request::{Download, Obstacle, Request, code, shipped};
+use super::run;
+use crate::app::chunks::{BOARD, COURSE, DETAILS, GAME, TOOLS};
+use crate::app::history::{self, Arrival};
+use crate::state::activity::Activity;
+use crate::state::app_state::Page;
+use crate::state::navigation::preferred_start;
+use crate::{editor, program};
+
+/// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.
+pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
+    if let Some(written) = request.file.as_ref().filter(|text| Document::parse(text).is_err()) {
+        let text = (code(&DETAILS)?.repair)(page, written).ok_or(Obstacle::Refused(Refusal::AlreadyShown))?;
+        request.route.place = Place::Text(text.clone());
+        request.file = Some(text);
+    }
+    let Some(overlay) = &request.route.overlay else { return show_place(page, request) };
+    if let Overlay::PossibleLogs(link) = overlay {
+        let logs = (code(&BOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
+        let route = Route { frame: Some(Frame::Board), ..Place::of_run(&logs).into() };
+        return run::show(page, route, &logs, request.left.as_ref());
+    }
+    let tools = code(&TOOLS)?;
+    if request.route.place != Place::Start {
+        show_place(page, request)?;
+    } else if request.arrival == Arrival::Url {
+        run::show_paused(page, start(page, Some(overlay)));
+    }
+    // The place of a URL stays if only its dialog has an error.
+    opened((tools.open_overlay)(page, overlay, request.left.is_some()) || request.arrival == Arrival::Url)
+}
+
+/// Returns the place of a URL that names none.
+pub(super) fn start(page: Page, overlay: Option<&Overlay>) -> Place {
+    let is_of_tool = matches!(overlay, Some(Overlay::Exam(_) | Overlay::Sheet(_)));
+    if page.embed || is_of_tool { Place::FreePlay } else { preferred_start() }
+}
+
+fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
+    let mut route = request.route.clone();
+    // An embed has no home page.
+    if route.place == Place::Start || route.place == Place::Home && page.embed {
+        route.place = start(page, None);
+    }
+    // A share link has no frame, and opens with the built-in Raft. So does the tab that has the program in its editor.
+    let has_program = program::script::key().is_some() || request.arrival == Arrival::Url && history::is_own_entry();
+    let lacks_program = route.needs_program && route.frame.is_some() && !has_program;
+    let found = match (&route.place, &request.file, &request.left) {
+        (Place::Lesson(_), ..) => return opened((code(&COURSE)?.open)(page, &route)),
+        (Place::Level(_), ..) => return opened((code(&GAME)?.open)(page, &route)),
+        (_, Some(text), _) | (Place::Text(text), ..) if is_level(text) || is_lesson(text) => {
+            let open = if is_level(text) { code(&GAME)?.open } else { code(&COURSE)?.open };
+            return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
+        }
+        // The tab still has what the URL leaves out, such as the answers of a program.
+        (.., Some(left)) => Some(left.run.clone()),
+        _ if lacks_program => None,
+        (Place::Large(_) | Place::Recording(_), ..) => None,
+        (_, Some(text), _) | (Place::Text(text), ..) => Some(read(page, text)?),
+        (Place::Demo(name), ..) => Some(read(page, shipped(page, name)?.text)?),
+        (Place::Src(url), ..) => return Err(Obstacle::Needs(Download::File(url.clone()))),
+        (Place::Board(name), ..) => {
+            let unknown = || LinkError::View { name: "board".into(), found: name.clone() };
+            Some((code(&BOARD)?.template)(name).ok_or_else(unknown)?)
+        }
+        (Place::Scenario(linked), ..) => Some(linked.clone()),
+        (Place::Start | Place::Home | Place::FreePlay, ..) => Some(run::first(&route.place)),
+    };
+    if let Some(found) = found {
+        return run::show(page, route, &found, request.left.as_ref());
+    }
+    run::show_paused(page, Place::FreePlay);
+    page.enter(Activity::Missing(Box::new(route)));
+    Ok(())
+}
+
+/// Converts the result of a feature that shows its own errors.
+fn opened(is_open: bool) -> Result<(), Obstacle> {
+    if is_open { Ok(()) } else { Err(Obstacle::Refused(Refusal::AlreadyShown)) }
+}
+
+/// Returns the run in a text.
+fn read(page: Page, text: &str) -> Result<Labelled, Obstacle> {
+    editor::view::came_as(page, text);
+    let document = Document::parse(text).map_err(|mut mistakes| {
+        Obstacle::Refused(Refusal::Mistake { text: text.into(), mistake: Box::new(mistakes.swap_remove(0)) })
+    })?;
+    Ok(document.first_run().labelled())
+}

@@ -1,0 +1,45 @@
+//! The errors of a route, and their notices.
+
+use raft_sim_engine::share_link::LinkError;
+use raft_sim_scenario::ParseError;
+use raft_sim_scenario::text::Text;
+
+use crate::embed::figure;
+use crate::state::app_state::Page;
+use crate::text::common;
+
+/// The reason why a route does not open.
+pub(super) enum Refusal {
+    /// The link is invalid, or names something unknown.
+    Link(LinkError),
+    /// The text of a scenario has a mistake.
+    Mistake { text: String, mistake: Box<ParseError> },
+    /// A linked file did not arrive.
+    File { url: String, reason: Text },
+    /// The code of another chunk has shown its own error.
+    AlreadyShown,
+}
+
+impl Refusal {
+    /// Shows the notice.
+    pub(super) fn show(self, page: Page) {
+        match self {
+            Refusal::Link(error) => show_link_error(page, &error),
+            // The author of a figure has written a text, and knows of no link.
+            Refusal::Mistake { text, mistake } if page.embed => figure::show_mistake(page, &text, &mistake),
+            Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
+            Refusal::File { url, reason } => page.tell("The file could not be opened.", reason, url),
+            Refusal::AlreadyShown => {}
+        }
+    }
+}
+
+fn show_link_error(page: Page, error: &LinkError) {
+    let quote = match error {
+        LinkError::Scenario(error) => error.found.clone(),
+        LinkError::Unknown(found) | LinkError::Version(found) | LinkError::Demo(found) => found.clone(),
+        LinkError::View { name, found } => format!("{name}={found}"),
+        _ => String::new(),
+    };
+    page.tell("This link could not be opened.", common::error(error.text()), quote);
+}

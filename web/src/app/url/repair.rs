@@ -1,0 +1,18 @@
+//! The repair of a file or a paste. It is in the details chunk, because no link needs it.
+
+use raft_sim_scenario::ParseError;
+use raft_sim_scenario::document::{Document, DocumentKind};
+
+use crate::state::app_state::Page;
+use crate::text::common;
+
+/// Repairs a text that the parser refuses, if its meaning is clear. Otherwise shows its first error.
+pub fn repair(page: Page, text: &str) -> Option<String> {
+    let heading = match DocumentKind::of(text) {
+        DocumentKind::Lesson => crate::learn::lesson_text::UNREADABLE,
+        DocumentKind::Level => crate::game::text::UNREADABLE,
+        _ => "This scenario cannot be read.",
+    };
+    let tell = |error: &ParseError| page.tell(heading, common::mistake_there(error), error.found.clone());
+    Document::repaired(text).inspect_err(|mistakes| tell(&mistakes[0])).ok()
+}

@@ -1,0 +1,56 @@
+//! A route on its way to the screen, and what can hold it up.
+
+use raft_sim_engine::share_link::LinkError;
+use raft_sim_engine::share_link::route::Route;
+
+use super::refusal::Refusal;
+use crate::app::history::{Arrival, LeftRun};
+use crate::dom::loading::{Chunk, Lazy};
+use crate::state::app_state::Page;
+use crate::state::scenarios::{self, Shipped};
+
+/// A route on its way to the screen.
+pub(super) struct Request {
+    pub route: Route,
+    pub arrival: Arrival,
+    /// The number by which a request notices that a later one has replaced it.
+    pub number: u32,
+    /// The text of a file or a paste. Unlike the text in a link, it is repaired if its meaning is clear.
+    pub file: Option<String>,
+    /// The run that this tab showed under the same URL.
+    pub left: Option<LeftRun>,
+}
+
+/// The reason why a route is not on the screen.
+pub(super) enum Obstacle {
+    /// The request proceeds after a download.
+    Needs(Download),
+    /// The request has ended.
+    Refused(Refusal),
+}
+
+/// Something that the page loads on demand.
+pub(super) enum Download {
+    Code(Chunk),
+    /// A scenario of the library, by its name.
+    Scenario(&'static str),
+    /// A linked file, by its URL.
+    File(String),
+}
+
+impl From<LinkError> for Obstacle {
+    fn from(error: LinkError) -> Obstacle {
+        Obstacle::Refused(Refusal::Link(error))
+    }
+}
+
+/// Returns the table of a chunk.
+pub(super) fn code<T: Sync>(table: &Lazy<T>) -> Result<&'static T, Obstacle> {
+    table.get().ok_or(Obstacle::Needs(Download::Code(table.chunk())))
+}
+
+/// Returns a scenario of the library.
+pub(super) fn shipped(page: Page, name: &str) -> Result<Shipped, Obstacle> {
+    let name = scenarios::name(name).ok_or_else(|| LinkError::Demo(name.into()))?;
+    page.shipped(name).ok_or(Obstacle::Needs(Download::Scenario(name)))
+}

@@ -1,0 +1,138 @@
+//! Enters the run of a route, in its layout and at its moment.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
+use raft_sim_engine::share_link::{LinkError, View};
+use raft_sim_engine::timeline::Branch;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{self as scenario, Scenario};
+
+use super::request::{Obstacle, code, shipped};
+use crate::app::chunks::{BOARD, TOOLS};
+use crate::app::history::LeftRun;
+use crate::program;
+use crate::state::activity::{Activity, Layout, RunKind, Sandbox, has_moment, library_scenario};
+use crate::state::app_state::{Chosen, Model, Page};
+use crate::state::layout::prefers_tools;
+use crate::state::navigation::Origin;
+use crate::state::playback::{Pace, Playback};
+use crate::state::{first_run, scenarios};
+use crate::text::language::authored;
+
+/// The part of a run with a fix that counts as seen. A comparison starts with it.
+const SEEN_OF_A_FIX: Time = Time::seconds(5);
+
+/// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
+pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+    let view = route.view;
+    let sandbox = sandbox_of(page, &route)?;
+    if page.embed {
+        route.frame = page.figure.frame(route.frame, run.is_drawn());
+    }
+    let comparison = (view.compare.is_some() && !page.embed).then(|| code(&TOOLS)).transpose()?;
+    let run = run.with_scenario(view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?);
+    let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
+    if route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board) {
+        code(&BOARD)?;
+    }
+    page.notice.set(None);
+    enter(page, route, sandbox, run, left);
+    if let Some(tools) = comparison {
+        (tools.compare_protocols)(page, view.compare);
+    }
+    if lacks_program {
+        page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
+    } else if !page.with(Model::under_way) && view.digest.is_some_and(|expected| expected != page.world(World::digest))
+    {
+        page.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
+    }
+    Ok(())
+}
+
+/// Shows the home page or free play behind a dialog, an error or a download.
+pub(super) fn show_paused(page: Page, place: Place) {
+    let run = first(&place);
+    enter(page, place.into(), Sandbox::default(), run, None);
+    page.pause();
+    page.update(|model| model.untouched = true);
+}
+
+/// Returns the run of the home page, or that of free play.
+pub(super) fn first(place: &Place) -> Labelled {
+    Labelled::plain(if *place == Place::Home { first_run::with_value() } else { scenarios::first() })
+}
+
+/// Looks up the scenario of the library and the answer that a route names.
+fn sandbox_of(page: Page, route: &Route) -> Result<Sandbox, Obstacle> {
+    let mut sandbox = Sandbox::default();
+    if let Some(name) = library_scenario(route) {
+        sandbox.library_scenario = Some(shipped(page, name)?.name);
+    }
+    if let Some(name) = &route.answer {
+        let unknown = || LinkError::View { name: "answer".into(), found: name.clone() };
+        sandbox.answer = Some((code(&TOOLS)?.find_answer)(name, sandbox.library_scenario).ok_or_else(unknown)?);
+    }
+    Ok(sandbox)
+}
+
+fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option<&LeftRun>) {
+    let view = route.view;
+    let kind = first_run::kind_of(&run);
+    let is_drawn = kind == RunKind::DrawnStory && sandbox.library_scenario.is_none();
+    let is_first_run = matches!(route.place, Place::Home | Place::FreePlay) && !has_moment(&view);
+    let at = if is_first_run { first_run::opening_time(&run.scenario) } else { view.at.unwrap_or_default() };
+    if kind == RunKind::Home {
+        page.tried.update(|tried| tried.recall(&run.scenario));
+    }
+    page.enter(Activity::of_run(&route, sandbox, kind, page.embed || prefers_tools()));
+    page.replace_run(run, at, !has_moment(&view) && !page.embed);
+    go_to_event(page, &view, is_drawn);
+    // These changes would otherwise end a jump that takes several frames.
+    let jump = page.with(|model| model.jump);
+    match left {
+        Some(left) => left.restore(page),
+        None => page.restore_branches("", fix_branch(page).into_iter()),
+    }
+    if let Some(speed) = view.speed {
+        page.set_pace(Some(Pace::of_speed(speed)));
+    }
+    if let Some(id) = view.select.filter(|id| page.condition(*id).is_some()) {
+        page.choose(Chosen::Server(id), false);
+    }
+    page.update(|model| {
+        model.jump = jump;
+        model.untouched = is_first_run || matches!(route.place, Place::Board(_)) && !has_moment(&view);
+        model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
+    });
+}
+
+/// Goes to the event that a link opens, where its time alone does not lead there.
+fn go_to_event(page: Page, view: &View, is_drawn: bool) {
+    let is_by_hand = page.layout.get_untracked() == Layout::Board;
+    // The steps before the first stop only set a drawn story up.
+    if !has_moment(view) && (is_by_hand || is_drawn && page.embed) {
+        page.change(Playback::show_first_still);
+        if !is_by_hand {
+            page.change(Playback::halt_at_event);
+        }
+    }
+    let Some(event) = view.event else { return };
+    page.seek_event(event.min(MAX_LINKED_EVENT));
+    if is_by_hand {
+        page.change(|playback| playback.pass_time(view.at.unwrap_or_default()));
+    }
+    if view.at == Some(page.now()) {
+        page.change(Playback::halt_at_event);
+    }
+}
+
+/// Returns the run with the fix for the open scenario of the library, as another branch.
+fn fix_branch(page: Page) -> Option<Branch> {
+    let name = scenarios::fix_name(page.library_scenario.get_untracked()?).filter(|_| !page.embed)?;
+    let fix = scenario::parse(page.shipped(name)?.text).ok()?.scenario;
+    Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: SEEN_OF_A_FIX })
+}
