@@ -1,7 +1,10 @@
 //! The view of two runs side by side: their first difference, their metrics, their servers.
 
 use leptos::prelude::*;
+use raft_core::Time;
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Measure, Owner, Unit, differences};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_explain::narration::line;
 use raft_sim_picture::moment::sides;
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
@@ -90,7 +93,10 @@ fn of_states(names: &[Text; 2], States { until, found, .. }: &States) -> (Text, 
 #[component]
 pub fn BothMetrics(desk: Desk) -> impl IntoView {
     let row = move |measure: Measure| {
-        let values = move || desk.read(|compared| compared.worlds().map(|world| measure.of(world))).unwrap_or_default();
+        // A drawn story commits entries in no time, which gives no rate.
+        let of =
+            move |world: &World| measure.of(world).filter(|_| measure != Measure::Rate || world.now() > Time::ZERO);
+        let values = move || desk.read(|compared| compared.worlds().map(of)).unwrap_or_default();
         view! { <VersusRow title=says::measure(measure) unit=measure.unit() values /> }
     };
     view! {
@@ -202,7 +208,23 @@ fn found(compared: &Compared) -> Option<Vec<Difference>> {
     let [first, second] = compared.worlds();
     let mut found = (first.protocol() == second.protocol()).then(|| differences(first, second))?;
     found.retain(|found| compared.states.is_none() || is_reported(found));
+    for Difference { aspect, values, .. } in &mut found {
+        *values = values.each_ref().map(|value| without_fillers(*aspect, value));
+    }
+    found.retain(|Difference { aspect, values, .. }| *aspect == Aspect::Log || values[0] != values[1]);
     Some(found)
+}
+
+/// Returns a value without the writes that stand for drawn entries, of which the author has given only the term.
+fn without_fillers(aspect: Aspect, value: &str) -> String {
+    let filler = Operation::filler().to_string();
+    let shown = match aspect {
+        Aspect::Log => value.replace(&format!(" {filler}"), ""),
+        Aspect::Store => value.split(' ').filter(|pair| *pair != filler).collect::<Vec<_>>().join(" "),
+        Aspect::Answer if value.starts_with(&format!("{filler}:")) => String::new(),
+        _ => value.into(),
+    };
+    if shown.is_empty() && !value.is_empty() { "–".into() } else { shown }
 }
 
 /// Returns the picture of one run. In rows, it has a note beside each server that differs.
