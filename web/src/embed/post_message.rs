@@ -118,7 +118,8 @@ fn play(page: Page) {
         if page.dispatch(Task::Command(Command::Play)) {
             return;
         }
-        page.show_tools();
+        // A story stays as it was drawn. Another run is here because the reader has stopped its messages.
+        if page.labelled().is_drawn() { page.show_tools() } else { page.go_auto() }
     }
     page.play();
 }

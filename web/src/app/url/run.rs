@@ -117,6 +117,8 @@ fn go_to_event(page: Page, view: &View, is_drawn: bool) {
     if !has_moment(view) && (is_by_hand || is_drawn && page.embed) {
         page.change(Playback::show_first_still);
         if !is_by_hand {
+            // The poster would cover the first stop, and its button would skip it.
+            page.poster.set(false);
             page.change(Playback::halt_at_event);
         }
     }

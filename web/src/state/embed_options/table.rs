@@ -70,7 +70,7 @@ pub const OURS: &[Row] = &[
 /// Commands: type, fields, effect, the method of `<raft-playground>`.
 pub const COMMANDS: &[Row] = &[
     &["load", "`text`: a scenario, or `link`: `#s2.…`, `#demo=…`", "opens the run, paused", "`load(textOrLink)`"],
-    &["play", "", "plays", "`play()`"],
+    &["play", "", "plays, up to the next stop", "`play()`"],
     &["pause", "", "pauses", "`pause()`"],
     &[
         "step",
