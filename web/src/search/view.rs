@@ -1,6 +1,7 @@
 //! The search on the page. `search/search.js` runs the explorer in a worker, or in slices if workers are refused. The
 //! page loads the script when a search starts, and receives its progress.
 
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
 
@@ -43,6 +44,8 @@ struct SearchState {
     search: RwSignal<Search>,
     /// Its parameters, for another attempt.
     order: RefCell<JsValue>,
+    /// The labels of the run from which it began.
+    labels: RefCell<Labels>,
     /// The function that ends it while it runs.
     end: RefCell<Option<Function>>,
     /// The receiver of its messages.
@@ -191,7 +194,10 @@ fn SearchOutcome(target: Target) -> impl IntoView {
 
 fn open(page: Page, found: &Finding) {
     let view = View { at: Some(found.begins), ..View::default() };
-    page.dispatch(Task::OpenText(found.scenario.clone(), view));
+    let labels = state(page).labels.borrow().clone();
+    let named = scenario::parse(&found.scenario).ok().filter(|_| !labels.is_empty());
+    let text = named.map_or_else(|| found.scenario.clone(), |parsed| labels.format(&parsed.scenario));
+    page.dispatch(Task::OpenText(text, view));
     page.panel.set(STORY);
     browser::focus_soon("play");
 }
@@ -218,6 +224,7 @@ fn find(page: Page, anywhere: bool, budget: String, milliseconds: u64) {
         ("seed", 0.into()),
         ("milliseconds", (milliseconds as f64).into()),
     ];
+    state(page).labels.replace(if anywhere { Labels::default() } else { page.labels_without_look() });
     begin(page, Target::Violation, js::object(&order));
 }
 
@@ -226,6 +233,7 @@ fn histories(page: Page) {
     // If the browser refuses random numbers, each search uses the same seed.
     let seed = getrandom::u32().unwrap_or_default();
     let order = [("histories", (HISTORIES as f64).into()), ("seed", seed.into()), ("milliseconds", 600_000.into())];
+    state(page).labels.take();
     begin(page, Target::Histories, js::object(&order));
 }
 

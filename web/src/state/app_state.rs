@@ -582,7 +582,14 @@ impl Page {
         browser::published() + &Route { frame, ..route_to(&self.labelled(), at, digest) }.to_string()
     }
 
-    /// Returns the names of the servers, and the first column.
+    /// Returns the labels for another run of the same servers, which nobody has drawn.
+    pub fn labels_without_look(&self) -> Labels {
+        let mut labels = Arc::unwrap_or_clone(self.labels());
+        labels.says_drawn = false;
+        labels
+    }
+
+    /// Returns the names of the servers, the first column and the look.
     pub fn labels(&self) -> Arc<Labels> {
         self.read(|playback| playback.labels.clone())
     }

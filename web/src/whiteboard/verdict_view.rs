@@ -1,7 +1,5 @@
 //! The answer to "Could these logs exist?" for a drawn start. The details stay folded, because a class may be watching.
 
-use std::sync::Arc;
-
 use leptos::prelude::*;
 use raft_core::Index;
 use raft_sim_classroom::possible_logs::exam::{MOST_OWN_QUESTIONS, OwnQuestion, QuestionKind};
@@ -106,10 +104,7 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let run = answer.origin.scenario.clone();
     let play = move |_| {
         let run = raft_sim_scenario::parse(&run).expect("the run to some logs is a scenario");
-        // This run has the same servers, but it plays by itself.
-        let mut labels = Arc::unwrap_or_clone(page.labels());
-        labels.says_drawn = false;
-        page.dispatch(Task::OpenText(labels.format(&run.scenario), View::default()));
+        page.dispatch(Task::OpenText(page.labels_without_look().format(&run.scenario), View::default()));
     };
     let first = table.first();
     view! {
