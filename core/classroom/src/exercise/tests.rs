@@ -2,6 +2,7 @@
 
 use alloc::format;
 
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario::parse;
 
@@ -41,6 +42,15 @@ fn a_solution_is_the_exercise_with_steps_after_its_own() {
         "a step of the exercise has one more"
     );
     assert!(verdict_of(&format!("{EXERCISE}after 0ms isolate S1\nnote Look.\nset speed 1\n")).is_solved());
+}
+
+#[test]
+fn labels_are_free() {
+    let exercise = Exercise::new(parse(EXERCISE).expect("an exercise").scenario).expect("a goal");
+    let text = EXERCISE.replace("seed 3", "seed 3\ndrawn\nname S1 Ada") + "after 0ms isolate S1\n";
+    let run = Document::parse(&text).expect("a solution").first_run().labelled();
+    assert!(exercise.grade(&Route::from(Place::Scenario(run)).to_string()).verdict.is_solved());
+    assert!(exercise.grade_text(&text).verdict.is_solved());
 }
 
 #[test]
