@@ -146,7 +146,11 @@ test("an embed of a drawn story obeys view and controls", async (t) => {
     await caption(page, "One.");
     await page.locator("svg text").getByText("Bob", { exact: true }).first().waitFor();
     const parts = [page.locator(".whiteboard"), page.getByRole("slider", { name: "Time" }), page.getByRole("tablist")];
-    assert.deepEqual(await Promise.all(parts.map((part) => part.isVisible())), [hasBoard, hasScrubBar, hasStory], options);
+    assert.deepEqual(
+      await Promise.all(parts.map((part) => part.isVisible())),
+      [hasBoard, hasScrubBar, hasStory],
+      options,
+    );
   }
 });
 
