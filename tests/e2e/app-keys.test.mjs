@@ -152,3 +152,16 @@ test("a key works before the browser has reported that a dialog is closed", asyn
   await until(page, "the start", ({ t }) => t === 0);
   assert.equal(await page.locator("dialog").count(), 0);
 });
+
+test("the key of a tool opens the side panel again after it was closed on this tool", async (t) => {
+  const page = await openPage(t, { hash: RUN });
+  for (const [key, name] of [["!", "Rules"], [":", "Text"], ["/", "Why?"]]) {
+    const tool = page.getByRole("tabpanel", { name });
+    for (let turn = 0; turn < 2; turn += 1) {
+      await page.keyboard.press(key);
+      await tool.waitFor();
+      await button(page, "Story and tools").click();
+      await tool.waitFor({ state: "detached" });
+    }
+  }
+});

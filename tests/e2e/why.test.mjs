@@ -90,6 +90,7 @@ test("the page goes on while a way is looked for", async (t) => {
 test("why is nobody leader, from the tab; another question from the list", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8&at=330ms" });
   await page.getByRole("tab", { name: "Why?" }).click();
+  await question(page).waitFor();
   const all = await question(page).locator("option").allTextContents();
   assert.ok(all.length > 3 && all.some((text) => /not the leader/.test(text)), all.join("; "));
   await question(page).selectOption({ label: all.at(-1) });

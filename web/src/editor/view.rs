@@ -97,7 +97,7 @@ pub fn run_has_comments(page: Page) -> bool {
 
 /// Opens the editor, or closes it.
 pub fn toggle(page: Page) {
-    if page.panel.get_untracked() == PANEL.id {
+    if page.shows_panel(PANEL.id) {
         return page.show_story();
     }
     page.show_panel(PANEL.id);

@@ -26,7 +26,7 @@ const ID: PanelId = PanelId("rules");
 
 /// Opens the list. The same key closes it.
 pub fn toggle(page: Page) {
-    if page.panel.get_untracked() == ID {
+    if page.shows_panel(ID) {
         return page.show_story();
     }
     open(page);

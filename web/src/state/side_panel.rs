@@ -66,6 +66,11 @@ pub fn from_the_top() {
 }
 
 impl Page {
+    /// Returns true if the side panel is open with this panel.
+    pub fn shows_panel(&self, id: PanelId) -> bool {
+        self.is_panel_open.get_untracked() && self.panel.get_untracked() == id
+    }
+
     /// Opens the side panel with this panel.
     pub fn show_panel(&self, id: PanelId) {
         self.show_tools();

@@ -73,7 +73,7 @@ fn found_steps(page: Page) -> &'static RefCell<Vec<Step>> {
 
 /// Explains the highlighted or selected object, or the current situation. The same key closes the panel.
 pub fn toggle(page: Page) {
-    if page.panel.get_untracked() == WHY {
+    if page.shows_panel(WHY) {
         return close(page);
     }
     ask_about_it(page);
