@@ -1,4 +1,5 @@
-// Every released form of URL opens what it opened in version 0.1.3, on whose page the table was recorded.
+// Every released form of URL opens what it opened in its release. The table was recorded on the page of 0.1.3, and
+// from `#home` on, on that of 0.1.4.
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
 
