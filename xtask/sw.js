@@ -30,12 +30,16 @@ async function take() {
   }
 }
 
-// The version before stays: another tab may still run it, and load a part of it late.
+/** An open tab may still run an earlier version and load a part of it late. So many versions stay for such tabs. */
+const EARLIER_VERSIONS = 3;
+
 addEventListener("activate", (event) => event.waitUntil(tidy()));
 
 async function tidy() {
-  const ours = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== NAME);
-  await Promise.all(ours.slice(0, -1).map((name) => caches.delete(name)));
+  const ours = (await caches.keys()).filter((name) => name.startsWith(PREFIX));
+  const earlier = ours.slice(0, ours.indexOf(NAME));
+  const unused = (await clients.matchAll()).length > 0 ? earlier.slice(0, -EARLIER_VERSIONS) : earlier;
+  await Promise.all(unused.map((name) => caches.delete(name)));
   await clients.claim();
 }
 
@@ -51,8 +55,8 @@ addEventListener("fetch", (event) => {
   const path = address.pathname.slice(scope.pathname.length);
   const file = fileAt(path);
   if (file) event.respondWith(kept(at(file), request));
-  // A file whose name has its checksum, of the version before.
-  else if (/^playground-/.test(path)) event.respondWith(kept(at(path), request));
+  // A tab of an earlier version asks for files that the host no longer has.
+  else if (request.mode !== "navigate") event.respondWith(kept(at(path), request));
 });
 
 /** Returns the file at an address. Some hosts leave out `.html` and `index.html`. */

@@ -16,7 +16,7 @@ const target = ["chrome111", "firefox121", "safari16.2"];
 const folder = process.argv[2];
 
 /** Returns true for files of this project. The bundles of `program.mjs` are short already. */
-const isOurs = (file) => /\.(js|css)$/.test(file) && !/^program.dist/.test(file);
+const isOurs = (file) => /\.(js|css)$/.test(file) && !/program.dist/.test(file);
 
 for (const name of readdirSync(folder, { recursive: true }).filter(isOurs)) {
   const path = join(folder, name);

@@ -144,7 +144,7 @@ describe("a chunk that does not come", { skip: DRAFT }, () => {
 
   test("is never fetched by a synchronous request", () => {
     // The interpreter in `program/dist` is not ours.
-    const scripts = filesOfRelease(/^(?!program.dist).*\.js$/);
+    const scripts = filesOfRelease(/^(?!.*program.dist).*\.js$/);
     assert.ok(scripts.length > 5);
     const blocking = scripts.filter((name) => readFileSync(join(DIST, name)).includes("XMLHttpRequest"));
     assert.deepEqual(blocking, []);

@@ -1,4 +1,4 @@
-// The page without a network: it opens, plays, updates and can be installed.
+// The page without a network: it opens, plays and can be installed.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { launch, open } from "./lib/browser.mjs";
-import { button, pause, state, step, until } from "./lib/play.mjs";
+import { settled } from "./lib/place.mjs";
+import { button, pause, state, until } from "./lib/play.mjs";
 import { DIST, DRAFT, servePage } from "./lib/server.mjs";
 
 describe("without a network", { skip: DRAFT }, () => {
@@ -53,6 +54,22 @@ describe("without a network", { skip: DRAFT }, () => {
     assert.deepEqual(await problems(), []);
   });
 
+  test("the first move on the whiteboard is enough to open the drawing again", async (t) => {
+    const { page, problems, close } = await open(browser, server, { ...ALLOW, hash: "#board" });
+    t.after(close);
+    await button(page, "Time out: S1").click();
+    await controlled(page);
+    await settled(page);
+    const { digest } = await state(page);
+    await page.context().setOffline(true);
+    await page.reload();
+    await page.locator("#pile-1-2").waitFor();
+    assert.equal((await state(page)).digest, digest);
+    await button(page, "Share").click();
+    await page.getByRole("dialog", { name: "Share this run" }).waitFor();
+    assert.deepEqual(await problems(), []);
+  });
+
   test("reference pages open on a host that redirects to addresses without .html", async (t) => {
     const clean = await servePage({ root: folder, clean: true });
     t.after(clean.close);
@@ -76,30 +93,8 @@ describe("without a network", { skip: DRAFT }, () => {
     for (const packed of [".br", ".gz"]) rmSync(join(folder, name + packed), { force: true });
   }
 
-  test("a new version waits until the reader wants it, and the run stays", async (t) => {
-    const { page, problems, close } = await open(browser, server, { ...ALLOW, stored: ["tools"] });
-    t.after(close);
-    await page.keyboard.press("Escape");
-    await controlled(page);
-    await pause(page);
-    await step(page, 40);
-    const here = await state(page);
-    // Another version is put up: one file and its checksum differ.
-    put("sw.js", readFileSync(join(folder, "sw.js"), "utf8").replace(/VERSION = "/, 'VERSION = "next-'));
-    await page.evaluate(() => navigator.serviceWorker.getRegistration().then((registration) => registration.update()));
-    await page.getByText("A new version is available.").waitFor();
-    assert.equal((await state(page)).digest, here.digest, "what runs goes on");
-    await Promise.all([page.waitForEvent("load"), button(page, "Reload for the new version").click()]);
-    await ready(page);
-    const now = await until(page, "the same moment", (now) => now.digest === here.digest);
-    assert.equal(now.t, here.t);
-    const names = await page.evaluate(() => caches.keys());
-    assert.ok(names.some((name) => / next-/.test(name)), names.join());
-    assert.deepEqual(await problems(), []);
-  });
-
   test("a version that is half there is not taken", async (t) => {
-    put("film.js", "// of another version\n");
+    put("model.md", "// of another version\n");
     const { page, close } = await open(browser, server, ALLOW);
     t.after(close);
     await page.keyboard.press("Escape");

@@ -455,7 +455,8 @@ async function rules() {
   row("rule", "result", "events", "seconds until it was found");
   let found = 0;
   await opened(FIRST, {}, async (page) => {
-    await page.addScriptTag({ url: "search/search.js", type: "module" });
+    const folder = await page.locator("script[data-folder]").getAttribute("data-folder");
+    await page.addScriptTag({ url: `${folder}search/search.js`, type: "module" });
     await page.waitForFunction(() => globalThis.raftSearch);
     for (const rule of WRONG_RULES) {
       const { promise, events, milliseconds } = await searchFor(page, `raft 1\nrule ${rule}\n`, LIMIT);

@@ -29,7 +29,8 @@ const WAYS = [
   { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
   { name: "a link, and the details of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
-  { name: "the whiteboard", limit: OF_LESSON, hash: "#board", act: (page) => page.getByRole("button", { name: "Time out: S1" }).click() },
+  // The first move also starts the offline copy, for which nobody waits.
+  { name: "the whiteboard", limit: OF_LESSON, serviceWorkers: "block", hash: "#board", act: (page) => page.getByRole("button", { name: "Time out: S1" }).click() },
   { name: "a level", limit: OF_LESSON, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
@@ -38,10 +39,10 @@ for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit);
 await browser.close();
 
 /** Returns the files of a way. The server counts them, so that those of a service worker count, too. */
-async function fetchedBy({ query, hash, act }) {
+async function fetchedBy({ query, hash, act, serviceWorkers = "allow" }) {
   const paths = [];
   const server = await servePage({ prefix: "/", missing: (path) => void paths.push(path) });
-  const { page, problems, close } = await open(browser, server, { query, hash, prepare: hurry, context: { serviceWorkers: "allow" } });
+  const { page, problems, close } = await open(browser, server, { query, hash, prepare: hurry, context: { serviceWorkers } });
   await act(page);
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);

@@ -7,12 +7,14 @@ import { createWaiting, PATIENCE } from "./waiting.js";
 
 /**
  * @typedef {object} Host The functions and facts that `boot.js` provides.
- * @property {string | undefined} folder the folder of the chunks; the one-file page has none
+ * @property {string} folder the folder of the chunks; empty in the one-file page
  * @property {import("./downloads.js").Load} load
- * @property {(name?: string) => Promise<void>} dress loads a stylesheet
+ * @property {(name: string) => Promise<void>} dress loads a stylesheet
  * @property {Promise<unknown>} prepared resolves when the styles and translations are there
  * @property {(what: string) => string | null} chosen reads a stored preference
  * @property {() => void} complete reports that all chunks are linked
+ * @property {() => void} keepOffline installs the service worker
+ * @property {() => Promise<void>} reloadIfOutdated reloads an unused page whose version has left the host
  * @property {Function} card
  * @property {(text: string) => string} said
  * @property {boolean} embed
@@ -43,7 +45,7 @@ const REST_TIME = 300;
  */
 export async function startRelease(host, page) {
   /** @type {import("./downloads.js").Load} */
-  const load = (file, options) => host.load(`${host.folder ?? ""}${file}`, options);
+  const load = (file, options) => host.load(host.folder + file, options);
   const instantiate = () => page.initialise({ module_or_path: moduleResponse(FIRST_FILE) });
   const instantiated = downloadModule(load, FIRST_FILE).then(instantiate);
 
@@ -80,7 +82,7 @@ export async function startRelease(host, page) {
     const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];
     if (kind) return kind === "demo" ? loadScenario(name) : loadChunk(kind === "lesson" ? "course" : "game");
   }
-  const preloaded = preload().catch(() => {});
+  const preloaded = preload().catch(() => host.reloadIfOutdated());
   await Promise.all([instantiated, host.prepared]);
   await Promise.race([preloaded, new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
 
@@ -98,6 +100,7 @@ export async function startRelease(host, page) {
   Object.assign(globalThis, { raftLoader });
   // Whoever needs the tools later gets the message about a failure.
   if (!host.embed) onIntent(() => loadChunk("tools").catch(() => {}));
+  onDrawing(host.keepOffline);
   // The still has the same ids as the page, so it must leave first.
   dispatchEvent(new Event("raft-mount"));
   page.mount();
@@ -117,6 +120,17 @@ function isLocal({ isPacked, folder }) {
   }
 }
 
+const savesData = () => Reflect.get(navigator, "connection")?.saveData;
+
+/**
+ * Calls a function when the user acts on the whiteboard, where a whole story needs none of the tools.
+ * @param {() => void} then
+ */
+function onDrawing(then) {
+  const act = () => document.querySelector(".whiteboard") && !savesData() && then();
+  for (const type of ["click", "keydown"]) addEventListener(type, act, { capture: true, passive: true });
+}
+
 /**
  * Calls a function when the user is likely to need the tools soon. They also bring the offline copy.
  * @param {() => unknown} prefetch
@@ -134,8 +148,7 @@ function onIntent(prefetch) {
     // The URL names a lesson or a level only after its chunk has arrived.
     if (target instanceof Element && target.closest("a[href^='#lesson='], a[href^='#level='], a[href^='#board']"))
       return;
-    const savesData = Reflect.get(navigator, "connection")?.saveData;
-    if (location.hash.length <= 1 && !savesData) setTimeout(() => isGuided() || prefetch(), REST_TIME);
+    if (location.hash.length <= 1 && !savesData()) setTimeout(() => isGuided() || prefetch(), REST_TIME);
   };
   const signs = { pointerover: rest, focusin: rest, click: act, keydown: act, appinstalled: prefetch };
   for (const [type, listener] of Object.entries(signs)) {

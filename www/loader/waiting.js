@@ -3,8 +3,8 @@
 /** The milliseconds after which a download counts as slow. */
 export const PATIENCE = 8000;
 
-/** Returns the list of waits. `card` and `said` are those of `boot.js`, and `abort` ends the running downloads. */
-export function createWaiting({ card, said }, abort) {
+/** Returns the list of waits. The first argument has functions of `boot.js`, and `abort` ends the running downloads. */
+export function createWaiting({ card, said, reloadIfOutdated }, abort) {
   /** Each is `{ kind, fetch, then, error, latest }`. */
   const waits = new Set();
   /** Each is `{ kind, then }`, and runs when no wait of its kind is left. */
@@ -17,7 +17,7 @@ export function createWaiting({ card, said }, abort) {
 
   async function attempt(wait) {
     wait.error = null;
-    const latest = (wait.latest = wait.fetch().then(() => null, (error) => error));
+    const latest = (wait.latest = wait.fetch().then(() => null, (error) => reloadIfOutdated().then(() => error)));
     const error = await latest;
     if (wait.latest !== latest) return;
     wait.error = error;

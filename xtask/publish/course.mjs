@@ -1,7 +1,7 @@
 // The course as an essay, in each language. Its prose is in the lines "#>" of the lessons, beside the claims that check the
 // runs. Its stills, titles and rules are those that the playground shows.
 
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
 import { launch, open } from "../../tests/e2e/lib/browser.mjs";
@@ -141,7 +141,8 @@ const summaryOf = ({ heading, rest, table }) => `<h2 id="summary"><a href="#summ
 /** Returns the texts of a language, each followed by its translation: those of a built page, and those of the essay. */
 function tableOf(folder, lang) {
   if (lang === "en") return [];
-  const ofPage = [`${lang}.txt`, `${lang}.scenarios.txt`].flatMap((file) => readFileSync(join(folder, "lang", file), "utf8").split("\n"));
+  const version = readdirSync(folder).find((name) => name.startsWith("playground-"));
+  const ofPage = [`${lang}.txt`, `${lang}.scenarios.txt`].flatMap((file) => readFileSync(join(folder, version, "lang", file), "utf8").split("\n"));
   // An editor of catalogs breaks a long string into several, each on its own line.
   const catalog = readFileSync(source(`course/essay.${lang}.po`), "utf8").replace(/"\r?\n"/g, "");
   return [...ofPage, ...Array.from(catalog.matchAll(/^msg(?:id|str) (".*")/gm), ([, text]) => JSON.parse(text))];

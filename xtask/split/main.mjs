@@ -1,8 +1,9 @@
-// Adds the chunks of a release to its page, with their script and a file for each scenario of the library.
+// Adds the chunks of a release to its page, with their script and a file for each scenario of the library. These and
+// all other files that the code loads later go into one folder, whose name is the hash of the version.
 // Usage: node main.mjs FOLDER CHUNKS: the page without its code, and the output of `xtask/src/split.rs`
 
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
@@ -10,6 +11,9 @@ import { inColumns } from "./columns.mjs";
 import { changed, glueOf } from "./glue.mjs";
 
 const [page, chunks] = process.argv.slice(2);
+
+/** The files and folders of the page that fit only this version of its code. */
+const VERSIONED = ["program", "search", "simulator", "lang", "film.js", "later.css", "levels.css"];
 
 const files = new Map([
   ["playground.js", glueOf(chunks)],
@@ -23,15 +27,21 @@ for (const [name, text] of texts) {
   files.set(`scenarios/${name}.json`, JSON.stringify({ [name]: text, [`${name}-fixed`]: texts.get(`${name}-fixed`) }));
 }
 
-// Chunks of two versions would corrupt each other's memory, so the name of their folder follows from all of them.
-const hash = [...files.values()].reduce((sum, content) => sum.update(content), createHash("sha256"));
-const folder = `./playground-${hash.digest("hex").slice(0, 16)}/`;
+// Chunks of two versions would corrupt each other's memory, and a worker of another version would give other runs.
+const assets = readdirSync(page, { recursive: true }).sort().map((name) => join(page, name)).filter((path) => statSync(path).isFile());
+const hash = [...files.values(), ...assets.map((path) => readFileSync(path))].reduce((sum, content) => sum.update(content), createHash("sha256"));
+const version = hash.digest("hex").slice(0, 16);
+const folder = `./playground-${version}/`;
 mkdirSync(join(page, folder, "scenarios"), { recursive: true });
 for (const [name, content] of files) writeFileSync(join(page, folder, name), content);
+for (const name of VERSIONED) renameSync(join(page, name), join(page, folder, name));
+// The reference pages use these styles, too.
+copyFileSync(join(page, folder, "later.css"), join(page, "later.css"));
 
-// The counterpart of `pattern_script` and `pattern_preload` in Trunk.toml.
+// The counterpart of `pattern_script` and `pattern_preload` in Trunk.toml. `boot.js` keeps its path, so that it can
+// reload a cached page of an earlier version. Its query keeps an earlier copy of it away from this page.
 const [js, wasm] = [`${folder}playground.js`, `${folder}playground_bg.wasm`];
-const tags = `<script type="module" src="./boot.js" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}"></script>
+const tags = `<script type="module" src="./boot.js?${version}" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}"></script>
 <script defer src="${folder}still.js"></script>
 <link rel="modulepreload" href="${js}" crossorigin="anonymous">
 <link rel="preload" href="${wasm}" as="fetch" type="application/wasm" crossorigin="anonymous">`;

@@ -156,7 +156,8 @@ impl Place {
         }
         let of_page = ["\nleptos 0.", "Greg Johnston", "\nwasm-bindgen 0.", "\nminiz_oxide 0."];
         require(&dist.join(licences::ALL), &of_page)?;
-        require(&dist.join("program/dist").join(licences::ALL), &["@codemirror/view", "Marijn Haverbeke"])?;
+        let of_editor = files::below(&dist).into_iter().find(|file| file.ends_with("program/dist/licences.txt"));
+        require(&of_editor.ok_or("the editor has no licences")?, &["@codemirror/view", "Marijn Haverbeke"])?;
         require(&unpacked.join("licences-of-the-page.txt"), &of_page)?;
         // The allocator is a C library with a licence of its own, and the tables of encodings have one, too.
         require(&unpacked.join(licences::ALL), &["\nclap 4.", "Microsoft Corporation, Daan Leijen", "WHATWG"])?;

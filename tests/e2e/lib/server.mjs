@@ -45,9 +45,11 @@ const TYPES = {
 const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;
 
 /**
- * Serves a folder under `prefix`. `url(rest)` is the address of a file or query below it. Options:
+ * Serves a folder under `prefix`. `url(rest)` is the address of a file or query below it, and `deploy(root)`
+ * replaces the folder. Options:
  * - `missing` names files to answer with 404, as a broken upload would;
  * - `plain`: the answers have a type and no other header, as those of `python3 -m http.server`;
+ * - `cached`: browsers keep each file for ten minutes, as on GitHub Pages;
  * - `brotli`: false for a host that sends only gzip, as GitHub Pages does;
  * - `types`: other types by the ending of a file, `null` for none;
  * - `clean`: addresses without `.html`. The others redirect to them, as on Cloudflare Pages;
@@ -59,6 +61,7 @@ export async function servePage({
   policy = STRICT_POLICY,
   missing = () => false,
   plain = false,
+  cached = false,
   brotli = true,
   types = {},
   clean = false,
@@ -93,6 +96,7 @@ export async function servePage({
       response.writeHead(404, { "Content-Type": "text/plain" }).end("not found");
       return;
     }
+    if (cached) response.setHeader("Cache-Control", "max-age=600");
     const type = { ...TYPES, ...types }[extname(file)];
     if (type !== null) response.setHeader("Content-Type", type ?? "application/octet-stream");
     const packed = plain ? undefined : encoding(request, file, brotli);
@@ -101,7 +105,7 @@ export async function servePage({
     if (DRAFT && !packed && extname(file) === ".html") response.end(readFileSync(file, "utf8").replace(RELOAD, ""));
     else createReadStream(packed?.file ?? file).pipe(response);
   });
-  return { ...server, url: (rest = "") => `${server.origin}${prefix}${rest}` };
+  return { ...server, url: (rest = "") => `${server.origin}${prefix}${rest}`, deploy: (next) => void (root = next) };
 }
 
 /** The compressed file to send instead, if the client takes one. */

@@ -99,6 +99,11 @@ pub async fn read_bytes(file: &File) -> Option<Vec<u8>> {
     Some(js_sys::Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec())
 }
 
+/// Returns the URL of a file that must match this version of the code. A release keeps such files in a hashed folder.
+pub fn versioned(name: &str) -> String {
+    find("script[data-folder]").and_then(|script| script.get_attribute("data-folder")).unwrap_or_default() + name
+}
+
 /// Loads a text file of the page.
 pub async fn fetch(name: &str) -> Option<String> {
     let answer: Response = JsFuture::from(window().fetch_with_str(name)).await.ok()?.dyn_into().ok()?;

@@ -29,8 +29,9 @@ pub fn with(address: &'static str, name: &'static str, then: impl FnOnce(Option<
         FAILURES.set(FAILURES.get() + u32::from(function.is_none()));
         then.take().into_iter().for_each(|then| then(function.clone()));
     };
+    let address = browser::versioned(address);
     let source = match FAILURES.get() {
-        0 => address.to_owned(),
+        0 => address,
         failures => format!("{address}?again={failures}"),
     };
     let failed = arrived.clone();

@@ -169,7 +169,7 @@ pub async fn choose(tag: &str) {
 /// Loads the tables of the page and of its scenarios. Without the second table, only the scenarios stay in English.
 async fn tables(tag: &str) -> Option<String> {
     let load = async |file: String| {
-        let table = browser::fetch(&file).await;
+        let table = browser::fetch(&browser::versioned(&file)).await;
         if table.is_none() {
             MISSING.set(Some((tag.to_owned(), file)));
         }
