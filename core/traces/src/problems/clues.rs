@@ -27,6 +27,8 @@ pub(super) const UNKNOWN_ERRORS: [&str; 4] = ["fatal", "panics", "part-of-etcd",
 pub(super) struct ClueReader {
     /// The line with the stored members of a server that starts, until this server names its own address.
     members: Option<String>,
+    /// The last server that has named its own address: its name in a merged log, and this address.
+    address: Option<(Option<String>, String)>,
     /// The node id of a server of Consul that starts, until its stored members follow.
     id: Option<String>,
     /// True if a server has started since the last stop.
@@ -44,7 +46,7 @@ pub(super) struct ClueReader {
 
 impl ClueReader {
     /// Returns the further clue in the values of a line that has a clue of the table.
-    pub(super) fn read(&mut self, clue: &str, line: &str) -> Option<&'static str> {
+    pub(super) fn read(&mut self, clue: &str, writer: Option<&str>, line: &str) -> Option<&'static str> {
         let after = |label: &str| Some(line.split_once(label)?.1.trim_start_matches([' ', '"', ':', '=']));
         let word = |label: &str| after(label)?.split(' ').next();
         let number = |label: &str| leading_digits(after(label)?).parse::<u64>().ok();
@@ -55,10 +57,17 @@ impl ClueReader {
                 (line.matches("Suffrage:Voter").count() == 2).then_some("two-voters")
             }
             "own-address" => {
-                let (members, own) = (self.members.take()?, word("Node at")?);
+                let own = word("Node at")?;
+                self.address = Some((writer.map(String::from), own.into()));
+                let members = self.members.take()?;
                 // A name can stand for any address.
                 let is_other = |member: &str| member.split('}').next().is_some_and(|it| is_numeric(it) && it != own);
                 (is_numeric(own) && members.split("Address:").skip(1).all(is_other)).then_some("unlisted-address")
+            }
+            "votes-for-itself" => {
+                let (owner, own) = self.address.as_ref()?;
+                let candidate = word("candidate")?.split('"').next()?;
+                (owner.as_deref() == writer && candidate == own).then_some("own-vote-request")
             }
             // A candidate asks all other voters in turn.
             "asks-for-vote" => {

@@ -89,7 +89,7 @@ impl LogEvidence {
             first.kind != Kind::Harmless && first.overrides != Some(row.name) && !is_explained
         });
         for row in found {
-            for name in [Some(row.name), self.clues.read(row.name, line)].into_iter().flatten() {
+            for name in [Some(row.name), self.clues.read(row.name, writer, line)].into_iter().flatten() {
                 match self.lines.iter_mut().find(|(other, _)| *other == name) {
                     Some((_, lines)) => lines.push(place),
                     None => self.lines.push((name, Vec::from([place]))),
