@@ -1,7 +1,7 @@
 //! Questions and lines of logs from public threads, and the scenarios that they must find.
 
 use super::*;
-use crate::catalogue::Kind;
+use crate::catalogue::{ABOUT, Kind};
 
 /// Returns the names of the scenarios that a question finds, the best first.
 fn found(question: &str) -> Vec<&'static str> {
@@ -145,6 +145,12 @@ fn a_few_shared_words_bring_no_answer_to_another_question() {
     for question in ["all nodes down", "two majorities", "snapshot and log", "read your own writes"] {
         assert_eq!(library.ask(question)[0].answer.map(|answer| answer.name), None, "{question}");
     }
+}
+
+#[test]
+fn the_name_of_a_topic_finds_a_scenario_of_this_topic() {
+    let library = Library::new();
+    assert_eq!(ABOUT.map(|topic| library.ask(topic)[0].entry.topic), ABOUT);
 }
 
 #[test]
