@@ -50,6 +50,7 @@ Forms of a log:
   \"S1: 1 1 2 leader\"           the leader of the newest term
   \"S1: 1 1 2 down\"             a server that stays down
   \"(a) [1][1][2]\"              other names and brackets, as a course prints them
+  \"S1: (1,1) (2,1) (3,2)\"      pairs: the number that counts up is the index
   \"index 10 11 12\"             before the logs: they start at index 10";
 
 impl Logs {
@@ -116,12 +117,12 @@ pub fn read_table(file: &str) -> Result<String, String> {
 /// Prints the logs as they were read, in a form that the command reads, too.
 fn print_table(table: &LogTable, out: &mut Output) -> std::io::Result<()> {
     let (rows, first) = (&table.logs.servers, table.first().0 as usize);
-    let width = rows.iter().map(|row| table.name(row.server).len() + 1).fold("index".len(), usize::max);
+    let width = rows.iter().map(|row| columns(&table.name(row.server)) + 1).fold("index".len(), usize::max);
     let last = rows.iter().map(|row| row.log.len()).fold(first, usize::max);
     writeln!(out, "\nThe logs as read, for a cluster of {}:", rows.len())?;
     let mut line = |name: &str, cells: &dyn Fn(usize) -> Option<String>, facts: &str| {
         let cells: String = (first..=last).map(|index| format!("{:>3}", cells(index).unwrap_or_default())).collect();
-        writeln!(out, "{}", format!("  {name:width$}{cells}  {facts}").trim_end())
+        writeln!(out, "{}", format!("  {}{cells}  {facts}", padded(name, width)).trim_end())
     };
     line("index", &|index| Some(index.to_string()), "")?;
     for ServerLog { server, log, .. } in rows {
@@ -139,20 +140,29 @@ fn print_answer(table: &LogTable, answer: &LogAnswer, out: &mut Output) -> std::
     let risks = answer.risks.iter().map(|risk| table.with_names(&risk.text));
     let entries: Vec<_> =
         answer.outlook.entries.iter().zip(risks).filter(|(fate, _)| fate.at.index >= table.first()).collect();
-    let width = entries.iter().map(|(_, risk)| risk.len()).fold(16, usize::max);
+    let width = entries.iter().map(|(_, risk)| columns(risk)).fold(16, usize::max);
     if !entries.is_empty() {
         writeln!(out, "\nEntry  Term  Committed  {:width$}  Servers", "Can be lost")?;
     }
     for (Fate { at, servers, committed, .. }, risk) in entries {
         let servers: Vec<String> = servers.iter().map(|server| table.name(*server)).collect();
         let (index, term, committed) = (at.index.0, at.term.0, committed.name());
-        writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {risk:width$}  {}", servers.join(" "))?;
+        writeln!(out, "{index:>5}  {term:>4}  {committed:<9}  {}  {}", padded(&risk, width), servers.join(" "))?;
     }
     answer.missing_fact.iter().try_for_each(|sentence| writeln!(out, "{}", table.with_names(sentence)))?;
     print_all("The shortest run:", &answer.history, out)?;
     table.names_in_runs().iter().try_for_each(|sentence| writeln!(out, "  {sentence}"))?;
     let link = parse(&answer.origin.scenario).map(|parsed| encode(&parsed.scenario, &View::default()));
     writeln!(out, "{}", link.unwrap_or_default())
+}
+
+/// Returns the width of a text in a terminal, where Chinese characters and emoji take two columns.
+fn columns(text: &str) -> usize {
+    text.chars().map(|c| if c >= '\u{2E80}' { 2 } else { 1 }).sum()
+}
+
+fn padded(text: &str, width: usize) -> String {
+    text.to_owned() + &" ".repeat(width.saturating_sub(columns(text)))
 }
 
 fn possible(table: &LogTable, answer: &LogAnswer) -> Value {

@@ -555,7 +555,8 @@ pub fn check_src(address: &str) -> Result<(), BadSrc> {
 }
 
 /// Decodes `%41` as `A` and keeps invalid codes. Returns `None` if the bytes are not text.
-fn percent_decode(text: &str) -> Option<String> {
+#[doc(hidden)]
+pub fn percent_decode(text: &str) -> Option<String> {
     let hex = |byte: Option<&u8>| byte.and_then(|byte| char::from(*byte).to_digit(16)).map(|digit| digit as u8);
     let bytes = text.as_bytes();
     let (mut out, mut at) = (Vec::with_capacity(bytes.len()), 0);
@@ -571,7 +572,8 @@ fn percent_decode(text: &str) -> Option<String> {
 }
 
 /// Encodes all characters that are not allowed in a fragment as `%41`.
-fn percent_encode(text: &str) -> String {
+#[doc(hidden)]
+pub fn percent_encode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for byte in text.bytes() {
         match byte {

@@ -4,6 +4,7 @@
 //! and no membership changes.
 //!
 //! - [`table`]: the logs of a question, with its names and roles. [`read`], [`row`] and [`link`] read them from text.
+//! - [`decoration`]: the plain form of a pasted table. [`pairs`] and [`edges`] decide what only the whole table shows.
 //! - [`read_question`]: such a table inside the text of a question.
 //! - [`answer`]: the whole answer for such a table.
 //! - [`backwards`]: the elections that lead to the logs.
@@ -38,7 +39,7 @@ use self::backwards::{Chain, Election, ElectionSearch, ServerSet, chains, common
 pub use self::contradiction::{Cell, Contradiction};
 pub use self::link::QUESTION;
 pub use self::outlook::{Candidate, Committed, Fate, Outlook};
-pub use self::read::ReadError;
+pub use self::read_error::ReadError;
 pub use self::read_question::PastedQuestion;
 pub use self::table::LogTable;
 
@@ -49,8 +50,13 @@ mod link;
 mod outlook;
 mod read_question;
 mod read;
+mod decoration;
+mod edges;
+mod pairs;
+mod line_kinds;
 mod row;
-mod spreadsheet;
+mod vocabulary;
+mod read_error;
 mod run;
 mod table;
 mod backwards;

@@ -4,47 +4,17 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
-use core::fmt;
 
 use raft_core::compact;
 use raft_core::{Index, Position, ServerId, Term};
-use raft_sim_scenario::characters::is_forbidden;
 use raft_sim_scenario::{MAX_SERVER_NUMBER, units};
 
+use super::decoration::normalise;
+use super::line_kinds::{label_and_indexes, names_indexes};
+use super::read_error::{NO_LOG, ReadError, error};
 use super::row::{Mistake, PrintedRow, bare, is_role, label_and_cells, words};
-use super::spreadsheet::normalise;
-use super::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog};
-
-/// A mistake in the text of a log.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ReadError {
-    /// The number of the log, from 0.
-    pub place: usize,
-    /// The wrong word. Empty if there is none.
-    pub word: String,
-    /// The problem and the right form.
-    pub text: String,
-}
-
-impl fmt::Display for ReadError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "log {}: {}", self.place + 1, self.text)
-    }
-}
-
-impl core::error::Error for ReadError {}
-
-pub(super) fn error(place: usize, word: &str, text: String) -> ReadError {
-    let visible = |c: char| if is_forbidden(c) { format!("U+{:04X}", u32::from(c)) } else { c.into() };
-    ReadError { place, word: word.into(), text: text.chars().map(visible).collect() }
-}
-
-/// The error for a text without a table.
-pub(super) const NO_LOG: &str = "the text has no log: write \"S1: 1 1 2\"";
-
-/// The first words of a line with indexes.
-const HEADS: [&str; 10] =
-    ["index", "indexes", "indices", "position", "idx", "log index", "entry", "slot", "server", "#"];
+use super::vocabulary::Keyword;
+use super::{LogTable, Logs, MOST_ENTRIES, MOST_SERVERS, ServerLog, edges, pairs};
 
 impl Logs {
     /// Reads logs as [`LogTable::read`] does, but refuses a leader and a server that is down.
@@ -76,10 +46,13 @@ impl LogTable {
     /// Reads one text for each server, or a table with a line for each server. docs/cli.md lists the forms. A log
     /// without a name belongs to the server with its number.
     pub fn read<'a>(texts: impl IntoIterator<Item = &'a str>) -> Result<LogTable, ReadError> {
-        let texts = texts.into_iter().map(normalise).collect::<Result<Vec<_>, _>>()?;
-        let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-        let mut lines = lines(&texts);
-        let first = take_head(&mut lines, texts.len() == 1).map_err(|(word, text)| error(0, &word, text))?;
+        LogTable::of_plain(&normalise(&texts.into_iter().collect::<Vec<_>>())?)
+    }
+
+    /// Reads texts without decoration.
+    pub(super) fn of_plain(texts: &[String]) -> Result<LogTable, ReadError> {
+        let mut lines = lines(texts);
+        let head = take_head(&mut lines, texts.len() == 1).map_err(|(word, text)| error(0, &word, text))?;
         check_quotes(&lines)?;
         if lines.len() > MOST_SERVERS {
             return Err(error(MOST_SERVERS, "", format!("at most {MOST_SERVERS} servers are possible")));
@@ -87,63 +60,49 @@ impl LogTable {
         if lines.is_empty() && !texts.is_empty() {
             return Err(error(0, "", NO_LOG.into()));
         }
-        let mut rows = Vec::new();
-        for (place, line) in lines.iter().enumerate() {
-            let row = PrintedRow::read(line, first).map_err(|(word, text)| error(place, &word, text))?;
-            check_against(&row, &rows, first)?;
-            rows.push(row);
+        let lines = pairs::with_round_brackets(&lines);
+        let read = |(place, line): (usize, &String)| {
+            PrintedRow::read(line, head.unwrap_or(Index(1))).map_err(|(word, text)| error(place, &word, text))
+        };
+        let mut rows = lines.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
+        // One text for each server leaves no doubt about what is a server.
+        if texts.len() == 1 {
+            edges::check(&lines, &rows, head.is_some())?;
         }
+        let first = pairs::resolve(&mut rows, head)?;
+        number_followers(&mut rows, &lines);
+        (0..rows.len()).try_for_each(|place| check_against(&rows[place], &rows[..place], first))?;
         table_of(&rows, first)
     }
 }
 
 /// Returns the lines with content. In a single line, `|` stands between two logs.
-fn lines<'a>(texts: &[&'a str]) -> Vec<&'a str> {
-    let of_text = |text: &&'a str| match text.trim() {
+fn lines(texts: &[String]) -> Vec<&str> {
+    let lines = texts.iter().flat_map(|text| match text.trim() {
         "" => vec![""],
-        _ => {
-            let filled = text.split(['\n', '\r', ';']).filter(|line| !line.trim().is_empty());
-            filled.enumerate().filter(|(place, line)| !is_rule(line, *place)).map(|(_, line)| line).collect()
-        }
-    };
-    let texts: Vec<&str> = texts.iter().map(|text| text.trim_start_matches('\u{feff}')).collect();
-    match texts.iter().flat_map(of_text).collect::<Vec<_>>()[..] {
+        _ => text.split(['\n', ';']).filter(|line| !line.trim().is_empty()).collect(),
+    });
+    match lines.collect::<Vec<_>>()[..] {
         [line] if !line.trim().starts_with('|') => line.split('|').collect(),
         ref lines => lines.to_vec(),
     }
 }
 
-/// Returns true for a line that only draws the table. Single dashes are an empty log, except in the second line of a
-/// Markdown table.
-fn is_rule(line: &str, place: usize) -> bool {
-    let is_empty_log = line.split(['|', ' ', '\t']).all(|cell| matches!(cell, "" | "-"));
-    line.chars().all(|c| "-=+|: \t".contains(c))
-        && line.matches(['-', '=']).count() > 2
-        && (!is_empty_log || place == 1 && line.contains('|'))
-}
-
-pub(super) fn names_indexes(label: &str) -> bool {
-    HEADS.contains(&label.to_ascii_lowercase().as_str())
-}
-
-/// Splits a line as [`label_and_cells`] does, but leaves out the word "log" before a label such as "index".
-fn label_and_indexes(line: &str) -> (&str, Vec<&str>) {
-    let rest = line.trim_start().split_once(' ').filter(|(first, _)| first.eq_ignore_ascii_case("log"));
-    let short = rest.map(|(_, rest)| label_and_cells(rest)).filter(|(label, _)| names_indexes(label));
-    short.unwrap_or_else(|| label_and_cells(line))
-}
-
-/// Returns true for a line with only numbers after a label such as "index".
-pub(super) fn is_head(line: &str) -> bool {
-    let (label, cells) = label_and_indexes(line);
-    let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
-    names_indexes(label) && !indexes.is_empty() && indexes.iter().all(|word| units::number(word).is_some())
+/// Numbers the rows that share a role as their name. Without a colon, `Follower 1 1 2` may have its number already.
+fn number_followers(rows: &mut [PrintedRow], lines: &[String]) {
+    let names: Vec<String> = rows.iter().map(|row| bare(&row.name)).collect();
+    for (place, row) in rows.iter_mut().enumerate().filter(|(place, _)| lines[*place].contains([':', '|'])) {
+        let namesakes = |among: &[String]| among.iter().filter(|name| **name == names[place]).count();
+        if Keyword::of(&row.name) == Some(Keyword::OtherRole) && namesakes(&names) > 1 {
+            row.name = format!("{} {}", row.name.trim_matches(['(', ')']), namesakes(&names[..=place]));
+        }
+    }
 }
 
 /// Removes the line with the indexes, if there is one, and returns the first index. In a table whose logs have names,
 /// this line needs no name.
-fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Index, Mistake> {
-    let Some((head, logs)) = lines.split_first() else { return Ok(Index(1)) };
+fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Option<Index>, Mistake> {
+    let Some((head, logs)) = lines.split_first() else { return Ok(None) };
     let (label, cells) = label_and_indexes(head);
     let indexes: Vec<&str> = cells.iter().flat_map(|cell| words(cell)).collect();
     let first = indexes.first().and_then(|word| units::number(word)).unwrap_or_default();
@@ -152,7 +111,7 @@ fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Index, Mistake> {
     let is_unnamed_head = is_table && label.is_empty() && indexes.len() > 1 && wrong.is_none() && !logs.is_empty();
     let all_have_names = || logs.iter().all(|line| !label_and_cells(line).0.is_empty());
     if !(names_indexes(label) || is_unnamed_head && all_have_names()) {
-        return Ok(Index(1));
+        return Ok(None);
     }
     if let Some(word) =
         wrong.or((!(1..=MOST_ENTRIES as u64).contains(&first)).then(|| indexes.first().map_or("", |w| w)))
@@ -161,7 +120,7 @@ fn take_head(lines: &mut Vec<&str>, is_table: bool) -> Result<Index, Mistake> {
         return Err((word.into(), text));
     }
     lines.remove(0);
-    Ok(Index(first))
+    Ok(Some(Index(first)))
 }
 
 /// Refuses a name without a log before a log without a name: a shell has split one line.
@@ -219,8 +178,12 @@ fn table_of(rows: &[PrintedRow], first: Index) -> Result<LogTable, ReadError> {
     for (place, (row, name)) in rows.iter().zip(&names).enumerate() {
         let server = ids[place];
         // Names with a space have none in a vote.
-        let is_voted =
-            |other: &String| row.vote.as_ref().is_some_and(|vote| bare(vote) == bare(&other.replace(' ', "")));
+        let is_voted = |other: &String| {
+            let other = bare(&other.replace(' ', ""));
+            // A program prints only the number of a server.
+            let number = other.trim_start_matches(|c: char| !c.is_ascii_digit());
+            row.vote.as_ref().is_some_and(|vote| bare(vote) == other || vote == number)
+        };
         let vote = names.iter().position(is_voted).map(|place| ids[place]);
         if let Some(word) = row.vote.as_ref().filter(|_| vote.is_none()) {
             return Err(error(place, word, format!("{name} cannot vote for {word}: {word} has no log here")));

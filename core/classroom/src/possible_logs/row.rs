@@ -1,12 +1,15 @@
-//! One line of a table of logs, as a course prints it: `S1: 1 1 2`, `(a) [1][1][2]` or `| P1 | (1,x=3) | (2,y=1) |`.
+//! One line of a plain table of logs: `S1: 1 1 2`, `(a) [1][1][2]` or `| P1 | (1,x=3) | (2,y=1) |`.
 
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Index, Term};
+use raft_sim_scenario::characters::is_forbidden;
+use raft_sim_scenario::labels::MAX_NAME;
 use raft_sim_scenario::units;
 
+use super::vocabulary::Keyword;
 use super::{MOST_ENTRIES, MOST_TERMS};
 
 /// A wrong word, and the problem with the right form.
@@ -15,21 +18,34 @@ pub(super) type Mistake = (String, String);
 /// The error for a row that could be an empty log or no log.
 pub(super) const BLANK_ROW: &str = "the row is blank: remove it, or write \"none\" for an empty log";
 
-const LEADS: [&str; 2] = ["leader", "leads"];
-const DOWN: [&str; 4] = ["down", "crashed", "dead", "offline"];
-/// The words for a place without an entry.
-const GAPS: [&str; 6] = ["none", "empty", "-", "–", "—", "_"];
-/// The words before a value.
-const FACTS: [&str; 3] = ["term", "vote", "commit"];
-/// The maximum number of characters in a name.
-const LONGEST_NAME: usize = 20;
+/// The words after which `leader` is a part of a name.
+const FORMER: [&str; 5] = ["old", "former", "previous", "stale", "deposed"];
+
+/// An entry with two numbers: its index and its term.
+pub(super) struct Pair {
+    pub word: String,
+    numbers: [u64; 2],
+    /// True for `5@2`, whose index always comes first.
+    is_ordered: bool,
+}
+
+impl Pair {
+    pub fn index_and_term(&self, is_swapped: bool) -> (u64, u64) {
+        let [first, second] = self.numbers;
+        if is_swapped && !self.is_ordered { (second, first) } else { (first, second) }
+    }
+}
 
 /// The things that one line says about a server.
 #[derive(Default)]
 pub(super) struct PrintedRow {
     /// Empty if the line has no name.
     pub name: String,
+    /// The term of a pair is 0 until the whole table is read.
     pub log: Vec<Term>,
+    pub pairs: Vec<Pair>,
+    /// False if only the lack of entries says that the log is empty.
+    pub has_log: bool,
     /// The command of each entry; empty if the line has none for it.
     pub commands: Vec<String>,
     pub term: Option<Term>,
@@ -49,10 +65,19 @@ pub(super) fn label_and_cells(line: &str) -> (&str, Vec<&str>) {
     };
     let first = cells[0];
     let starts_with_name = first.trim_start_matches('(').starts_with(|c: char| c.is_alphabetic() || c == '#');
-    let is_label = |label: &&str| !label.contains(['[', ',']) && (starts_with_name || number(label.trim()).is_some());
-    let before_colon = first.split_once([':', '=']).filter(|(label, _)| is_label(label) && !is_open(label));
     let word = words(first).first().copied().unwrap_or_default();
-    let is_name = starts_with_name && !word.contains(',') && ![&GAPS[..], &FACTS].concat().contains(&word);
+    let is_label = |label: &str| {
+        let starts_with_entry = word.starts_with('(') || units::number(word).is_some();
+        let starts_well = starts_with_name || number(label.trim()).is_some() || !starts_with_entry;
+        starts_well && !label.is_empty() && !label.contains(['[', ',']) && !is_open(label)
+    };
+    // An address has a colon of its own: `db:8300: 1 2`.
+    let address = word.strip_suffix(':').and_then(|name| Some((name, first.strip_prefix(word)?)));
+    let before_colon = address.or(first.split_once([':', '='])).filter(|(label, _)| is_label(label));
+    // `Term 1 1 2` below the indexes is a log with a name.
+    let starts_log =
+        |keyword: Keyword| keyword == Keyword::Gap || keyword.is_fact() && word.starts_with(char::is_lowercase);
+    let is_name = starts_with_name && !word.contains(',') && !Keyword::of(word).is_some_and(starts_log);
     let (label, rest) = match before_colon {
         Some(both) => both,
         None if is_name && cells.len() > 1 && !first.contains(['[', ':']) => (first, ""),
@@ -88,14 +113,30 @@ pub(super) fn bare(word: &str) -> String {
     word.trim_matches(['(', ')']).to_ascii_lowercase()
 }
 
-/// Returns true if a word says that a server leads or is down.
+/// Returns true if a word is the role of a server, or says that it is down.
 pub(super) fn is_role(word: &str) -> bool {
-    PrintedRow::default().read_role(word)
+    Keyword::of(word).is_some_and(Keyword::is_role)
 }
 
 /// Returns true if a word has a meaning in a row.
 pub(super) fn is_keyword(word: &str) -> bool {
-    is_role(word) || GAPS.contains(&word) || FACTS.contains(&word)
+    Keyword::of(word).is_some_and(|keyword| keyword.is_role() || keyword.is_fact() || keyword == Keyword::Gap)
+}
+
+/// Returns true for a name such as `S1`, `Node b` or `(a)`, which is unlike a sentence and needs no escapes in a link.
+pub(super) fn is_plain_name(name: &str) -> bool {
+    name.trim_start_matches('(').starts_with(|c: char| c.is_ascii_alphabetic())
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || " -()".contains(c))
+        && name.split(' ').count() <= 2
+}
+
+/// Returns true for a word such as `S1` or `节点1`.
+pub(super) fn is_numbered(word: &str) -> bool {
+    word.starts_with(char::is_alphabetic) && word.ends_with(|c: char| c.is_ascii_digit()) && !word.contains(' ')
+}
+
+fn no_name(label: &str) -> Mistake {
+    mistake(label, format!("\"{label}\" is not the name of a server: write \"S1: 1 1 2\""))
 }
 
 fn number(word: &str) -> Option<u64> {
@@ -124,8 +165,13 @@ impl PrintedRow {
                 gap = Some("");
             }
             while let Some(word) = words.next() {
-                if GAPS.contains(&bare(word).as_str()) {
+                let keyword = Keyword::of(word);
+                let announces_log = keyword == Some(Keyword::Log) && (words.len() > 0 || cell.contains('['));
+                if keyword == Some(Keyword::Gap) {
                     gap = Some(word);
+                    row.has_log = true;
+                } else if row.log.is_empty() && (announces_log || first == Index(1) && is_placeholder(word)) {
+                    row.has_log = true;
                 } else if !row.read_role(word) && !row.read_fact(word, &mut words)? {
                     let index = first.0 + row.log.len() as u64;
                     row.read_entry(word, index)?;
@@ -140,72 +186,108 @@ impl PrintedRow {
         if line.contains('|') && filled_cells > 1 && filled_cells < row.log.len() {
             return Err(mistake("|", "\"|\" separates entries or logs: write one log per line".into()));
         }
+        row.has_log |= !row.log.is_empty() || line.contains('[') || row.leads || row.is_down;
+        if !row.has_likely_name(line) {
+            return Err(no_name(label));
+        }
         if row.vote.is_some() && row.term.is_none() {
             return Err(mistake("vote", "a vote needs its term: write \"term 3 vote S2\"".into()));
         }
         Ok(row)
     }
 
-    /// Reads a name such as `S1`, `Server 1` or `S1 (leader)`. The word `leader` alone is a name, too.
+    /// Returns false if an unusual name may as well be a sentence, or contain a term as `S1/1` does.
+    fn has_likely_name(&self, line: &str) -> bool {
+        let is_word = self.name.chars().all(|c| c.is_alphanumeric() || "-_.#".contains(c));
+        let is_short = is_word && (is_numbered(&self.name) || self.name.chars().count() <= 3);
+        let is_delimited = line.contains([':', '=', '\t']);
+        is_plain_name(&self.name) || line.contains('|') || is_short || self.has_log && (is_word || is_delimited)
+    }
+
+    /// Reads a name such as `S1`, `Server 1` or `S1 (leader) term 3`. A role alone is a name, too.
     pub fn read_label(&mut self, label: &str) -> Result<(), Mistake> {
-        let name: Vec<&str> = words(label).into_iter().filter(|word| !self.read_role(word)).collect();
-        self.name = if name.is_empty() && self.leads { LEADS[0].into() } else { name.join(" ") };
+        let all = words(label);
+        let has_id = all.iter().any(|word| is_numbered(word));
+        let mut name: Vec<&str> = Vec::new();
+        let mut rest = all.iter().copied();
+        while let Some(word) = rest.next() {
+            let is_inside = rest.len() > 0 && rest.len() + 1 < all.len();
+            let is_in_name = match Keyword::of(word) {
+                // `Follower 1` and `Old leader` are names.
+                Some(Keyword::OtherRole) => !has_id && !word.starts_with('('),
+                Some(Keyword::Leader) if name.last().is_some_and(|last| FORMER.contains(&&*bare(last))) => true,
+                _ => !(self.read_role(word) || is_inside && self.read_fact(word, &mut rest)?),
+            };
+            name.extend(is_in_name.then_some(word));
+        }
+        self.name = if name.is_empty() && self.leads { "leader".into() } else { name.join(" ") };
         if let Some(number) = number(&self.name) {
             self.name = format!("S{number}");
         }
-        let is_plain = |word: &&str| {
-            let word = word.strip_prefix('(').and_then(|word| word.strip_suffix(')')).unwrap_or(word);
-            word.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
-        };
-        let starts_well = self.name.trim_start_matches('(').starts_with(|c: char| c.is_ascii_alphabetic());
-        if !(starts_well || self.name.is_empty())
-            || !name.iter().all(is_plain)
-            || name.len() > 2
-            || self.name.len() > LONGEST_NAME
-        {
-            return Err(mistake(label, format!("\"{label}\" is not the name of a server: write \"S1: 1 1 2\"")));
+        // In `S1 1 2 S2: 1`, the colon of the next row would make a name of a log.
+        let has_entries = name.iter().rev().skip(1).any(|word| units::number(word).is_some());
+        let starts_with_mark = name.first().is_some_and(|word| word.chars().all(|c| c.is_ascii_punctuation()));
+        if has_entries || starts_with_mark || self.name.contains(|c| is_forbidden(c) || c == '\t') {
+            return Err(no_name(label));
+        }
+        if self.name.chars().count() > MAX_NAME {
+            return Err(mistake(
+                label,
+                format!("the name \"{label}\" is too long: write at most {MAX_NAME} characters"),
+            ));
         }
         Ok(())
     }
 
     /// Returns false if the word is no role.
     fn read_role(&mut self, word: &str) -> bool {
-        let word = bare(word);
-        let [leads, is_down] = [&LEADS[..], &DOWN].map(|words| words.contains(&word.as_str()));
-        self.leads |= leads;
-        self.is_down |= is_down;
-        leads || is_down
+        let keyword = Keyword::of(word);
+        self.leads |= keyword == Some(Keyword::Leader);
+        self.is_down |= keyword == Some(Keyword::Down);
+        keyword.is_some_and(Keyword::is_role)
     }
 
     /// Reads a fact and its value. Returns false if the word starts no fact.
     fn read_fact(&mut self, word: &str, rest: &mut dyn Iterator<Item = &str>) -> Result<bool, Mistake> {
-        if !FACTS.contains(&word) {
+        let Some(fact) = Keyword::of(word).filter(|keyword| keyword.is_fact() && !word.starts_with('(')) else {
             return Ok(false);
-        }
+        };
         let value = rest.next();
         let wrong = |form: &str| mistake(value.unwrap_or(word), format!("\"{word}\" needs {form}"));
         let number = || value.and_then(number).ok_or_else(|| wrong(&format!("a number: write \"{word} 2\"")));
-        match word {
-            "term" => self.term = Some(Term(number()?)),
-            "commit" => self.commit = Index(number()?),
-            _ => self.vote = Some(value.ok_or_else(|| wrong("a server: write \"term 3 vote S2\""))?.into()),
+        match fact {
+            // `term 1, term 1, term 2` means entries.
+            Keyword::Term if self.term.is_some() => {
+                return Err(mistake(word, "a server has one current term: write \"S1: 1 1 2 term 3\"".into()));
+            }
+            Keyword::Term => self.term = Some(Term(number()?)),
+            Keyword::Commit => self.commit = Index(number()?),
+            _ => {
+                let server = value.ok_or_else(|| wrong("a server: write \"term 3 vote S2\""))?;
+                self.vote = (server != "-1" && Keyword::of(server) != Some(Keyword::Gap)).then(|| server.into());
+            }
         }
         Ok(true)
     }
 
-    /// Reads a term, a term with its command such as `(2,x=3)`, or a term with its index such as `2.5`.
+    /// Reads a term, alone or with its command and its index: `2`, `(2,x=3)`, `(5,2)`, `5@2` or `2.5`.
     pub fn read_entry(&mut self, word: &str, index: u64) -> Result<(), Mistake> {
-        let (term, command) = match word.strip_prefix('(').and_then(|word| word.strip_suffix(')')) {
-            Some(inner) => {
-                let (term, command) = inner.split_once(',').unwrap_or((inner, ""));
-                if number(term.trim()).is_some() { (term, command) } else { (command, term) }
+        let (numbers, command) = numbers_and_command(word.strip_suffix(&format!(".{index}")).unwrap_or(word));
+        match numbers[..] {
+            [term @ 1..=MOST_TERMS] => self.log.push(Term(term)),
+            [first, second] => {
+                let is_ordered = word.contains(&format!("{first}@{second}"));
+                self.pairs.push(Pair { word: word.into(), numbers: [first, second], is_ordered });
+                self.log.push(Term(0));
             }
-            None => (word.strip_suffix(&format!(".{index}")).unwrap_or(word), ""),
-        };
-        let term = number(term.trim()).filter(|term| *term > 0 && units::number(command.trim()).is_none());
-        let wrong = || mistake(word, format!("\"{word}\" is not a term from 1 to {MOST_TERMS}: write \"S1: 1 1 2\""));
-        self.log.push(Term(term.ok_or_else(wrong)?));
-        self.commands.push(command.split_whitespace().collect::<String>());
+            _ => {
+                return Err(mistake(
+                    word,
+                    format!("\"{word}\" is not a term from 1 to {MOST_TERMS}: write \"S1: 1 1 2\""),
+                ));
+            }
+        }
+        self.commands.push(command);
         match index > MOST_ENTRIES as u64 {
             true => Err(mistake(word, format!("a log can have at most {MOST_ENTRIES} entries"))),
             false => Ok(()),
@@ -216,4 +298,28 @@ impl PrintedRow {
     pub fn name_at(&self, place: usize) -> String {
         if self.name.is_empty() { format!("S{}", place + 1) } else { self.name.clone() }
     }
+}
+
+/// Splits an entry into its numbers and the rest.
+fn numbers_and_command(word: &str) -> (Vec<u64>, String) {
+    let inside = word.strip_prefix('(').and_then(|word| word.strip_suffix(')'));
+    let mut numbers = Vec::new();
+    let mut command = String::new();
+    let mut parts_after_numbers = 0;
+    for part in inside.unwrap_or(word).split(',') {
+        match part.trim().split('@').map(units::number).collect::<Option<Vec<u64>>>() {
+            // A command can contain commas and numbers, as in `(2,put,x,5)`. In `(5,x=1,2)`, it is between two numbers.
+            Some(more) if parts_after_numbers < 2 => numbers.extend(more),
+            _ => {
+                command += part;
+                parts_after_numbers += usize::from(!numbers.is_empty());
+            }
+        }
+    }
+    (numbers, command.split_whitespace().collect())
+}
+
+/// Returns true for the record that many programs keep at index 0.
+fn is_placeholder(word: &str) -> bool {
+    word.starts_with('(') && matches!(numbers_and_command(word).0[..], [0] | [0, 0])
 }

@@ -9,7 +9,6 @@ use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units;
 
-use super::row::PrintedRow;
 use super::{Logs, ServerLog, end};
 
 /// The logs of a question, and what it says about the servers.
@@ -42,15 +41,13 @@ impl Default for LogTable {
 }
 
 impl LogTable {
-    /// Returns the table of a drawn start. It has the names only if a link can contain all of them.
+    /// Returns the table of a drawn start. It has the names only if they all differ.
     pub(crate) fn drawn(logs: Logs, labels: &Labels, leader: Option<ServerId>, down: Vec<ServerId>) -> LogTable {
         let names: Vec<String> = logs.servers.iter().map(|row| labels.name(row.server)).collect();
-        let is_read = |name: &String| {
-            PrintedRow::read(&format!("{name}: 1"), Index(1)).is_ok_and(|row| row.name == *name && !row.leads)
-        };
+        let all_differ = names.iter().enumerate().all(|(place, name)| !names[..place].contains(name));
         let is_numbered = (1..).zip(&logs.servers).all(|(number, row)| row.server.0 == number);
         let has_names = logs.servers.iter().any(|row| labels.own_name(row.server).is_some());
-        let names = if has_names && is_numbered && names.iter().all(is_read) { names } else { Vec::new() };
+        let names = if has_names && is_numbered && all_differ { names } else { Vec::new() };
         let shortest = logs.servers.iter().map(|row| row.log.iter().take_while(|term| term.0 == 1).count()).min();
         let first = Index(labels.first_index()).min(Index(shortest.unwrap_or(0) as u64 + 1));
         LogTable { logs, names, leader, down, first }

@@ -4,6 +4,7 @@ mod facts;
 mod printed;
 mod questions;
 mod roles;
+mod round_trip;
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::{String, ToString};

@@ -49,7 +49,7 @@ const LINES: &[(&str, i32, &str, &str)] = &[
     ),
     ("logs --run 1_1 1 none", 0, "expect S1 log = 1 1\n", ""),
     ("logs S1:_1_x", 2, "", "log 1: \"x\" is not a term from 1 to 99: write \"S1: 1 1 2\""),
-    ("logs S1:_1 server/2:_1", 2, "", "log 2: \"server/2\" is not the name of a server: write \"S1: 1 1 2\""),
+    ("logs S1:_1 server/2_1", 2, "", "log 2: \"server/2\" is not the name of a server: write \"S1: 1 1 2\""),
     ("logs S1:_1 S1:_1", 2, "", "log 2: S1 has two logs: give each server one log"),
     ("logs S1:_1_term", 2, "", "log 1: \"term\" needs a number: write \"term 2\""),
     (

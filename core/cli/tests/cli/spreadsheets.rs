@@ -95,6 +95,8 @@ fn the_layout_of_a_table_adds_no_server_and_no_entry() {
         ("Server,1,2\n1,1,1\n2,1,", "S1[1,1] S2[1]"),
         ("Server 1,1,1\nServer 2,1,", "Server 1[1,1] Server 2[1]"),
         ("Host,1,2\nalpha,1,1\nbeta,1,", "alpha[1,1] beta[1]"),
+        ("Server name,1,2\nAnn,1,1\nBob,1,", "Ann[1,1] Bob[1]"),
+        ("```\n节点1：[1,1] [2,3]\n节点2：[1,1]\n```", "节点1[1,3] 节点2[1]"),
         ("a 1,1,2\nb 1,1", "a[1,1,2] b[1,1]"),
         ("a;1 1 2\nb;1", "a[1,1,2] b[1]"),
         ("S1: 1; S2: 1\nS3: 1; S4: 1", "S1[1] S2[1] S3[1] S4[1]"),
@@ -120,7 +122,7 @@ fn an_ambiguous_table_of_logs_is_refused() {
         ("S1,1,1\nS2,1,\nTotal,2,1", "\"Total\" does not look like a server"),
         ("S1;S2\n1;1\n2;", "\"S2\" is not a term"),
         ("S1: 1 2 <- down\nS2: 1", "\"<-\" is not a term"),
-        ("S1: 1 \u{1b}[31m2", "U+001B"),
+        ("S1: 1 \u{1b}2", "U+001B"),
     ] {
         let answer = logs(table.as_bytes());
         assert!(answer.contains(error), "{table}: {answer}");

@@ -1,4 +1,4 @@
-//! Tables of logs as spreadsheets save them, rewritten as the Markdown rows that [`super::row`] reads.
+//! Tables of logs as spreadsheets save them, rewritten as the Markdown rows of a plain table.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -6,41 +6,32 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::units;
 
-use super::ReadError;
-use super::read::{error, is_head, names_indexes};
-use super::read_question::is_prose;
-use super::row::{BLANK_ROW, is_keyword, label_and_cells, words};
-
-/// Headings of the column with the names. Outside a spreadsheet, a server can have such a name.
-const NAME_HEADINGS: [&str; 12] =
-    ["name", "node", "nodes", "servers", "replica", "peer", "log", "id", "host", "hostname", "member", "machine"];
-/// Labels of a row that a spreadsheet has calculated.
-const TOTALS: [&str; 5] = ["total", "totals", "sum", "count", "average"];
+use super::heading::is_heading;
+use crate::possible_logs::edges::{ONLY_A_NAME, no_server, strangers};
+use crate::possible_logs::line_kinds::{counts_up, is_head, is_named_log, is_prose, read_alone};
+use crate::possible_logs::read_error::{ReadError, error};
+use crate::possible_logs::row::{BLANK_ROW, words};
 
 /// Rewrites a table without its separators, quotes, blank rows and margin. Other text keeps its meaning.
-pub(super) fn normalise(text: &str) -> Result<String, ReadError> {
-    let lines = text.trim_start_matches('\u{feff}').trim_end_matches('\u{1a}').split(['\n', '\r']);
+pub(super) fn rows(written: &[String]) -> Result<Vec<String>, ReadError> {
     let is_hint = |line: &str| line.trim_matches('"').strip_prefix("sep=").is_some_and(|rest| rest.len() == 1);
-    let mut lines: Vec<&str> = lines.filter(|line| !line.trim_matches(' ').is_empty() && !is_hint(line)).collect();
+    let mut lines: Vec<&str> = written.iter().map(String::as_str).filter(|line| !is_hint(line)).collect();
     if lines.len() < 2 {
-        return Ok(text.into());
+        return Ok(written.into());
     }
     remove_remark(&mut lines);
     // Separators alone are a blank row among named logs. Without names, they could be an empty log.
     let is_blank = |line: &&str| line.chars().all(|c| c.is_whitespace() || ",;|\"".contains(c));
     let filled: Vec<&str> = lines.iter().copied().filter(|line| !is_blank(line)).collect();
     let Some(separator) = ['\t', ';', ','].into_iter().find(|separator| separates(&filled, *separator)) else {
-        return Ok(if filled.iter().any(|line| is_named_log(line)) { filled } else { lines }.join("\n"));
+        let kept = if filled.iter().any(|line| is_named_log(line)) { filled } else { lines };
+        return Ok(kept.into_iter().map(String::from).collect());
     };
     let rows = rewrite(&filled, separator)?;
     match lines.iter().position(is_blank) {
         Some(place) if !rows.iter().any(|row| is_named_log(row)) => Err(error(place, "", BLANK_ROW.into())),
-        _ => Ok(rows.join("\n")),
+        _ => Ok(rows),
     }
-}
-
-fn is_named_log(line: &str) -> bool {
-    !label_and_cells(line).0.is_empty() && !is_head(line) && !is_prose(line)
 }
 
 /// Removes a remark such as `<- positions` after the indexes. After a log, a remark may state a fact, so it stays an error.
@@ -53,11 +44,6 @@ fn remove_remark(lines: &mut [&str]) {
             lines[place] = before;
         }
     }
-}
-
-fn counts_up(cells: &[&str]) -> bool {
-    let numbers: Option<Vec<u64>> = cells.iter().map(|cell| units::number(cell)).collect();
-    numbers.is_some_and(|all| all.len() > 1 && all.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1])))
 }
 
 /// Splits a line outside quotes and brackets. A CSV parser would split `(1,x=3)`, which people type without quotes.
@@ -82,12 +68,14 @@ fn separates(lines: &[&str], separator: char) -> bool {
     // `S1 1,1,2` has an entry in its first cell, unlike `Server 1,1,2` above `Server 2,1`.
     let starts_with_log = |row: &Vec<&str>| {
         let same_word = |other: &&Vec<&str>| words(other[0]).first() == words(row[0]).first();
-        has_entries(row[0]) && (!is_word(words(row[0])[0]) || rows.iter().filter(same_word).count() < 2)
+        let is_numbered = |word: &str| is_word(word) && rows.iter().filter(same_word).nth(1).is_some();
+        has_entries(row[0]) && (row[0].contains([':', '[']) || !is_numbered(words(row[0])[0]))
     };
     let with_entries = || rows.iter().filter(|row| row[1..].iter().any(|cell| !cell.is_empty()));
     let is_aligned = separator == '\t' && rows.iter().any(|row| row.len() != rows[0].len());
     let has_bars = lines.iter().any(|line| line.contains('|'));
-    rows.len() > 1 && with_entries().count() > 0 && !with_entries().any(starts_with_log) && !is_aligned && !has_bars
+    let has_cells = || is_heading(&rows[0]) && !has_entries(rows[0][0]) || !with_entries().any(starts_with_log);
+    rows.len() > 1 && with_entries().count() > 0 && has_cells() && !is_aligned && !has_bars
 }
 
 fn is_word(text: &str) -> bool {
@@ -101,7 +89,10 @@ fn has_entries(cell: &str) -> bool {
 
 /// Returns true for a title or a sentence. A row with a term in a cell of its own is never one.
 fn is_text(row: &[&str]) -> bool {
-    !row.iter().any(|cell| units::number(cell).is_some()) && is_prose(&row.join(" "))
+    let is_log = |cell: &&str| {
+        units::number(cell).is_some() || read_alone(cell).is_some_and(|row| row.name.is_empty() && !row.log.is_empty())
+    };
+    !row.iter().any(is_log) && !is_heading(row) && is_prose(&row.join(" "))
 }
 
 fn rewrite(lines: &[&str], separator: char) -> Result<Vec<String>, ReadError> {
@@ -122,49 +113,31 @@ fn rewrite(lines: &[&str], separator: char) -> Result<Vec<String>, ReadError> {
         rows.iter_mut().for_each(|row| _ = row.drain(column..row.len().min(column + margin)));
     }
     let indexes: Vec<&str> = rows[0][1..].iter().copied().take_while(|cell| !cell.is_empty()).collect();
-    let is_heading = |cell: &str| cell.is_empty() || NAME_HEADINGS.contains(&&*cell.to_lowercase());
-    if is_heading(rows[0][0]) && (counts_up(&indexes) || indexes == ["1"]) {
-        rows[0][0] = "index";
+    if rows[0][0].is_empty() && (counts_up(&indexes) || indexes == ["1"])
+        || is_head(&rows[0].join(" ")) && !has_entries(rows[0][0])
+    {
+        // Below the indexes, the first column of a sheet has names, even if they are numbers.
+        rows[0][0] = "server";
     }
-    let has_head = names_indexes(rows[0][0].trim_end_matches(':'));
-    if (has_head || is_heading(rows[0][0])) && rows[0][1 + indexes.len()..].iter().any(|cell| !cell.is_empty()) {
+    let has_head = is_heading(&rows[0]);
+    if (has_head || rows[0][0].is_empty()) && rows[0][1 + indexes.len()..].iter().any(|cell| !cell.is_empty()) {
         return Err(error(0, "", "the first row has an empty cell: write an index above each entry".into()));
     }
-    check_edges(&rows[usize::from(has_head)..], !has_head && counts_up(&indexes))?;
+    check_titles(&rows[usize::from(has_head)..])?;
     for (place, row) in places.into_iter().zip(rows) {
-        // Below a heading, the first column has names, even if they are numbers.
-        let colon = if has_head && units::number(row[0]).is_some() { ":" } else { "" };
         // A row of dashes would be the rule below the head of a Markdown table.
         let cells: Vec<&str> = row[1..].iter().map(|cell| if *cell == "-" { "_" } else { cell }).collect();
         rewritten[place] = match cells[..] {
-            [] => [row[0], colon].concat(),
-            _ => format!("| {}{colon} | {} |", row[0], cells.join(" | ")),
+            [] if !has_head => row[0].into(),
+            _ => format!("| {} | {} |", row[0], cells.join(" | ")),
         };
     }
     Ok(rewritten)
 }
 
-/// Refuses a title, a heading, a total or a footnote that has the form of a log, and so would enlarge the cluster.
-fn check_edges(rows: &[Vec<&str>], first_counts_up: bool) -> Result<(), ReadError> {
-    // `S1` is like `S2`, `Node a` like `Node b`, and `a` like `b`.
-    let stem = |row: &Vec<&str>| {
-        let letters: String = row[0].chars().take_while(|c| c.is_alphabetic()).collect();
-        if letters.len() < 2 { String::new() } else { letters.to_lowercase() }
-    };
-    let stems: Vec<String> = rows.iter().map(stem).collect();
-    let is_unique = |own: &String| stems.iter().filter(|other| *other == own).count() == 1;
-    for place in [0, rows.len() - 1] {
-        let (name, own) = (rows[place][0], &stems[place]);
-        let advice = match &rows[place][1..] {
-            _ if own.is_empty() || !is_unique(own) || words(name).into_iter().any(is_keyword) => continue,
-            cells if cells.iter().all(|cell| cell.is_empty()) => "remove its row, or write \"none\" for an empty log",
-            _ if TOTALS.contains(&&**own) => "remove its row",
-            _ if place == 0 && first_counts_up && !stems.iter().all(is_unique) && !name.ends_with(':') => {
-                "write \"index\" for a heading, or a colon after the name of a server"
-            }
-            _ => continue,
-        };
-        return Err(error(place, name, format!("\"{name}\" does not look like a server: {advice}")));
-    }
-    Ok(())
+/// Refuses a title or a footnote, which a sheet saves like a server with an empty log.
+fn check_titles(rows: &[Vec<&str>]) -> Result<(), ReadError> {
+    let names: Vec<&str> = rows.iter().map(|row| row[0]).collect();
+    let title = strangers(&names).into_iter().find(|place| rows[*place][1..].iter().all(|cell| cell.is_empty()));
+    title.map_or(Ok(()), |place| Err(no_server(place, names[place], ONLY_A_NAME)))
 }

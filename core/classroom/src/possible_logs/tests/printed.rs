@@ -38,6 +38,17 @@ fn each_printed_form_is_read() {
         (&["S0 (leader): 1", "S1: 1 (crashed)", "S2: term 1 vote S0"], "S0:1.leader_S1:1.down_S2:none.term.1.vote.S0"),
         (&["Log Index 1 2\nS1 1 1", "S2 1"], "1.1_1"),
         (&["log index 3 4", "2 2 commit 3", "none"], "1.1.2.2.commit.3_1.1"),
+        (&["[1,1] [2,2] [3,2]", "[1,1]", "[]"], "1.2.2_1_0"),
+        (&["index 2\n(1,2) (2,3)"], "1.1.2"),
+        (&["[1,1] | [1,2]"], "1.1_1.2"),
+        (&["(1,put,x,5) (2,get,x)"], "1.2"),
+        (&["[[1, 1, 2], [1, 1], []]"], "1.1.2_1.1_0"),
+        (&["map[S1:[1 2] S2:[1]]"], "1.2_1"),
+        (&["[S1] [{0 <nil>} {2 x}]", "S2 -> [{0 <nil>}]"], "2_0"),
+        (&["id=1 currentTerm=3 votedFor=2 log=[1]", "id=2 term=3 votedFor=-1 log=[]"], "1.term.3.vote.S2_none.term.3"),
+        (&["Leader: 1\nFollower: 1\nFollower: -"], "leader:1.leader_Follower.1:1_Follower.2:none"),
+        (&["Old leader: 1\nS2 [leader of term 2]: 1"], "Old.leader:1_S2:1.term.2.leader"),
+        (&["a_b: 1 term 2 vote é", "é: 1"], "1.term.2.vote.S2_1&names=a_b,%C3%A9"),
     ] {
         assert_eq!(read(texts), expected, "{texts:?}");
     }
@@ -53,7 +64,23 @@ fn nothing_is_dropped_in_silence() {
         (&["S1\t1\t\t2"], "log 1: entry 2 is missing"),
         (&["1 2 | 1", "1"], "log 1: \"|\" separates entries or logs"),
         (&["S1:", "2", "2", "4"], "log 1: \"S1:\" has no log"),
-        (&["(1,2)"], "log 1: \"(1,2)\" is not a term"),
+        (&["(1,2)"], "log 1: either number of \"(1,2)\" can be the index"),
+        (&["[1,1] [2,1]", "[1,1] [3,1]"], "log 2: \"(3,1)\" is not the next index"),
+        (&["[1,1] [2,2] [3]"], "log 1: only some entries have an index"),
+        (&["[{1 100} {1 101}]"], "log 1: \"(1,100)\" is not the next index"),
+        (&["[[1,1],[1,2],[1,3]]"], "log 1: each pair can be one entry or a whole log"),
+        (&["S1: (term 1) (term 2)"], "log 1: a server has one current term"),
+        (&["S1 length=2 log=[1 1]"], "log 1: \"log=\" is not a term"),
+        (&["- 1 2\n- 1"], "log 1: entry 1 is missing"),
+        (&["Follower 1 1 2\nFollower 2 1"], "log 2: Follower has two logs"),
+        (&["Server,Port,Log\nS1,80,1\nS2,81,1"], "log 1: the heading has the unknown column \"Port\""),
+        (&["| Knoten | Platz 3 | Platz 4 |\n| a | 2 | 2 |"], "log 1: the heading has the unknown column \"Platz 3\""),
+        (&["Server  Term  Log\nS1  1 1 2"], "log 1: \"S1  1 1 2\" does not fit the heading"),
+        (&["Rechner,1,2,3\nAnn,1,1,2\nBob,1,,"], "log 1: \"Rechner\" does not look like a server"),
+        (&["Week 3\nS1: 1\nS2: 1"], "log 1: \"Week\" does not look like a server"),
+        (&["**Raft**\nAnn: 1\nBob: 1"], "log 1: \"Raft\" does not look like a server"),
+        (&["S1: 1\nS2: 1\nNumber of servers: 3"], "log 3: \"Number of servers\" does not look like a server"),
+        (&["S1 1 2 S2: 1"], "log 1: \"S1 1 2 S2\" is not the name of a server"),
         (&["1.1 1.3"], "log 1: \"1.3\" is not a term"),
         (&["1 x"], "log 1: \"x\" is not a term"),
         (&["(1,x=1)", "(1,x=2)"], "log 2: S1 has another command in entry 1 of term 1"),
@@ -62,7 +89,7 @@ fn nothing_is_dropped_in_silence() {
         (&["1 1", "index 1 2"], "log 2: \"index\" starts the line with the indexes"),
         (&["index 1 2"], "log 1: the text has no log"),
         (&["a: 1", "(A): 1"], "log 2: (A) has two logs"),
-        (&["a<b: 1"], "log 1: \"a<b\" is not the name of a server"),
+        (&["a<b 1"], "log 1: \"a<b\" is not the name of a server"),
         (&["1 leader", "1 leader"], "log 2: S1 is the leader already"),
         (&["1 term 2 vote b"], "log 1: S1 cannot vote for b"),
         (&["1 commit 2"], "log 1: the commit index of S1 is 2"),
@@ -119,6 +146,9 @@ fn pasted(text: &str) -> String {
 fn the_table_is_found_between_the_sentences_of_a_question() {
     for (text, expected) in [
         ("S1: 1 2\nS2: 1", "1.2_1 +0"),
+        ("## Raft\n```\nS1: 1 2\nS2: 1\n```\nCurrent term: 3\nnextIndex: 3 2", "1.2_1 +3"),
+        ("三台服务器的日志如下：\nS1：1 2\nS2：1", "1.2_1 +1"),
+        (" node | log\n------+------\n a    | {1,2}\n b    | {1}\n(2 rows)", "a:1.2_b:1 +1"),
         ("left: 1\nright:", "left:1_right:none +0"),
         ("Question 3\nS1 1 2\nS2 1\nPage 4", "1.2_1 +2"),
         ("S1 led term 2; it has\ncrashed.\nLog index 1 2\nS1 1 2\nS2 1\nS3\nS2 is down.\n7", "1.2_1_0 +4"),
@@ -149,5 +179,16 @@ fn a_broken_row_of_a_question_is_an_error_in_each_place() {
         ("Who wins?\nSay why.", "log 1: the text has no log"),
     ] {
         assert!(pasted(text).starts_with(expected), "{text}: {}", pasted(text));
+    }
+}
+
+#[test]
+fn a_link_has_each_name_of_the_whiteboard_and_no_other() {
+    let link = "#logs=1_1_0&names=Leader,a%2C%20b:%20%7C,%26ask&no-op";
+    let setup = crate::whiteboard::Setup::of_table(&LogTable::from_link(link).expect("a table"));
+    assert_eq!(setup.table().names, ["Leader", "a, b: |", "&ask"]);
+    assert_eq!(setup.table().link(), link);
+    for names in ["a", "a,b,c", "a,a", "a,", "a,%FF", "a,twenty-one-characters"] {
+        assert_eq!(LogTable::from_link(&format!("#logs=1_1&names={names}")), None, "{names}");
     }
 }
