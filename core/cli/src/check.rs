@@ -1,5 +1,7 @@
 //! `raftlab check`: runs scenarios to their last step and prints the expectations that failed.
 
+pub mod header;
+
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::process::ExitCode;
@@ -134,15 +136,15 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     let checked = OpenDocument::read(file).and_then(|open| match open.document.kind() {
         DocumentKind::Level => Ok((check_level(&open.game()?), Vec::new())),
         DocumentKind::Lesson => Ok(check_lesson(&open.unchecked_lesson()?)),
-        _ => Loaded::of_scenario(&open).map(check_scenario),
+        _ => Loaded::of_scenario(&open).map(|loaded| check_scenario(loaded, header::warnings(&open.document))),
     });
     checked.unwrap_or_else(|errors| {
         (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new())
     })
 }
 
-fn check_scenario(loaded: Loaded) -> (FileVerdict, Vec<Warning>) {
-    let mut warnings: Vec<Warning> = texts_that_name_servers(&loaded.parsed()).collect();
+fn check_scenario(loaded: Loaded, mut warnings: Vec<Warning>) -> (FileVerdict, Vec<Warning>) {
+    warnings.extend(texts_that_name_servers(&loaded.parsed()));
     let impossible = Logs::of_start(&loaded.labelled.scenario).and_then(|logs| logs.objection());
     warnings.extend(impossible.map(|reason| Warning { line: None, text: reason.at_start().into() }));
     let (run, is_over) = Run::played(loaded.scenario(), MOST_EVENTS);

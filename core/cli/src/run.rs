@@ -22,6 +22,7 @@ use raft_sim_explain::state::State;
 use raft_sim_scenario::{ParseError, Scenario, read_condition};
 
 use crate::arguments::{self, count, time};
+use crate::check::header::rules_without_setting;
 use crate::check::{MOST_EVENTS, Warning, texts_that_name_servers};
 use crate::input::Input;
 use crate::outcome::{Outcome, verdict};
@@ -87,6 +88,7 @@ impl Run {
         for Warning { line, text } in texts_that_name_servers(&loaded.parsed()) {
             note(format!("line {}: {text}", line.unwrap_or_default()));
         }
+        rules_without_setting(&loaded.labelled.scenario).for_each(|(_, warning)| note(warning));
         if let Some(seeds) = self.seeds.clone() {
             return self.run_seeds(loaded, seeds, out);
         }

@@ -494,10 +494,10 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "snapshot-keeps-conflict",
         rule: "A server compares its log with the last entry of a new snapshot. If they conflict, the server deletes its whole log.",
-        instead: "The entries after the snapshot stay.",
+        instead: "It keeps the conflicting term at the snapshot's last index, and the entries after it.",
         breaks: None,
         section: "§7",
-        seen: "hashicorp/raft#697, openraft#559",
+        seen: "hashicorp/raft#697",
         change: Change::Rule("snapshot-base = last.index@(if own-term = none then last.term else own-term)"),
     },
 ];

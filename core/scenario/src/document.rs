@@ -19,6 +19,7 @@
 pub(crate) mod statements;
 pub(crate) mod parse;
 mod format;
+mod used_names;
 
 use alloc::string::String;
 use alloc::vec::Vec;

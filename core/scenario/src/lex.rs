@@ -271,6 +271,11 @@ impl<'a> Line<'a> {
         self.peek().map_or(Ok(()), |word| Err(self.error(word, Problem::Leftover)))
     }
 
+    /// Returns the text of the line, whatever has been read.
+    pub(crate) fn whole(&self) -> &'a str {
+        self.text
+    }
+
     // Errors.
 
     pub(crate) fn error(&self, word: Word<'_>, problem: Problem) -> ParseError {

@@ -5,6 +5,7 @@ mod classes;
 mod command_lines;
 mod documents;
 mod exams;
+mod header;
 mod input_and_output;
 mod json;
 mod kv_store;

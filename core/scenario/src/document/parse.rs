@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raft_core::compact;
 
-use super::{DocumentKind, DocumentRun, Extras, PICTURE_PARTS, statements};
+use super::{DocumentKind, DocumentRun, Extras, PICTURE_PARTS, statements, used_names};
 use crate::lex::{Line, Result, Roster};
 use crate::parse::{self, at_start, is_trigger};
 use crate::{Action, MAX_BYTES, MAX_MISTAKES, ParseError, Parsed, Problem, spelling};
@@ -173,7 +173,14 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<Doc
     });
     match parsed {
         Ok(Parsed { scenario, lines }) => Ok(DocumentRun { scenario, lines, extras }),
-        Err(mistakes) => Err(mistakes.into_iter().map(|mistake| with_suggestion(mistake, kind)).collect()),
+        Err(mistakes) => {
+            let explain = |mistake: ParseError| {
+                let line = lines.iter().find(|line| line.number == mistake.line);
+                let used_name = line.and_then(|line| used_names::correction(*line, &names, &extras.labels));
+                used_name.unwrap_or_else(|| with_suggestion(mistake, kind))
+            };
+            Err(mistakes.into_iter().map(explain).collect())
+        }
     }
 }
 

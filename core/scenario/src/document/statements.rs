@@ -265,7 +265,10 @@ fn option(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Resu
     const WHAT: &str = "the name of a detour with the text of its button such as \"option deputy: Make S2 the deputy\"";
     let step = step.ok_or_else(|| line.error_at_start(Problem::Expected("a step with a \"stop\" above a button")))?;
     let mut before_colon = line.take_until(':');
-    let detour = link_name(&mut before_colon, WHAT)?;
+    let detour = link_name(
+        &mut before_colon,
+        "a name of small letters, digits and hyphens such as \"option deputy: Make S2 the deputy\"",
+    )?;
     before_colon.end().map_err(|_| before_colon.error_here(Problem::Expected(WHAT)))?;
     extras.options.push(OnLine { line: line.number, value: StepOption { step, detour, words: text(line, WHAT)? } });
     Ok(())

@@ -121,8 +121,10 @@ pub(super) fn meanings(written: &[char], at: usize) -> Vec<Meaning> {
     let bare = bare(&word, is_last);
     let cased = cased(&bare);
     let hyphened = cased.replace('_', "-");
-    // The move of a guide needs its colon.
-    all.extend(word.ends_with(':').then(|| (at..end, format!("{cased}:"))));
+    // The move of a guide and the name of an option need their colon.
+    if word.ends_with(':') {
+        all.extend([&cased, &hyphened].map(|word| (at..end, format!("{word}:"))));
+    }
     all.extend([word, bare, cased.clone(), hyphened].map(|word| (at..end, word)));
     if !is_partition {
         all.extend(comment(line, at));

@@ -58,8 +58,15 @@ impl Comparison {
         }
     }
 
-    /// The result in words, with the first difference.
+    /// The result in words, with the first difference and the settings that a run needs to show it.
     pub fn text(&self, rule: Rule) -> Text {
+        match self.difference().and_then(|_| rule.when_applied()) {
+            Some(condition) => Text::sentences([self.verdict(rule), condition]),
+            None => self.verdict(rule),
+        }
+    }
+
+    fn verdict(&self, rule: Rule) -> Text {
         let difference = self.difference().map_or_else(Text::default, |first| first.text(rule));
         match self {
             Comparison::Same => "This rule gives the paper's answer for all small inputs.".into(),

@@ -4,6 +4,7 @@
 //!   answers the core.
 //! - [`expression`]: the tree of an expression, its result and its canonical text.
 //! - [`compare`]: an edited rule beside the paper's.
+//! - `conditions`: the settings that a rule needs.
 //! - `parse`: text to expression, with its types checked.
 //!
 //! An expression has no loops and a limited length, so each evaluation ends after a few steps.
@@ -13,6 +14,7 @@ pub mod expression;
 mod parse;
 pub mod table;
 pub mod compare;
+mod conditions;
 
 #[cfg(test)]
 mod small_inputs;

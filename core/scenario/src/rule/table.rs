@@ -206,7 +206,6 @@ rules! {
     }
     pre_vote_despite_leader as grants_pre_vote(hears_leader: bool) -> bool {
         "True if a server can grant a pre-vote. `hears-leader` is true if it has heard from a leader recently. Without a leader, this rule is not applied.",
-        given "hears-leader",
         "not hears-leader", All, "thesis §9.6",
         "A server that was disconnected does not replace a leader that works.",
     }

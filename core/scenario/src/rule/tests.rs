@@ -240,6 +240,7 @@ fn an_edited_rule_is_compared_with_the_papers() {
     check("counts-for-commit = false", "stricter");
     check("previous-matches = previous.index = 0 or own-term = previous.term", "same");
     check("conflicts = true", "different");
+    check("grants-pre-vote = false", "stricter");
     check("answers-old-leader = false", "stricter");
     check("follower-commit = min(leader-commit, last-index)", "weaker");
     check("follower-commit = if leader-commit < match-index then leader-commit else match-index", "same");
