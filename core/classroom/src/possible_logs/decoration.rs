@@ -1,7 +1,7 @@
 //! The one place that turns a table as people paste it into the plain rows that [`super::row`] reads.
 //!
 //! 1. Characters: colours, borders, Markdown's emphasis and the wide signs of Chinese keyboards.
-//! 2. Lines: fences, rules, bullets and time stamps.
+//! 2. Lines: fences, prompts, rules, bullets and time stamps.
 //! 3. [`fields`]: the lists, records and `key=value` of a program's output.
 //! 4. [`spreadsheet`]: separators, quotes and margins.
 //! 5. [`heading`]: the row that names the columns.
@@ -46,11 +46,14 @@ fn content_lines(text: &str) -> Vec<String> {
         line.len() >= language.len() + 3 && language.trim().chars().all(char::is_alphabetic)
     };
     let lines = text.trim_end_matches('\u{1a}').split(['\n', '\r']).filter(|line| !is_fence(line));
+    let is_prompt = |line: &str| line.split_whitespace().next() == Some("$");
     let lines = lines.map(|line| String::from(without_marks(&plain_characters(line))));
     let mut lines_with_bars = 0;
     let has_content = |line: &String| {
         lines_with_bars += usize::from(line.contains('|'));
-        !line.trim_matches(' ').is_empty() && !is_rule(line, lines_with_bars == 2 && line.contains('|'))
+        !line.trim_matches(' ').is_empty()
+            && !is_prompt(line)
+            && !is_rule(line, lines_with_bars == 2 && line.contains('|'))
     };
     lines.filter(has_content).collect()
 }

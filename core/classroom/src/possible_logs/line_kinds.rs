@@ -72,7 +72,7 @@ pub(super) fn starts_as_row(line: &str) -> bool {
     match cells.iter().zip(1..).take_while(is_entry).count() {
         _ if is_head(line)
             || read_alone(line).is_some_and(|row| {
-                row.log.len() > 1 || row.has_log && (is_numbered(&row.name) || line.contains(['[', '|']))
+                row.log.len() > 1 || row.has_log && (row.name.split(' ').any(is_numbered) || line.contains(['[', '|']))
             }) =>
         {
             true

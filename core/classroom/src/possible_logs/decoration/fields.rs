@@ -61,10 +61,17 @@ pub(super) fn plain(line: &str) -> String {
     plain_keys(&plain_brackets(&with_colon(&line).unwrap_or(line)))
 }
 
-/// Rewrites `[S1] 1 2` and `S1 -> 1 2`.
+/// Gives a colon to the name in `[S1] 1 2`, `*S1* 1 2`, `S1 -> 1 2` and `Node 1 [1, 2]`.
 fn with_colon(line: &str) -> Option<String> {
-    let in_brackets = line.trim_start().strip_prefix('[').and_then(|rest| rest.split_once(']'));
-    let (name, log) = in_brackets.or_else(|| ["->", "=>", "→"].into_iter().find_map(|arrow| line.split_once(arrow)))?;
+    let enclosed = |(open, close): (char, char)| line.trim_start().strip_prefix(open)?.split_once(close);
+    let before_arrow = || ["->", "=>", "→"].into_iter().find_map(|arrow| line.split_once(arrow));
+    let before_list = || {
+        let (name, list) = line.split_at(line.find('[')?);
+        let starts_with_entry = list[1..].starts_with(|c: char| c.is_ascii_digit() || "[]({".contains(c));
+        (words(name).len() == 2 && starts_with_entry && !name.contains('\t')).then_some((name, list))
+    };
+    let (name, log) =
+        [('[', ']'), ('*', '*')].into_iter().find_map(enclosed).or_else(before_arrow).or_else(before_list)?;
     let name = name.trim();
     let id =
         name.split_once(' ').filter(|(noun, _)| Keyword::of(noun) == Some(Keyword::Name)).map_or(name, |(_, id)| id);

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::units;
 
-use crate::possible_logs::line_kinds::{counts_up, is_head, is_named_log, is_prose};
+use crate::possible_logs::line_kinds::{counts_up, is_caption, is_head, is_named_log, is_prose};
 use crate::possible_logs::read_error::{ReadError, error};
 use crate::possible_logs::row::words;
 use crate::possible_logs::vocabulary::Keyword;
@@ -41,7 +41,9 @@ impl Column {
             ([] | [Keyword::Log], Some(index)) if !is_first => Some(Column::Entry(index)),
             (_, Some(_)) => None,
             (all, _) if is_first => all.iter().all(is_corner).then_some(Column::Name),
-            ([Keyword::Log, ..], _) if !parts().any(|part| part.eq_ignore_ascii_case("index")) => Some(Column::Log),
+            ([Keyword::Log, ..] | [.., Keyword::Log], _) if !parts().any(|part| part.eq_ignore_ascii_case("index")) => {
+                Some(Column::Log)
+            }
             ([Keyword::Role], _) => Some(Column::Role),
             ([Keyword::Vote], _) => Some(Column::Vote),
             ([Keyword::Term], _) => Some(Column::Number("term")),
@@ -70,8 +72,8 @@ pub(super) fn is_heading(cells: &[&str]) -> bool {
         title.starts_with(char::is_alphabetic) && title == title_and_number(others[0]).0
     };
     !others.is_empty() && is_title(first) && Column::of(first, true).is_some()
-        || cells[1..].iter().any(is_known)
-        || counts_up(&numbers) && others.iter().all(has_same_title)
+        || words(cells[0]).len() <= 2 && cells[1..].iter().any(is_known)
+        || counts_up(&numbers) && words(first).len() <= 2 && others.iter().all(has_same_title)
 }
 
 /// Replaces the heading by a line such as `index 10 11`, and writes the titles of other columns into their cells.
@@ -87,12 +89,14 @@ pub(super) fn apply(mut lines: Vec<String>) -> Result<Vec<String>, ReadError> {
         let has_names = columns[0] == Column::Name && cells(&lines[place])[0] != "index";
         let has_bars = lines[place].contains('|');
         let only_indexes = columns[1..].iter().all(|column| matches!(column, Column::Entry(_)));
-        if has_names && has_bars || !only_indexes {
+        // `Server logs` is a title, which says nothing about the rows.
+        let is_title = !has_bars && !is_aligned(&lines[place]) && columns == [Column::Name, Column::Log];
+        if has_names && has_bars || !only_indexes && !is_title {
             let is_row = |line: &&mut String| {
                 if has_bars {
                     line.contains('|')
                 } else {
-                    line.trim().contains("  ") && cells(line).len() >= columns.len() || !is_prose(line)
+                    is_aligned(line) && cells(line).len() >= columns.len() || !is_prose(line)
                 }
             };
             for (number, line) in lines[place + 1..].iter_mut().filter(is_row).enumerate() {
@@ -111,13 +115,17 @@ pub(super) fn apply(mut lines: Vec<String>) -> Result<Vec<String>, ReadError> {
     Ok(lines)
 }
 
+fn is_aligned(line: &str) -> bool {
+    line.trim().contains("  ") || line.trim().contains('\t')
+}
+
 /// Splits a line at its bars, or else at the space that aligns its columns.
 fn cells(line: &str) -> Vec<&str> {
     let line = line.trim();
     if line.contains('|') {
         return line.strip_prefix('|').unwrap_or(line).trim_end_matches(['|', ' ']).split('|').map(str::trim).collect();
     }
-    let gap = if line.contains("  ") || line.contains('\t') { "  " } else { " " };
+    let gap = if is_aligned(line) { "  " } else { " " };
     line.split('\t').flat_map(|part| part.split(gap)).map(str::trim).filter(|cell| !cell.is_empty()).collect()
 }
 
@@ -126,10 +134,15 @@ fn columns(line: &str, next: &str) -> Result<Option<Vec<Column>>, ReadError> {
     let cells = cells(line);
     let read = || cells.iter().enumerate().map(|(place, cell)| Column::of(cell, place == 0).ok_or(*cell));
     if !line.contains('|') {
-        // Without bars, an unknown word makes the line a sentence.
         let titles = read().collect::<Result<Vec<_>, _>>().ok();
         let titles = titles.filter(|all| all.iter().any(|column| !matches!(column, Column::Name | Column::Entry(_))));
-        return Ok(titles.or_else(|| indexes(line, next)));
+        let known = titles.or_else(|| indexes(line, next));
+        // An unknown word makes the line a sentence, unless its columns would then be read as entries.
+        let has_numbers = read().any(|column| matches!(column, Ok(Column::Number(_))));
+        let has_columns = is_aligned(line) || has_numbers && read().filter(Result::is_err).count() == 1;
+        if known.is_some() || !has_columns || !is_prose(line) || is_caption(line) {
+            return Ok(known);
+        }
     }
     if !is_heading(&cells) {
         return Ok(None);

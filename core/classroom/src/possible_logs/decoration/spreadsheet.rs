@@ -58,7 +58,12 @@ fn split(line: &str, separator: char) -> Vec<&str> {
         }
         c == separator && depth == 0 && !is_quoted
     };
-    line.split(ends_cell).map(|cell| cell.trim().trim_matches('"').trim()).collect()
+    line.split(ends_cell).map(|cell| whole_number(cell.trim().trim_matches('"').trim())).collect()
+}
+
+/// Removes the `.0` that a data frame adds to the numbers of a column with an empty cell.
+fn whole_number(cell: &str) -> &str {
+    cell.strip_suffix(".0").filter(|number| units::number(number).is_some()).unwrap_or(cell)
 }
 
 /// Returns true if a character separates the cells of these lines, and does not merely align or punctuate them.
@@ -74,7 +79,14 @@ fn separates(lines: &[&str], separator: char) -> bool {
     let with_entries = || rows.iter().filter(|row| row[1..].iter().any(|cell| !cell.is_empty()));
     let is_aligned = separator == '\t' && rows.iter().any(|row| row.len() != rows[0].len());
     let has_bars = lines.iter().any(|line| line.contains('|'));
-    let has_cells = || is_heading(&rows[0]) && !has_entries(rows[0][0]) || !with_entries().any(starts_with_log);
+    let has_heading =
+        || is_heading(&rows[0]) && !has_entries(rows[0][0]) || rows[0][0].is_empty() && counts_up(&rows[0][1..]);
+    // `Follower 1,1,` is below `Leader,1,2`.
+    let is_grid = || {
+        rows.iter().all(|row| row.len() == rows[0].len() && words(row[0]).len() <= 2 && !row[0].contains([':', '[']))
+            && with_entries().any(|row| is_word(row[0]) && words(row[0]).len() == 1)
+    };
+    let has_cells = || has_heading() || is_grid() || !with_entries().any(starts_with_log);
     rows.len() > 1 && with_entries().count() > 0 && has_cells() && !is_aligned && !has_bars
 }
 

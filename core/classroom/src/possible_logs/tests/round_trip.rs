@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_engine::world::rng::{Purpose, Random};
 
-use crate::possible_logs::{LogTable, PastedQuestion};
+use crate::possible_logs::{LogTable, PastedQuestion, ServerLog};
 use crate::whiteboard::Setup;
 
 const NAMES: [[&str; 4]; 9] = [
@@ -145,7 +145,7 @@ impl Meant {
     }
 
     fn is(&self, table: &LogTable, row: &str) -> bool {
-        let is_same = |(place, server): (usize, &crate::possible_logs::ServerLog)| {
+        let is_same = |(place, server): (usize, &ServerLog)| {
             let meant = core::iter::repeat_n(1, self.first - 1).chain(self.logs[place].iter().copied());
             server.log.iter().map(|term| term.0 as usize).eq(meant)
                 && table.name(server.server) == self.names[place]
