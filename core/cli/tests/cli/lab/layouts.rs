@@ -78,6 +78,25 @@ fn modules_come_from_a_relative_replacement_or_from_vendor() {
     check(&desk.replay("", APPLIES), 0, &["1 passed"]);
 }
 
+#[test]
+#[ignore = "needs Go"]
+fn modules_come_from_a_workspace() {
+    let raft = MONARCH.replace("course/labrpc", "labrpc");
+    let desk = Desk::with("workspace", &raft);
+    fs::remove_file(desk.path("go.mod")).expect("a file");
+    desk.write("raft/go.mod", "module raft\ngo 1.21\n");
+    desk.write("labrpc/go.mod", "module labrpc\ngo 1.21\n");
+    desk.write("go.work", "go 1.21\n\nuse (\n\t./raft\n\t./labrpc // the network\n)\n");
+    check(&desk.replay("", APPLIES), 0, &["1 passed"]);
+
+    // One module is outside the folder of the labs.
+    desk.write("raft/raft.go", &raft.replace("\"labrpc\"", "\"labrpc\"; _ \"modules.invalid/colours\""));
+    desk.write("../colours/go.mod", "module modules.invalid/colours\ngo 1.21\n");
+    desk.write("../colours/colours.go", "package colours");
+    desk.write("go.work", "go 1.21\nuse ./raft\nuse labrpc\nuse \"../colours\"\n");
+    check(&desk.replay("", APPLIES), 0, &["1 passed"]);
+}
+
 /// Builds a folder of links to another folder, in which one file has another text.
 fn link_except(from: &Path, to: &Path, file: &Path, text: &str) {
     fs::create_dir_all(to).expect("a folder");
