@@ -8,6 +8,7 @@ mod hooks;
 mod manifest;
 mod folder;
 mod parts;
+mod unsent_fields;
 mod copy;
 mod toolchain;
 mod cache;
@@ -15,6 +16,10 @@ pub mod stacks;
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
+#[cfg(unix)]
+use std::os::unix::fs::symlink as symlink_dir;
+#[cfg(windows)]
+use std::os::windows::fs::symlink_dir;
 use std::path::{Path, PathBuf};
 
 use cache::BuildFolder;
@@ -22,6 +27,7 @@ use copy::{Extent, LabCopy};
 use folder::LabFolder;
 pub use parts::{LabPart, LabParts};
 use toolchain::Toolchain;
+pub use unsent_fields::UnsentField;
 
 use crate::output::note;
 
@@ -33,6 +39,8 @@ pub struct Lab {
     pub parts: LabParts,
     /// The folders of its packages.
     pub folders: Vec<PathBuf>,
+    /// The fields of its messages that gob leaves out.
+    pub unsent_fields: Vec<UnsentField>,
     /// The file and line of each method of the Raft, by its name.
     methods: BTreeMap<String, String>,
 }
@@ -49,10 +57,8 @@ impl Lab {
         let build = |extent| -> Result<_, String> {
             let copy = LabCopy::of(&folder, extent, &go)?;
             let module = cache.fill("module", &copy.files)?;
-            #[cfg(unix)]
             if let Some(vendor) = &copy.vendor {
-                std::os::unix::fs::symlink(vendor, module.join("vendor"))
-                    .map_err(|error| format!("{}: {error}", module.display()))?;
+                symlink_dir(vendor, module.join("vendor")).map_err(|error| format!("{}: {error}", module.display()))?;
             }
             let program = cache.program(&(&copy.files, &overlay));
             Ok(go.build(&module, &overlay, &program)?.map(|()| (program, copy.folders)))
@@ -80,7 +86,8 @@ impl Lab {
                 |(name, line): (&str, usize)| (name.to_owned(), format!("{}/{}:{line}", folder.raft, file.name));
             methods.extend(file.methods().map(place));
         }
-        Ok(Lab { command, parts: LabParts::of(&own), folders, methods })
+        let unsent_fields = unsent_fields::find(&folder.raft, &own);
+        Ok(Lab { command, parts: LabParts::of(&own), folders, unsent_fields, methods })
     }
 
     /// Returns the first line of a method of the Raft, such as `raft/raft.go:80 in Start`.

@@ -23,7 +23,7 @@ use crate::input::load;
 use crate::outcome::Outcome;
 use crate::output::Output;
 use crate::page::{Answer, PageOptions, Request, with_element};
-use crate::suite::{Program, play_until};
+use crate::suite::{Program, play_until, recording_for_page};
 use watch::Files;
 
 /// The field of a request that only the page of this command knows. A page of another site cannot send it.
@@ -99,7 +99,11 @@ impl Play {
                     let run = parse(text).map_err(|mistake| mistake.to_string());
                     let run = run
                         .and_then(|parsed| play_until(watched.current(&files)?, &parsed.scenario, &mut Until(until)));
-                    Some(("text/plain", run.map_or_else(|mistake| mistake, |run| run.recording()).into_bytes()))
+                    Some((
+                        "text/plain",
+                        run.map_or_else(|mistake| mistake, |run| recording_for_page(&watched.program, &run))
+                            .into_bytes(),
+                    ))
                 }
                 "GET /changed" => Some(("text/plain", files.changed(&request.query).into_bytes())),
                 _ => None,

@@ -33,6 +33,19 @@ pub fn step_line(at: Time, server: ServerId, input: &Input, answer: Option<&str>
     format!(r#"{{{place},"input":{}{answer}}}"#, protocol::line(input))
 }
 
+/// Returns the last line of a recording that `raftlab play` sends for a failed lab. It names a line of the code.
+#[doc(hidden)]
+pub fn diagnosis_line(text: &str) -> String {
+    json!({"event": "diagnosis", "text": text}).to_string()
+}
+
+/// Returns the text of this line, if a recording has it.
+#[doc(hidden)]
+pub fn diagnosis(recording: &str) -> Option<String> {
+    let line: Value = serde_json::from_str(recording.lines().next_back()?).ok()?;
+    line["text"].as_str().filter(|_| line["event"] == "diagnosis").map(String::from)
+}
+
 /// Reads a recording and plays it once. Returns `None` for other files, and for a recording whose run has another course
 /// in this version.
 pub fn read(text: &str) -> Option<Played> {

@@ -4,6 +4,7 @@ package host
 
 import (
 	"bytes"
+	"fmt"
 	"reflect"
 )
 
@@ -40,6 +41,19 @@ type labDisk struct {
 	// snapshotIndex is the index of this snapshot, or 0.
 	snapshotIndex int
 	writes        int
+	// awaited is the latest snapshot that the lab got while the Persister had none.
+	awaited awaitedSnapshot
+	// loss describes the first save that lost a snapshot.
+	loss string
+}
+
+type awaitedSnapshot struct {
+	index int
+	bytes []byte
+	// head is the first command of the untrimmed log, or empty.
+	head string
+	// isNeeded is true if the log lacked this command at the last save.
+	isNeeded bool
 }
 
 var disk labDisk
@@ -82,15 +96,45 @@ func (d *labDisk) flush() {
 		return
 	}
 	data := map[string]diskValue{"raftstate": {len(state), opaqueValue{state, raftLog.dummies}}}
-	if !isSameSnapshot {
-		if len(snapshot) == 0 && d.snapshotIndex > 0 {
-			fail("A save erased the snapshot at index %d from the Persister, so a crash would lose these entries. "+
-				"Pass the current snapshot to each save (§7).%s", d.snapshotIndex, lastSave.asLine("saves no snapshot"))
-		}
+	switch {
+	case isSameSnapshot && len(snapshot) > 0 || d.loss != "":
+	case len(snapshot) > 0:
 		d.snapshotIndex, _, _ = decodeSnapshot(snapshot)
+	case d.snapshotIndex > 0:
+		d.lose("A save erased the snapshot at index %d from the Persister")
+	case d.awaited.isNeeded && !bytes.Contains(state, d.awaited.bytes):
+		d.snapshotIndex = d.awaited.index
+		d.lose("A save has the trimmed log without the snapshot at index %d")
+	}
+	if !isSameSnapshot {
 		data["snapshot"] = diskValue{len(snapshot), opaqueValue{Bytes: snapshot}}
 	}
 	addEffect(`{"type":"write","data":%s}`, asJSON(data))
 	d.state, d.snapshot = bytes.Clone(state), bytes.Clone(snapshot)
 	d.writes++
+}
+
+// lose fails because a save lacks the snapshot. The run that measures the log needs the entries after a snapshot, so it
+// goes on until the next one.
+func (d *labDisk) lose(format string) {
+	d.loss = fmt.Sprintf(format, d.snapshotIndex) + ", so a crash would lose these entries. " +
+		"Pass the current snapshot to each save (§7)." + lastSave.asLine("saves no snapshot")
+	if !measuresLog {
+		failAs(badSnapshot, "%s", d.loss)
+	}
+}
+
+// expectSnapshot precedes a call of Snapshot.
+func (d *labDisk) expectSnapshot(index int, snapshot []byte) {
+	if d.loss != "" {
+		failAs(badSnapshot, "%s", d.loss)
+	}
+	if len(d.snapshot) == 0 {
+		d.awaited = awaitedSnapshot{index: index, bytes: snapshot, head: raftLog.firstCommand()}
+	}
+}
+
+// noteSave precedes a save of the lab.
+func (d *labDisk) noteSave() {
+	d.awaited.isNeeded = d.awaited.head != "" && d.awaited.head != raftLog.firstCommand()
 }

@@ -79,14 +79,20 @@ func entrySlices(of reflect.Type, path []int) (found []reflect.StructField, leng
 		field.Index = append(slices.Clone(path), place)
 		if field.Type.Kind() == reflect.Slice && termOfEntry(field.Type.Elem()) != nil {
 			found = append(found, field)
-		} else if isInteger(field.Type) && mentions(field.Name, "loglen", "length", "logsize", "lastlogi", "lastindex", "logindex") &&
-			!mentions(field.Name, "snap") {
+		} else if isInteger(field.Type) && mayEndLog(field.Name) {
 			length = field.Name
 		} else if inner, innerLength := entrySlices(field.Type, field.Index); inner != nil {
 			found, length = append(found, inner...), max(length, innerLength)
 		}
 	}
 	return found, length
+}
+
+// mayEndLog returns true for a name such as logLength or lastIndex, but not for commitLength or timeoutLength.
+func mayEndLog(name string) bool {
+	isLength := strings.EqualFold(name, "length") || mentions(name, "length") && mentions(name, "log", "entr")
+	return (isLength || mentions(name, "loglen", "logsize", "lastlogi", "lastindex", "logindex")) &&
+		!mentions(name, "snap", "includ", "commit", "appl")
 }
 
 // termOfEntry returns the path to the term, or nil if the type is no entry.
@@ -148,6 +154,18 @@ func (l *logView) look() {
 		l.first, l.terms, l.scratch, l.isUnreported = first, terms, l.terms, true
 		l.changes++
 	}
+}
+
+// firstCommand returns the client's command after the dummy entry of the slice, or an empty text.
+func (l *logView) firstCommand() string {
+	if l.slice == nil {
+		return ""
+	}
+	entries, err := reflect.ValueOf(raft).Elem().FieldByIndexErr(l.slice)
+	if err != nil {
+		return ""
+	}
+	return commandAt(entries, l.dummies)
 }
 
 // isHalfCompacted returns true between the two halves of a compaction: only one of slice and Persister has changed.

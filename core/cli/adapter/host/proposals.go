@@ -4,9 +4,6 @@ package host
 
 import "reflect"
 
-// wrongStart begins each error of this file. raftlab reports such an error as one of the lab's contract.
-const wrongStart = "Start returned "
-
 type proposalLog struct {
 	// start is the method Start. Its argument can be a named interface.
 	start reflect.Value
@@ -54,15 +51,15 @@ func (p *proposalLog) check(command string, index, term, termBefore, restored in
 	other, isApplied := p.applied[index]
 	switch {
 	case term < termBefore:
-		fail(wrongStart+"term %d in term %d. The second result is the current term.", term, termBefore)
+		failAs(wrongStart, "Start returned term %d in term %d. The second result is the current term.", term, termBefore)
 	case term == state.term && state.role != leader && state.leader != 0:
-		fail(wrongStart+"true on a follower of S%d. Only a leader accepts a command.", state.leader)
+		failAs(wrongStart, "Start returned true on a follower of S%d. Only a leader accepts a command.", state.leader)
 	case index < 1:
-		fail(wrongStart+"index %d for %q. The first entry of the log has index 1.", index, command)
+		failAs(wrongStart, "Start returned index %d for %q. The first entry of the log has index 1.", index, command)
 	case index <= restored:
-		fail(wrongStart+"index %d for %q, but the snapshot already covers index %d.", index, command, restored)
+		failAs(wrongStart, "Start returned index %d for %q, but the snapshot already covers index %d.", index, command, restored)
 	case isApplied && other != command:
-		fail(wrongStart+"index %d for %q, but this server has applied %q at that index.", index, command, other)
+		failAs(wrongStart, "Start returned index %d for %q, but this server has applied %q at that index.", index, command, other)
 	}
 	if p.promised[index] = command; p.first == 0 {
 		p.first = index
@@ -85,12 +82,12 @@ func (p *proposalLog) applies(index int, command string, sender stack) {
 		return
 	}
 	if isPromised {
-		fail(wrongStart+"index %d for %q, but the ApplyMsg with that index has %q.%s",
+		failAs(wrongStart, "Start returned index %d for %q, but the ApplyMsg with that index has %q.%s",
 			index, promised, command, sender.asLine("sends the ApplyMsg"))
 	}
 	// After a request, a repeated command can also be in the log at an index that is no longer among the promises.
 	if p.requests == 0 && start.Starts == 1 && index < p.first && p.promised[p.first] == command {
-		fail(wrongStart+"index %d for %q, but the ApplyMsg has this command at index %d.%s",
+		failAs(wrongStart, "Start returned index %d for %q, but the ApplyMsg has this command at index %d.%s",
 			p.first, command, index, sender.asLine("sends the ApplyMsg"))
 	}
 }

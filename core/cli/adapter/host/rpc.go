@@ -170,13 +170,13 @@ func expireCalls(now time.Duration) {
 func encode(value any) []byte {
 	var data bytes.Buffer
 	if err := labgob.NewEncoder(&data).Encode(value); err != nil {
-		fail("A %T cannot be sent: %v", value, err)
+		failAs(badMessage, "A %T cannot be sent: %v", value, err)
 	}
 	return data.Bytes()
 }
 
 func decode(data []byte, value any) {
 	if err := labgob.NewDecoder(bytes.NewReader(data)).Decode(value); err != nil {
-		fail("A message cannot be read into a %T: %v", value, err)
+		failAs(badMessage, "A message cannot be read into a %T: %v", value, err)
 	}
 }

@@ -115,6 +115,7 @@ func (s *labService) takeSnapshot(index int, data string) {
 	s.isPaused = false
 	s.jobs <- func() {
 		if lab, can := raft.(interface{ Snapshot(int, []byte) }); can && index > s.restored {
+			disk.expectSnapshot(index, snapshot.Bytes())
 			watch(wait{function: "Snapshot"}, func() { lab.Snapshot(index, snapshot.Bytes()) })
 		}
 	}
@@ -131,7 +132,7 @@ func (s *labService) install(term, index int, snapshot []byte) {
 	}
 	taken, data := readSnapshot(snapshot, "An ApplyMsg has")
 	if taken != index {
-		fail("An ApplyMsg has SnapshotIndex %d, and the bytes that Snapshot got for index %d (§7).", index, taken)
+		failAs(badSnapshot, "An ApplyMsg has SnapshotIndex %d, and the bytes that Snapshot got for index %d (§7).", index, taken)
 	}
 	disk.flush()
 	s.restore(index, data)
@@ -145,7 +146,7 @@ func (s *labService) restore(index int, data string) {
 func readSnapshot(snapshot []byte, source string) (index int, data string) {
 	index, data, isValid := decodeSnapshot(snapshot)
 	if !isValid {
-		fail("%s a snapshot of %d bytes that no call of Snapshot got. A server keeps the bytes of its snapshot unchanged, "+
+		failAs(badSnapshot, "%s a snapshot of %d bytes that no call of Snapshot got. A server keeps the bytes of its snapshot unchanged, "+
 			"also in each later save and after a restart (§7).", source, len(snapshot))
 	}
 	return index, data

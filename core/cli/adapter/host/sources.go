@@ -52,6 +52,7 @@ func Assigns(field string) {
 // Saves notes that the caller saves in the Persister.
 func Saves() {
 	lastSave = callers()
+	disk.noteSave()
 	addSource(writeSource, lastSave)
 }
 

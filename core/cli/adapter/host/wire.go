@@ -98,9 +98,17 @@ func sendAnswer(wake float64) {
 	writeLine(fmt.Appendf(nil, `{"effects":[%s]%s%s,"wake":%v}`, effects, next.fields, inspect(), wake))
 }
 
+// The kinds of faults that raftlab tells apart: see suite/lab/watch.rs.
+const wrongStart, badSnapshot, badMessage = "wrong start", "bad snapshot", "bad message"
+
 // fail ends the test with a sentence.
 func fail(format string, values ...any) {
-	writeLine(fmt.Appendf(nil, `{"fatal":%s}`, asJSON(fmt.Sprintf(format, values...))))
+	failAs("", format, values...)
+}
+
+// failAs also names the kind of fault.
+func failAs(kind, format string, values ...any) {
+	writeLine(fmt.Appendf(nil, `{"fatal":%s,"kind":%q}`, asJSON(fmt.Sprintf(format, values...)), kind))
 	syscall.Exit(1)
 }
 

@@ -35,6 +35,7 @@ use raft_sim_engine::programs::checks::Problem;
 use raft_sim_scenario::{Change, Scenario, format};
 use raft_sim_suite::expected::expected;
 use raft_sim_suite::failure::{Answered, difference};
+use raft_sim_suite::recording::diagnosis_line;
 use raft_sim_suite::run::{Director, Until};
 use raft_sim_suite::runner::{Test, Verdict, reason_to_skip};
 use raft_sim_suite::stages::{STAGES, Stage};
@@ -107,6 +108,17 @@ pub fn play_until(program: &Program, scenario: &Scenario, director: &mut dyn Dir
     let run = program.inspect(scenario, director);
     check_start(&run)?;
     Ok(run)
+}
+
+/// Returns the recording of a run for the page. That of a failed lab ends with the diagnosis.
+pub fn recording_for_page(program: &Program, run: &Answered) -> String {
+    let failed = program.lab.as_ref().zip(run.played.problem.as_ref()).filter(|_| run.fails());
+    let Some((lab, problem)) = failed else { return run.recording() };
+    let diagnosis = Diagnosis::of(lab, run, problem);
+    // The picture needs the room, so the page gets only the most likely line.
+    let places = diagnosis.places().take(1).collect();
+    let failure = Failure { problem: diagnosis.text, places, ..Failure::default() };
+    format!("{}\n{}", run.recording(), diagnosis_line(failure.explanation().trim_end()))
 }
 
 /// Reads the name of a stage.
@@ -406,11 +418,10 @@ impl TestSuite {
             return Failure { problem: problem.to_string(), story: story::story(run, self.all), ..failure };
         };
         let diagnosis = Diagnosis::of(lab, run, problem);
-        let places = diagnosis.suspects.iter().filter(|suspect| !suspect.action.is_empty());
         Failure {
             problem: diagnosis.text.clone(),
             story: story::story_of(diagnosis.events.clone(), self.all),
-            places: places.map(|suspect| format!("{}: {}", suspect.place, suspect.action)).collect(),
+            places: diagnosis.places().collect(),
             diagnosis: Some(diagnosis),
             ..failure
         }

@@ -11,8 +11,8 @@ use raft_sim_scenario::Scenario;
 use raft_sim_suite::failure::Answered;
 use raft_sim_suite::run::{Director, Until, play_on};
 
-use super::lab::contract::{ContractWatch, Rule};
 use super::lab::log_layout;
+use super::lab::watch::WatchedCluster;
 use super::process::{self, Cluster, Limits, Pool};
 use crate::arguments::{count, duration};
 use crate::lab::{Lab, stacks};
@@ -117,13 +117,10 @@ impl Program {
 
     fn play_lab(&self, lab: &Lab, arguments: &[&str], scenario: &Scenario, director: &mut dyn Director) -> Answered {
         let command: Vec<OsString> = lab.command.iter().cloned().chain(arguments.iter().map(OsString::from)).collect();
-        let mut cluster = Cluster::new(&command, self.limits(), None).with_stack_reader(&stacks::read);
-        let director = &mut lab.parts.survivable(director);
-        let played = match Rule::with_title(&scenario.title) {
-            Some(rule) => play_on(scenario, director, &mut ContractWatch::new(rule, &mut cluster)),
-            None => play_on(scenario, director, &mut cluster),
-        };
-        Answered { played, answers: cluster.answers }
+        let cluster = Cluster::new(&command, self.limits(), None).with_stack_reader(&stacks::read);
+        let mut watched = WatchedCluster::new(cluster, scenario);
+        let played = play_on(scenario, &mut lab.parts.survivable(director), &mut watched);
+        Answered { played, answers: watched.cluster.answers }
     }
 }
 

@@ -1,5 +1,6 @@
 //! `--lab`, with the small programs of `tests/labs`, none of which is a Raft. `cargo xtask test lab` installs Go.
 
+mod causes;
 mod contract;
 mod layouts;
 mod reports;
@@ -61,7 +62,8 @@ impl Desk {
 
     fn replay(&self, habit: &str, steps: &str) -> Answer {
         let servers = if steps.starts_with("servers") { "" } else { "servers 3\n" };
-        fs::write(self.0.join("run.raft"), format!("raft 1\n{servers}{steps}\n")).expect("a file");
+        let header = if steps.starts_with("raft 1") { String::new() } else { format!("raft 1\n{servers}") };
+        fs::write(self.0.join("run.raft"), format!("{header}{steps}\n")).expect("a file");
         answer(self.test(&["--replay", "run.raft", "--all"]).env("HABIT", habit))
     }
 }

@@ -34,8 +34,10 @@ type Book struct {
 
 type Letter struct {
 	Book
-	Valid   int
+	Valid   int // Valid
 	Archive []byte
+
+	LastIndex, LastTerm int
 }
 
 type Receipt struct{ Success bool }
@@ -104,6 +106,9 @@ func (r *Raft) Snapshot(index int, data []byte) { // Snapshot
 	defer r.mu.Unlock()
 	if index > r.book.Base && habit != "hoards" {
 		r.book.Base, r.book.Log = index, r.book.Log[index-r.book.Base:]
+		if habit == "redates" {
+			r.book.Log[0].Term = r.book.Term
+		}
 	}
 	if index >= r.book.Base {
 		r.save(data)
@@ -111,7 +116,7 @@ func (r *Raft) Snapshot(index int, data []byte) { // Snapshot
 }
 
 func (r *Raft) save(snapshot []byte) {
-	if habit == "erases" && len(r.disk.ReadSnapshot()) > 0 {
+	if habit == "erases" && len(r.disk.ReadSnapshot()) > 0 || habit == "withholds" {
 		snapshot = nil
 	}
 	state, _ := json.Marshal(r.book)
@@ -149,6 +154,7 @@ func (r *Raft) writeToAll() {
 			} else {
 				letter.Archive = r.disk.ReadSnapshot()
 			}
+			letter.LastIndex, letter.LastTerm = letter.Base, letter.Log[0].Term
 			go r.write(peer, letter)
 		}
 	}
@@ -164,7 +170,7 @@ func (r *Raft) write(peer int, letter Letter) {
 	switch end := letter.Base + len(letter.Log) - 1; {
 	case !r.leads():
 	case receipt.Success && end >= r.commit:
-		r.next[peer], r.commit = end, end
+		r.next[peer], r.commit = end, end // commits
 	case !receipt.Success && habit == "crawls":
 		r.next[peer]-- // crawls
 	case !receipt.Success:
@@ -178,7 +184,9 @@ func (r *Raft) Read(letter *Letter, receipt *Receipt) { // Read
 	if letter.Term < r.book.Term || habit == "deaf" && r.me == 2 {
 		return
 	}
-	r.book.Term, r.heard = letter.Term, time.Now()
+	if r.book.Term = letter.Term; habit != "restless" {
+		r.heard = time.Now()
+	}
 	r.visits[letter.Term] = 1
 	snapshot, at := r.disk.ReadSnapshot(), letter.Base-r.book.Base
 	switch {

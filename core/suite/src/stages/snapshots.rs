@@ -91,4 +91,20 @@ pub(super) const SCENARIOS: FixedScenarios = &[
         write y=1
         expect S1 x = 3 and S1 y = 1 within 10s",
     ),
+    // The new leader has applied nothing of its own term. It needs the older term for both kinds of follower.
+    (
+        "a snapshot keeps the term of its last entry",
+        "servers 5
+        at 0ms timeout S1
+        when S1 is leader within 1s crash S5
+        write x=1
+        write x=2
+        when C1 got ok within 10s
+        when S2 x = 2 and S3 x = 2 and S4 x = 2 within 5s crash S1
+        when leader within 20s snapshot leader
+        restart S5
+        after 1s write y=1
+        when C1 got ok within 20s
+        expect S5 x = 2 and S2 y = 1 and S3 y = 1 and S4 y = 1 and S5 y = 1 within 10s",
+    ),
 ];

@@ -1,14 +1,12 @@
 //! The lab's contract: what its own tester demands beyond Raft. A correct Raft can break each of these rules.
 //!
-//! Each rule has one scenario, and is checked in every run with the title of this scenario. So a saved failure repeats
-//! with `--replay` and `play`. The adapter checks the results of `Start` in all runs: `adapter/host/proposals.go`.
+//! Each rule has one scenario. The adapter checks the results of `Start` in all runs: `adapter/host/proposals.go`.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use raft_core::{Index, RoleName, ServerId, Time};
-use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::{Scenario, parse};
-use raft_sim_suite::{Answer, Effect, Fault, Input, Programs};
+use raft_sim_suite::{Answer, Effect, Input};
 use serde_json::Value;
 
 use super::message::LabMessage;
@@ -19,9 +17,6 @@ pub const STAGE: &str = "lab";
 
 /// The subject of the stage.
 pub const ABOUT: &str = "the code keeps the rules that the lab's tester adds to Raft";
-
-/// The beginning of the adapter's errors about `Start`.
-pub const WRONG_START: &str = "Start returned ";
 
 // The limits of the lab's tester, for three servers.
 const MAX_ELECTION_RPCS: usize = 30;
@@ -130,10 +125,9 @@ impl Rule {
     }
 }
 
-/// The programs of a run, whose first step against a rule becomes a fault.
-pub struct ContractWatch<'a> {
+/// The check of a rule in one run.
+pub struct ContractWatch {
     rule: Rule,
-    programs: &'a mut dyn Programs,
     /// The leader that was reported last.
     leader: Option<ServerId>,
     /// The times of the requests that count against the current limit.
@@ -145,12 +139,11 @@ pub struct ContractWatch<'a> {
     state_bytes: BTreeMap<ServerId, u64>,
 }
 
-impl<'a> ContractWatch<'a> {
+impl ContractWatch {
     /// Watches programs that have not started yet.
-    pub fn new(rule: Rule, programs: &'a mut dyn Programs) -> ContractWatch<'a> {
+    pub fn new(rule: Rule) -> ContractWatch {
         ContractWatch {
             rule,
-            programs,
             leader: None,
             requests: VecDeque::new(),
             commands: 0,
@@ -161,7 +154,7 @@ impl<'a> ContractWatch<'a> {
     }
 
     /// Takes a step. No server of these scenarios restarts, so all clocks show the same time.
-    fn check(&mut self, server: ServerId, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
+    pub fn check(&mut self, server: ServerId, input: &Input, answer: &Answer, now: Time) -> Result<(), String> {
         match self.rule {
             Rule::Indexes => self.check_first_index(answer)?,
             Rule::IdleRpcs => self.check_idle(server, answer, now)?,
@@ -233,7 +226,7 @@ impl<'a> ContractWatch<'a> {
         // Only the old leader lags. The others get many different requests during the load.
         let (ServerId(1), Input::Message { from, body }) = (server, input) else { return Ok(()) };
         let (message, attempts) = (LabMessage::read(body), self.attempts.entry((server, *from)).or_default());
-        attempts.extend((message.is_request && !message.is_vote()).then(|| message.content()));
+        attempts.extend(message.is_of_leader().then(|| message.content()));
         match attempts.len() {
             MAX_ATTEMPTS.. => Err(format!(
                 "After {MAX_ATTEMPTS} different requests, the leader {from} still looks for the last entry that it shares \
@@ -260,23 +253,6 @@ impl<'a> ContractWatch<'a> {
     }
 }
 
-impl Programs for ContractWatch<'_> {
-    fn step(&mut self, server: ServerId, input: &Input) -> Result<Answer, Fault> {
-        self.extended_step(server, input, InputContext::default()).map(|extended| extended.answer)
-    }
-
-    fn extended_step(&mut self, server: ServerId, input: &Input, context: InputContext) -> ExtendedReply {
-        let extended = self.programs.extended_step(server, input, context)?;
-        let kind = self.rule.title();
-        self.check(server, input, &extended.answer, context.now).map_err(|text| Fault { kind, text })?;
-        Ok(extended)
-    }
-
-    fn stop(&mut self, server: ServerId) {
-        self.programs.stop(server);
-    }
-}
-
 /// Returns the indexes of the commands that an answer applies.
 pub fn applied_indexes(answer: &Answer) -> impl Iterator<Item = Index> {
     answer.effects.iter().filter_map(|effect| match effect {
@@ -298,9 +274,10 @@ pub fn bytes_of(value: &str) -> Option<u64> {
     serde_json::from_str::<Value>(value).ok()?["bytes"].as_u64()
 }
 
-fn requests(answer: &Answer) -> impl Iterator<Item = &Effect> {
-    answer
-        .effects
-        .iter()
-        .filter(|effect| matches!(effect, Effect::Send { body, .. } if LabMessage::read(body).is_request))
+/// Returns the requests that an answer sends.
+pub fn requests(answer: &Answer) -> impl Iterator<Item = LabMessage> {
+    answer.effects.iter().filter_map(|effect| match effect {
+        Effect::Send { body, .. } => Some(LabMessage::read(body)).filter(|message| message.is_request),
+        _ => None,
+    })
 }

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::{Index, RoleName, ServerId, Term};
+use raft_core::{Index, RoleName, ServerId, Term, Time};
 use raft_sim_engine::programs::checks::{Problem, Unchecked};
 use raft_sim_engine::programs::fields::{LostValue, ProgramField};
 use raft_sim_engine::programs::lab_words::in_lab_words;
@@ -13,12 +13,18 @@ use raft_sim_scenario::programs::contract::Fault;
 use raft_sim_suite::failure::Answered;
 use raft_sim_suite::{Effect, Input};
 
-use super::contract::{Rule, WRONG_START, applied_indexes};
+use super::contract::{Rule, applied_indexes, requests};
 use super::message::LabMessage;
 use super::steps::{LabStep, Variable, brief, steps, with_me};
 use super::story::events;
-use crate::lab::Lab;
+use super::terms::{IdleTerm, SnapshotTerm};
+use super::timeouts::ElectionWait;
+use super::watch::{BAD_MESSAGE, BAD_SNAPSHOT, WRONG_START};
+use crate::lab::{Lab, UnsentField};
 use crate::suite::story::StoryLine;
+
+/// The shortest election timeout of the paper (§5.2). An election sooner after a heartbeat shows a missing reset.
+const SHORTEST_TIMEOUT: Time = Time::millis(150);
 
 /// The kinds of problems that a summary keeps apart, in the order in which it lists them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,8 +48,10 @@ pub struct Diagnosis {
     pub text: String,
     /// The lines to look at, the most likely one first.
     pub suspects: Vec<Suspect>,
-    /// Two failures that share one of these texts count as one problem.
-    pub causes: Vec<String>,
+    /// The line or the mistake behind the failure, if the run shows it. Each cause is a problem of its own.
+    pub cause: Option<String>,
+    /// A name for all failures that one mistake tends to cause. It groups those without a known cause.
+    pub family: &'static str,
     /// True if this run does no harm yet, so that another run of the same problem is a better example.
     pub is_harmless: bool,
     /// All events of the run.
@@ -74,12 +82,9 @@ impl Diagnosis {
         let steps = steps(run);
         let evidence = Evidence { lab, steps: &steps };
         let (category, family) = classify(problem);
-        let (mut text, mut suspects) = (in_lab_words(problem, |term| evidence.leader_of(term)), Vec::new());
-        let mut causes = vec![family];
-        if let Some(loss) = evidence.loss(problem) {
-            suspects.extend(loss);
-            causes.push("restart".into());
-        }
+        let mut text = in_lab_words(problem, |term| evidence.leader_of(term));
+        let mut suspects = evidence.loss(problem).unwrap_or_default();
+        let has_loss = !suspects.is_empty();
         match problem {
             Problem::Expected { condition, found } => suspects.extend(evidence.stall(condition, found, &mut text)),
             _ => suspects.extend(evidence.suspects(problem).into_iter().flatten()),
@@ -89,28 +94,53 @@ impl Diagnosis {
             let of_code = (category != Category::Crash).then(|| fault.text.clone());
             text = of_code.or_else(|| panic_text(*server, &fault.text)).unwrap_or(text);
         }
+        // The lines of a stall are a weak guess, and a rule of the contract is its own problem.
+        let is_reliable = has_loss || matches!(category, Category::Crash | Category::Safety);
+        let mut cause = suspects.first().filter(|_| is_reliable).map(|suspect| suspect.line().to_owned());
+        let unsent = evidence.unsent_fields(problem);
+        if let Some(UnsentField { name, place, .. }) = unsent.first().filter(|_| category != Category::Contract) {
+            text = format!("The RPC field {name} begins in lower case, so the receiver never gets its value.\n{text}");
+            suspects.retain(|_| is_reliable);
+            suspects.splice(..0, unsent.iter().copied().map(declared));
+            cause = Some(place.clone());
+        } else if matches!(problem, Problem::Expected { condition, .. } if !has_loss && !is_prohibition(condition))
+            && let Some(wait) = ElectionWait::too_long(&steps)
+        {
+            text = format!("{}\n{text}", wait.explanation());
+            let mut terms = evidence.changes(wait.step.server, Variable::Term);
+            suspects.splice(..0, terms.find(|(step, _)| step.record == wait.step.record).and_then(changed));
+            cause = Some("election timeout".into());
+        }
         let mut seen = BTreeSet::new();
         suspects.retain(|suspect| seen.insert(suspect.place.clone()));
-        // The lines of a stall are a weak guess, and a rule of the contract is its own problem.
-        let is_reliable = matches!(category, Category::Crash | Category::Safety);
-        causes.extend(suspects.first().filter(|_| is_reliable).map(|suspect| suspect.line().to_owned()));
         let is_harmless =
             matches!(*problem, Problem::VoteChanged { term, to, .. } if to.is_some() && evidence.leader_of(term) == to);
         let events = events(run, &steps, &suspects.iter().filter_map(|suspect| suspect.record).collect());
-        Diagnosis { category, text, suspects, causes, is_harmless, events }
+        Diagnosis { category, text, suspects, cause, family, is_harmless, events }
+    }
+
+    /// Returns each line to look at with what it did, unless the text has it already.
+    pub fn places(&self) -> impl Iterator<Item = String> {
+        let suspects = self.suspects.iter().filter(|suspect| !suspect.action.is_empty());
+        suspects.map(|suspect| format!("{}: {}", suspect.place, suspect.action))
     }
 }
 
+/// Returns true for a condition that more time does not help to meet.
+fn is_prohibition(condition: &str) -> bool {
+    matches!(condition.split(' ').next(), Some("no" | "not"))
+}
+
 /// Returns the category of a problem, and a name for all problems that the same mistake tends to cause.
-fn classify(problem: &Problem) -> (Category, String) {
+fn classify(problem: &Problem) -> (Category, &'static str) {
     use Problem as P;
-    let (category, family) = match problem {
-        P::Program { fault, .. } if fault.text.starts_with(WRONG_START) => (Category::Contract, "Start"),
-        P::Program { fault, .. } => match Rule::with_title(fault.kind) {
-            Some(Rule::IdleRpcs | Rule::BurstRpcs) => (Category::Contract, "RPCs"),
-            Some(rule) => (Category::Contract, rule.title()),
-            None if fault.kind == "fatal" && fault.text.contains("(§7)") => (Category::Safety, "applyCh"),
-            None => return (Category::Crash, first_place(&fault.text).unwrap_or(fault.kind.into())),
+    match problem {
+        P::Program { fault, .. } => match (fault.kind, Rule::with_title(fault.kind)) {
+            (_, Some(Rule::IdleRpcs | Rule::BurstRpcs)) => (Category::Contract, "RPCs"),
+            (WRONG_START, _) | (_, Some(_)) => (Category::Contract, fault.kind),
+            (BAD_SNAPSHOT, _) => (Category::Safety, "applyCh"),
+            (IdleTerm::TITLE | SnapshotTerm::TITLE, _) => (Category::Safety, fault.kind),
+            _ => (Category::Crash, fault.kind),
         },
         P::TwoLeaders { .. } | P::VoteChanged { .. } | P::VoteKept { .. } | P::NotElected { .. } => {
             (Category::Safety, "votes")
@@ -128,8 +158,7 @@ fn classify(problem: &Problem) -> (Category, String) {
         | P::UnknownSnapshot { .. } => (Category::Safety, "applyCh"),
         P::Expected { .. } | P::Storm(_) | P::Endless { .. } => (Category::Progress, "progress"),
         _ => (Category::Safety, problem.kind()),
-    };
-    (category, family.into())
+    }
 }
 
 /// Returns the text of a panic with its reason first, and without the input of the adapter.
@@ -161,6 +190,7 @@ impl Evidence<'_> {
         use Problem as P;
         use Variable as V;
         match *problem {
+            P::Program { server, ref fault } if fault.kind == IdleTerm::TITLE => self.of_needless_election(server),
             P::Program { server, ref fault } => self.of_fault(server, fault),
             P::TermDecreased { server, .. } => vec![self.change(server, V::Term)],
             P::VoteChanged { server, term, .. } => {
@@ -202,10 +232,34 @@ impl Evidence<'_> {
             Some(Rule::IdleRpcs | Rule::BurstRpcs) => self.calls(server),
             Some(Rule::Backtracking) => self.change(leader, Variable::Next).or_else(|| self.calls(leader)),
             Some(Rule::Trimming) => self.method("Snapshot", "has to trim the log"),
-            None if fault.text.starts_with(WRONG_START) => self.method("Start", "returns this result"),
+            None if fault.kind == SnapshotTerm::TITLE => self.method("Snapshot", "has to keep the term of this entry"),
+            None if fault.kind == WRONG_START => self.method("Start", "returns this result"),
             // The text has the line already.
             None => first_place(&fault.text).map(|place| Suspect { place, action: String::new(), record: None }),
         }]
+    }
+
+    /// Returns the handler that ignored a heartbeat, or else the leader's last call, and the start of the election.
+    fn of_needless_election(&self, server: ServerId) -> Vec<Option<Suspect>> {
+        let end = self.steps.last().map_or(Time::ZERO, |step| step.at);
+        let has_heartbeat = self
+            .of(server)
+            .filter(|step| end.since(step.at) < SHORTEST_TIMEOUT)
+            .any(|step| matches!(step.input, Input::Message { body, .. } if LabMessage::read(body).is_of_leader()));
+        let first = if has_heartbeat { self.handler(server) } else { self.leader().and_then(|id| self.calls(id)) };
+        vec![first, self.change(server, Variable::Term)]
+    }
+
+    /// Returns the fields in lower case that can have caused a problem.
+    fn unsent_fields(&self, problem: &Problem) -> Vec<&UnsentField> {
+        // labgob panics at such a field of a reply, even if nothing reads it.
+        let is_of_gob = matches!(problem, Problem::Program { fault, .. }
+            if fault.kind == BAD_MESSAGE || first_place(&fault.text).is_some_and(|place| place.starts_with("labgob/")));
+        let is_called = |method: &str| {
+            self.steps.iter().flat_map(|step| requests(&step.extended.answer)).any(|request| request.method == method)
+        };
+        let fields = self.lab.unsent_fields.iter();
+        fields.filter(|field| is_of_gob || field.is_needed && is_called(&field.method)).collect()
     }
 
     /// Returns the lines that set and saved a persistent variable which a restart lost, if the problem can follow from it.
@@ -361,6 +415,11 @@ fn changed((step, field): Change) -> Option<Suspect> {
     let (old, new) = (brief(field.previous.as_deref()?), brief(&field.value));
     let values = if old == new { String::new() } else { format!(" from {old} to {new}") };
     suspect(step, field.source.as_deref(), &format!("changes {}{values}", field.name))
+}
+
+fn declared(field: &UnsentField) -> Suspect {
+    let action = format!("{} needs a capital letter", field.name);
+    Suspect { place: field.place.clone(), action, record: None }
 }
 
 fn suspect(step: &LabStep, place: Option<&str>, action: &str) -> Option<Suspect> {

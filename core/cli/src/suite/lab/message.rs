@@ -1,5 +1,6 @@
 //! A request or reply of a lab, as `adapter/host/rpc.go` writes it.
 
+use raft_core::{Index, Term};
 use raft_sim_suite::protocol::shown;
 use serde_json::{Map, Value};
 
@@ -34,6 +35,26 @@ impl LabMessage {
     /// Returns true for a message of an election.
     pub fn is_vote(&self) -> bool {
         self.method.to_lowercase().contains("vote")
+    }
+
+    /// Returns true for a request that only a leader sends.
+    pub fn is_of_leader(&self) -> bool {
+        self.is_request && !self.is_vote()
+    }
+
+    /// Returns true for a message of InstallSnapshot.
+    pub fn is_snapshot(&self) -> bool {
+        self.method.to_lowercase().contains("snap")
+    }
+
+    /// Returns the name and the value of a field such as `PrevLogTerm`, if `PrevLogIndex` beside it has this index.
+    pub fn term_at(&self, index: Index) -> Option<(&str, Term)> {
+        self.fields.iter().find_map(|(name, term)| {
+            let is_of_entry = |stem: &&str| ["Last", "Pre", "Snap"].iter().any(|word| stem.contains(word));
+            let stem = name.strip_suffix("Term").filter(is_of_entry)?;
+            let partner = ["Index", "Idx"].iter().find_map(|end| self.fields.get(&format!("{stem}{end}")))?;
+            (*partner == index.0).then_some((name.as_str(), Term(term.as_u64()?)))
+        })
     }
 
     /// Returns true for a reply that certainly rejects entries.

@@ -95,21 +95,32 @@ fn heading(category: Category) -> &'static str {
     }
 }
 
-/// Groups the failures that share a cause, directly or through other failures.
+/// Groups the failures by their causes. One without a known cause joins the first group of its family.
 fn groups(report: &Report) -> Vec<Group<'_>> {
+    let failed = report.stages.iter().flat_map(|stage| &stage.tests).filter_map(|test| {
+        let Verdict::Failed(failure) = &test.result else { return None };
+        Some(FailedTest { title: &test.title, failure, diagnosis: failure.diagnosis.as_ref()? })
+    });
+    let (explained, others): (Vec<_>, Vec<_>) = failed.partition(|test| test.diagnosis.cause.is_some());
     let mut groups: Vec<Group> = Vec::new();
-    for test in report.stages.iter().flat_map(|stage| &stage.tests) {
-        let Verdict::Failed(failure @ Failure { diagnosis: Some(diagnosis), .. }) = &test.result else { continue };
-        let is_related =
-            |other: &FailedTest| other.diagnosis.causes.iter().any(|cause| diagnosis.causes.contains(cause));
-        let related = groups.extract_if(.., |group| group.tests.iter().any(is_related));
-        let mut tests: Vec<FailedTest> = related.flat_map(|group| group.tests).collect();
-        tests.push(FailedTest { title: &test.title, failure, diagnosis });
-        groups.push(Group { tests, stalls: 0 });
+    for test in explained.into_iter().chain(others) {
+        let Diagnosis { cause, family, category, .. } = test.diagnosis;
+        // Stalls have too many causes for one of them to explain the others.
+        let is_related = |other: &FailedTest| match cause {
+            Some(_) => other.diagnosis.cause == *cause,
+            None if *category == Category::Progress && other.diagnosis.cause.is_some() => false,
+            None => other.diagnosis.family == *family,
+        };
+        match groups.iter_mut().find(|group| group.tests.iter().any(is_related)) {
+            Some(group) => group.tests.push(test),
+            None => groups.push(Group { tests: vec![test], stalls: 0 }),
+        }
     }
     groups.sort_by_key(|group| (group.category(), usize::MAX - group.tests.len()));
     if groups.first().is_some_and(|first| first.category() < Category::Progress) {
-        let stalls = groups.extract_if(.., |group| group.category() == Category::Progress);
+        let stalls = groups.extract_if(.., |group| {
+            group.category() == Category::Progress && group.example().diagnosis.cause.is_none()
+        });
         groups[0].stalls = stalls.map(|group| group.tests.len()).sum();
     }
     groups
