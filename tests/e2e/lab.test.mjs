@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, describe, test } from "node:test";
@@ -27,8 +27,8 @@ describe("a lab on the page", { skip }, () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  /** Opens the page of `raftlab play` for a program with a habit, and waits until it shows the details of a server. */
-  async function play(t, program, habit, steps) {
+  /** Opens the page of `raftlab play` for a program with a habit, as a new visitor unless `options` say otherwise. */
+  async function play(t, program, habit, steps, options = {}) {
     const files = { "raft/raft.go": program, "raft/persister.go": "persister", "labrpc/labrpc.go": "labrpc" };
     for (const [path, name] of Object.entries(files)) {
       const file = join(folder, program, path);
@@ -46,8 +46,13 @@ describe("a lab on the page", { skip }, () => {
     };
     const words = ["play", "run.raft", "--lab", program, "--page", "page.html"];
     const { child, address } = await serveCommand(raftlabPath(), words, { cwd: folder, env });
-    const page = await openPage(t, { url: address });
-    t.after(() => child.kill());
+    // The page closes first. A server that outlived a page which did not open would keep this file running.
+    return openPage(t, { url: address, ...options }).finally(() => t.after(() => child.kill()));
+  }
+
+  /** Does the same with the side panel open, and waits until it shows the details of a server. */
+  async function inspect(t, program, habit, steps) {
+    const page = await play(t, program, habit, steps, { stored: ["panel"] });
     await page.getByRole("region", { name: "Your fields" }).waitFor({ timeout: 60_000 });
     return page;
   }
@@ -56,10 +61,33 @@ describe("a lab on the page", { skip }, () => {
   const valueIn = (list, name) => list.locator(`dt:text-is("${name}") + dd`);
   const noteIn = (list, name) => list.locator(`dt:text-is("${name}") + dd + dd`);
 
+  test("a new visitor sees the failure and its line, until the code is fixed", { timeout: 300_000 }, async (t) => {
+    const page = await play(t, "monarch", "hasty", "at 250ms write x=1\nat 1s expect safe");
+    const file = join(folder, "monarch/raft/raft.go");
+    const code = readFileSync(file, "utf8");
+    const line = code.split("\n").findIndex((line) => line.endsWith("// holds")) + 1;
+    const card = page.getByRole("status").filter({ hasText: `Look at raft/raft.go:${line} in apply` });
+    await card.waitFor({ timeout: 60_000 });
+    assert.match(await card.textContent(), /^S1 applied index 1 \(term 1\) before it was committed/);
+    const { y, height } = await card.boundingBox();
+    assert.ok(y >= 0 && y + height <= page.viewportSize().height, "the card is on the screen");
+    assert.equal(await page.getByRole("region", { name: "Your fields" }).isVisible(), false);
+    assert.doesNotMatch(await page.locator(".stage").innerText(), /x=1 is committed/);
+    await axe(page);
+
+    await command(page, "seek", { t: 249_000 });
+    await card.waitFor({ state: "hidden" });
+    await command(page, "play");
+    await card.waitFor({ timeout: 60_000 });
+
+    writeFileSync(file, code.replace("r.list.Valid++", ""));
+    await card.waitFor({ state: "hidden", timeout: 60_000 });
+  });
+
   test("a failure opens at its moment, with what the restart lost and the line that set it", {
     timeout: 300_000,
   }, async (t) => {
-    const page = await play(
+    const page = await inspect(
       t,
       "ballot",
       "",
@@ -88,7 +116,7 @@ describe("a lab on the page", { skip }, () => {
   test("a run with snapshots has logs, snapshots and applied entries", { timeout: 300_000 }, async (t) => {
     const steps =
       "set snapshot-every 2\nat 300ms crash S3\nwrite x=1\nwrite x=2\nwrite x=3\nwhen C1 got ok within 3s restart S3\nafter 2s expect safe";
-    const page = await play(t, "heir", "skips", steps);
+    const page = await inspect(t, "heir", "skips", steps);
     await valueIn(page.locator(".inspect"), "snapshot").filter({ hasText: "up to 2" }).waitFor();
     await page.getByRole("tab", { name: "Story" }).click();
     await page.getByRole("tabpanel").getByText("S3 sent index 3 on applyCh and skipped index 1").first().waitFor();

@@ -30,6 +30,7 @@ use crate::program::{Servers, Setting, for_program};
 use crate::rules::text::first_difference;
 use crate::state::app_state::{Notice, Page};
 use crate::state::playback::Playback;
+use crate::state::quiz::Halt;
 use crate::text::common::{NOT_LOADED, moment};
 
 /// The time that the program plays ahead of the reader.
@@ -61,6 +62,10 @@ struct OwnProgram {
     seen: RefCell<Option<(Arc<Scenario>, Setting)>>,
     /// The run that waits for the first answers of the program, and the time at which it opens then.
     starts: RefCell<Option<(Arc<Scenario>, Time)>>,
+    /// The text of the last run in which a lab failed, and the failure with the line to look at.
+    diagnosis: RefCell<Option<(String, String)>>,
+    /// True if the last frame was at or after this failure.
+    was_at_failure: Cell<bool>,
 }
 
 fn own(page: Page) -> &'static OwnProgram {
@@ -90,6 +95,26 @@ fn open_first(page: Page) {
 pub fn follow(page: Page) {
     if own(page).has_program.get() {
         choose_servers(page);
+        halt_at_failure(page);
+    }
+}
+
+/// Shows the diagnosis of a lab under the picture when the run reaches its failure, by playing or by a jump.
+fn halt_at_failure(page: Page) {
+    let Some((failed_run, diagnosis)) = &*own(page).diagnosis.borrow() else {
+        return own(page).was_at_failure.set(false);
+    };
+    let is_jumping = page.with(|model| model.jump.is_some());
+    if is_jumping || page.read(|playback| playback.playing) {
+        // This frame can end at the failure, and would then be the last one.
+        scheduler::wake();
+    }
+    let has_failed =
+        |playback: &Playback| playback.world().problem().is_some() || !playback.run().failures().is_empty();
+    let is_at_failure = !is_jumping && page.read(|playback| playback.live && has_failed(playback));
+    let was_at_failure = own(page).was_at_failure.replace(is_at_failure);
+    if is_at_failure && !was_at_failure && format(&page.scenario()) == *failed_run {
+        page.change(|playback| (playback.playing, playback.waits) = (false, Some(Halt::Said(diagnosis.clone()))));
     }
 }
 
@@ -310,6 +335,8 @@ fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) +
         };
         if let Some(played) = answer.as_ref().and_then(|answer| recording::read(answer)) {
             own(page).asks.set(false);
+            let diagnosis = answer.as_deref().and_then(recording::diagnosis);
+            own(page).diagnosis.replace(diagnosis.map(|diagnosis| (text, diagnosis)));
             editor::explain(page, "");
             withdraw(page, &[says::CANNOT_GO_ON]);
             return then(page, played);
@@ -361,6 +388,7 @@ pub fn again(page: Page) {
             page.change(|playback| playback.seek(end));
             page.seek(now);
         }
+        own(page).was_at_failure.set(false);
         say_difference(page, before, end.max(AHEAD));
     });
 }
