@@ -60,6 +60,8 @@ pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> 
         side => side.map(|side| text!("{side} voter", side)).unwrap_or_default(),
     };
     vec![
+        // The picture may have shortened the name.
+        server.name.map_or(server.id.into(), Text::verbatim),
         drawn::role(server.role, server.condition).into(),
         text!("term {term}", term = server.term),
         server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),

@@ -2,6 +2,7 @@
 //! no free room later is left out.
 
 mod servers;
+mod names;
 mod clients;
 mod columns;
 mod logs;

@@ -9,7 +9,7 @@ use raft_sim_scenario::operation::FILLER;
 use raft_sim_scenario::text::Text;
 
 use super::glyphs::{self, CROWN, Glyph, LARGE_NO, MOST_PIPS, NO, PAUSE};
-use super::{Layer, Sheet, Solid, entries};
+use super::{Layer, Sheet, Solid, entries, names};
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
@@ -90,7 +90,9 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         _ => (smallest, 16.0),
     };
     let has_value = is_down || server.store.is_some();
-    let name = server.name.map_or_else(|| sheet.view.labels.name(server.id), String::from);
+    let name_of =
+        |server: &ServerState<'_>| server.name.map_or_else(|| sheet.view.labels.name(server.id), String::from);
+    let mut name = name_of(server);
     let name_room = match (is_round, has_value) {
         (true, true) => half.x * 1.5,
         (false, true) if !is_down => half.x * 0.8,
@@ -98,7 +100,10 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         (_, false) => 2.0 * half.x - 12.0,
     };
     let font = Font::bold(name_size).shrunk(&name, name_room, smallest);
-    let name = font.fit(name, name_room);
+    if font.width(&name) > name_room {
+        let others: Vec<_> = sheet.moment.servers.iter().filter(|other| other.id != server.id).map(name_of).collect();
+        name = names::shortened(&name, &others, font, name_room).unwrap_or_else(|| server.id.to_string());
+    }
     let (left, name_width) = (-half.x + 9.0, font.width(&name));
     let (name_at, value_at, room) = match (is_round, has_value) {
         (_, false) => (Point::default(), Point::default(), 0.0),

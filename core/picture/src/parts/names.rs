@@ -1,0 +1,47 @@
+//! The names of servers where they have too little room. Different names stay different.
+
+use alloc::string::String;
+
+use crate::lettering::Font;
+
+/// Returns a short form of a name that fits into a width, and that none of the other names gets.
+pub fn shortened(name: &str, others: &[String], font: Font, room: f64) -> Option<String> {
+    let forms: [&dyn Fn(&str) -> String; 3] = [
+        &|name| font.fit(name.into(), room),
+        &|name| match font.fit(name.into(), room - font.width(ending(name))) {
+            start if start.ends_with('…') => start + ending(name),
+            _ => String::new(),
+        },
+        &|name| name.chars().take(1).chain(ending(name).chars()).collect(),
+    ];
+    forms.into_iter().find_map(|form| {
+        let short = form(name);
+        let is_own = others.iter().all(|other| *other != short && form(other) != short);
+        (is_own && !short.is_empty() && font.width(&short) <= room).then_some(short)
+    })
+}
+
+/// Returns the number at the end of a name, or else its last letter.
+fn ending(name: &str) -> &str {
+    let last_letter = name.char_indices().next_back().map_or(0, |(at, _)| at);
+    &name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len().min(last_letter)..]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_short_name_keeps_what_tells_it_apart() {
+        for (name, other, room, short) in [
+            ("Frankfurt", "Singapore", 54.0, Some("Fran…")),
+            ("Follower 1", "Follower 2", 54.0, Some("Foll…1")),
+            ("Follower 11", "Follower 1", 54.0, Some("Fol…11")),
+            ("Follower B", "Follower A", 22.0, Some("FB")),
+            ("跟随者服务器甲", "跟随者服务器乙", 54.0, Some("跟随…甲")),
+            ("server-a-east", "server-b-east", 54.0, None),
+        ] {
+            assert_eq!(shortened(name, &[other.into()], Font::bold(13.0), room).as_deref(), short);
+        }
+    }
+}
