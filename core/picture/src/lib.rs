@@ -19,6 +19,7 @@
 //! - [`mentions`]: the things that a sentence names; [`description`]: the picture in words.
 //! - [`card`]: a message with the checks of its receiver.
 //! - [`slide`]: the picture with its sentences on a slide; [`link`]: the link inside a saved picture.
+//! - `figure`: several moments as lettered panels, for print.
 //!
 //! # Rules of the picture
 //!
@@ -49,6 +50,10 @@ pub mod mentions;
 pub mod description;
 pub mod card;
 pub mod slide;
+#[doc(hidden)]
+pub mod figure;
+#[doc(hidden)]
+pub mod stroke;
 pub mod link;
 pub mod geometry;
 pub mod lettering;

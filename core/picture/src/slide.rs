@@ -35,8 +35,6 @@ const GAP: f64 = 0.3;
 /// The size below which a text does not shrink. A longer text is cut.
 const SMALLEST: f64 = 15.0;
 
-const FONTS: &str = "Arial, Helvetica, 'Liberation Sans', sans-serif";
-
 /// One slide, in the reader's language. Its fields are for the crate that chooses the slides, and can change.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
@@ -332,20 +330,8 @@ impl Slide {
             };
         }
         let description = self.picture.as_ref().map_or("", |picture| &picture.description);
-        linked(&file(Rect::new(0.0, 0.0, WIDTH, HEIGHT), &self.heading, description, &elements), self.link())
+        linked(&svg::document(Rect::new(0.0, 0.0, WIDTH, HEIGHT), &self.heading, description, &elements), self.link())
     }
-}
-
-fn file(area: Rect, title: &str, description: &str, elements: &str) -> String {
-    let (width, height) = (area.width() as u32, area.height() as u32);
-    format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
-         height=\"{height}\" role=\"img\" font-family=\"{FONTS}\">\n<title>{}</title>\n<desc>{}</desc>\n\
-         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{elements}</svg>\n",
-        escaped(title),
-        escaped(description),
-        light(Colour::Card)
-    )
 }
 
 impl SlidePicture {
@@ -353,7 +339,7 @@ impl SlidePicture {
     #[doc(hidden)]
     pub fn svg(&self, title: &str) -> String {
         let area = Rect::new(0.0, 0.0, self.area.width(), self.area.height());
-        file(area, title, &self.description, &self.placed(area))
+        svg::document(area, title, &self.description, &self.placed(area))
     }
 
     fn placed(&self, area: Rect) -> String {

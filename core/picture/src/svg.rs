@@ -8,6 +8,11 @@ use crate::geometry::{Point, draw, path, tenths, translate};
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Shape};
 
 pub use animation::Animation;
+#[doc(hidden)]
+pub use animation::{CAPTION_HEIGHT, caption_elements};
+#[doc(hidden)]
+pub use file::roomy_rows_from;
+pub(crate) use file::{document, elements_of};
 pub use file::{elements, escaped, roomy_rows, size};
 
 /// The attributes of the element around all marks, which these inherit.

@@ -241,6 +241,13 @@ impl MessageState<'_> {
         }
     }
 
+    /// Puts it on its way between two shares of its flight, after a part of the time for that.
+    #[doc(hidden)]
+    pub fn travel(&mut self, shares: core::ops::Range<f64>, passed: Time, whole: Time) {
+        self.share = crate::geometry::mix(shares.start, shares.end, from_world::share(passed, whole));
+        self.is_held = false;
+    }
+
     /// Returns true for a reply, which is hollow.
     pub(crate) fn is_reply(&self) -> bool {
         self.agrees.is_some() || request_of(self.kind) != self.kind

@@ -26,6 +26,7 @@ use crate::seating::Seating;
 use crate::view::{Arrangement, View};
 
 pub(crate) use capsules::{Token, TokenPaths};
+pub(crate) use entries::plate;
 pub use key::samples;
 
 /// A layer of the picture. The order is that of [`Picture::marks`].

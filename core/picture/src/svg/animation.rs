@@ -10,6 +10,7 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use raft_core::Time;
+use raft_sim_scenario::labels::Labels;
 
 use super::file::{element, inheriting, shortened};
 use super::flights::Leg;
@@ -37,10 +38,14 @@ const CAPTIONS: usize = Layer::ALL.len();
 /// The type of a caption, the height of its lines, and their greatest number.
 const CAPTION: (Font, f64, usize) = (Font::regular(18.0), 25.0, 3);
 
+/// The height of the longest caption.
+pub const CAPTION_HEIGHT: i64 = 8 + CAPTION.1 as i64 * CAPTION.2 as i64;
+
 /// An animation in the making. Its moments are added in the order of their times.
 #[derive(Debug)]
 pub struct Animation {
     view: View<'static>,
+    labels: Labels,
     span: Range<Time>,
     /// The places in the latest scene.
     seating: Seating,
@@ -94,6 +99,7 @@ impl Animation {
     pub fn new(view: View<'static>, span: Range<Time>) -> Animation {
         Animation {
             view,
+            labels: view.labels.clone(),
             span,
             seating: Seating::default(),
             height: view.height,
@@ -103,6 +109,17 @@ impl Animation {
             legs: Vec::new(),
             bytes: 0,
         }
+    }
+
+    /// Returns the animation with the names and the first column of a story.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn labelled(self, labels: &Labels) -> Animation {
+        Animation { labels: labels.clone(), ..self }
+    }
+
+    fn view(&self) -> View<'_> {
+        View { labels: &self.labels, ..self.view }
     }
 
     fn length(&self) -> u64 {
@@ -127,7 +144,7 @@ impl Animation {
     }
 
     fn add_scene(&mut self, tick: u32, scene: &Moment<'_>, timeout: Time) {
-        let picture = crate::picture(scene, &self.view);
+        let picture = crate::picture(scene, &self.view());
         let mut leaves = Leaves::default();
         for (layer, mark) in picture.marks.iter().enumerate() {
             leaves.add(layer, "", mark);
@@ -172,7 +189,7 @@ impl Animation {
                 self.end_leg(leg, tick);
             }
         }
-        self.legs.extend(Leg::of_each(scene, &moving, &self.view, &self.seating, tick));
+        self.legs.extend(Leg::of_each(scene, &moving, &self.view(), &self.seating, tick));
     }
 
     fn end_leg(&mut self, leg: Leg, end: u32) {
@@ -202,13 +219,8 @@ impl Animation {
 
     /// Shows a text under the picture, until the next one.
     pub fn add_caption(&mut self, now: Time, text: &str) {
-        let (font, step, _) = CAPTION;
-        let key = |(nth, line)| {
-            let label = Label::new("", point(8.0, 21.0 + step * nth as f64), line, font, Colour::Ink);
-            let element = element(&label.anchored(Anchor::Start).into());
-            Key { layer: CAPTIONS, transform: String::new(), nth, element }
-        };
-        let keys: BTreeSet<Key> = lines(text, self.view.width - 16.0).into_iter().enumerate().map(key).collect();
+        let key = |(nth, element)| Key { layer: CAPTIONS, transform: String::new(), nth, element };
+        let keys: BTreeSet<Key> = caption_elements(text, &self.view).into_iter().enumerate().map(key).collect();
         self.lines = self.lines.max(keys.len());
         self.show(1, self.tick(now), keys);
     }
@@ -344,6 +356,16 @@ fn regroup(elements: &mut String, around: &mut [String; 2], next: [String; 2]) {
 
 fn percent(tick: u32) -> String {
     [format!("{}.{:03}", tick / 1_000, tick % 1_000).trim_end_matches('0').trim_end_matches('.'), "%"].concat()
+}
+
+/// Returns an element for each line of a caption. Their origin is the lower left corner of the picture.
+pub fn caption_elements(text: &str, view: &View<'_>) -> Vec<String> {
+    let (font, step, _) = CAPTION;
+    let line = |(nth, words)| {
+        let label = Label::new("", point(8.0, 21.0 + step * nth as f64), words, font, Colour::Ink);
+        element(&label.anchored(Anchor::Start).into())
+    };
+    lines(text, view.width - 16.0).into_iter().enumerate().map(line).collect()
 }
 
 /// Breaks a caption into lines. A caption that is too long ends with `…`.

@@ -5,18 +5,25 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::{INHERITED, attributes, light, tag};
-use crate::marks::{Mark, Outline, Picture};
+use crate::geometry::Rect;
+use crate::marks::{Colour, Mark, Outline, Picture};
 use crate::moment::{Moment, sides};
 use crate::view::{Arrangement, View};
 
 /// Returns a view of rows in which a moment has room: the servers are discs, and the logs show the content of about 25
 /// entries, or without messages 50. Longer logs show only terms, and then fold.
 pub fn roomy_rows(moment: &Moment<'_>, has_messages: bool) -> View<'static> {
+    roomy_rows_from(moment, has_messages, 1)
+}
+
+/// Returns such a view for logs that are folded before an index.
+pub fn roomy_rows_from(moment: &Moment<'_>, has_messages: bool, first_index: u64) -> View<'static> {
     let ids: Vec<_> = moment.servers.iter().map(|server| server.id).collect();
     let (rows, islands) = (ids.len() as f64, sides(&moment.cuts, &ids).len() as f64);
     // A replaced entry falls into the column after its log.
     let ends = moment.servers.iter().map(|server| server.last().index.0 + u64::from(server.replaced.is_some()));
-    let columns = ends.max().unwrap_or(0) as f64;
+    // The folded entries take up to two columns.
+    let columns = ends.max().unwrap_or(0).saturating_sub(first_index.saturating_sub(3)) as f64;
     let logs = (columns * 88.0).min(704.0).max(columns * 64.0);
     let frame = 32.0 + islands * 70.0;
     if !has_messages {
@@ -35,7 +42,25 @@ pub fn size(picture: &Picture) -> (i64, i64) {
 
 /// Returns the elements of a picture, in one group.
 pub fn elements(picture: &Picture) -> String {
-    inheriting(&written(&picture.marks))
+    elements_of(&picture.marks)
+}
+
+/// Returns the elements of marks, in one group.
+pub(crate) fn elements_of(marks: &[Mark]) -> String {
+    inheriting(&written(marks))
+}
+
+/// Returns a file with elements on white, in a font that office programs have.
+pub(crate) fn document(area: Rect, title: &str, description: &str, elements: &str) -> String {
+    let [width, height] = [area.width(), area.height()].map(|length| libm::ceil(length) as u32);
+    let [title, description] = [title, description].map(escaped);
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
+         height=\"{height}\" role=\"img\" font-family=\"Arial, Helvetica, 'Liberation Sans', sans-serif\">\n\
+         <title>{title}</title>\n<desc>{description}</desc>\n\
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{elements}</svg>\n",
+        light(Colour::Card)
+    )
 }
 
 /// Returns elements in a group with the attributes that they inherit.
@@ -85,9 +110,9 @@ pub fn escaped(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::geometry::{Point, Rect};
+    use crate::geometry::Point;
     use crate::lettering::Font;
-    use crate::marks::{Colour, Group, Label, Shape};
+    use crate::marks::{Group, Label, Shape};
 
     #[test]
     fn a_file_has_only_visible_marks_and_short_numbers() {
