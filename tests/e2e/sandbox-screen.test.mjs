@@ -84,7 +84,7 @@ for (const query of ["", "?embed=1&poster=0"]) {
     const page = await openPage(t, { query, hash: "#demo=figure-8&at=30ms" });
     await page.locator(".says", { hasText: "S1 asks for votes" }).waitFor();
     await command(page, "play");
-    await page.locator(".says", { hasText: "(a) S1 leads term 2." }).waitFor();
+    await page.locator(".says", { hasText: "S1 has won term 2" }).waitFor();
   });
 }
 

@@ -7,20 +7,11 @@ import { fileURLToPath } from "node:url";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { button, pause, raftlab } from "./lib/play.mjs";
-import { shownPicture } from "./lib/share.mjs";
+import { chooseFormat, exportedText, FORMATS } from "./lib/share.mjs";
 
 const openPage = pages({ before, after });
 
 const RUN = { hash: "#demo=leader-crash&at=800ms" };
-
-const choose = (page, format) =>
-  page.getByRole("combobox", { name: "Other formats" }).selectOption({ label: format });
-
-const textOf = async (page, format) => {
-  await choose(page, format);
-  if (format.endsWith("as SVG")) return shownPicture(page);
-  return page.getByRole("textbox", { name: format }).inputValue();
-};
 
 /** Returns the name and the bytes of the file that a link downloads. */
 async function download(page, name) {
@@ -38,24 +29,9 @@ async function between(page, from, to) {
 test("the share dialog gives what raftlab gives, and a file of it", async (t) => {
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
-  for (const [format, name, ...asked] of [
-    ["space-time diagram, as SVG", "space-time.svg", "svg"],
-    ["logs at the end, as SVG", "logs.svg", "svg", "--view", "log"],
-    ["servers at the end, as SVG", "ring.svg", "svg", "--view", "ring"],
-    ["servers with their logs at the end, as SVG", "rows.svg", "svg", "--view", "rows"],
-    ["animated servers with their logs, as SVG", "moving-rows.svg", "svg", "--view", "moving-rows"],
-    ["client requests and responses, as SVG", "history.svg", "svg", "--view", "history"],
-    ["metrics until the end, as SVG", "metrics.svg", "svg", "--view", "metrics"],
-    ["animated servers, as SVG", "moving.svg", "svg", "--view", "moving"],
-    ["sequence diagram for Mermaid", "run.mmd", "mermaid"],
-    ["sequence diagram for PlantUML", "run.puml", "plantuml"],
-    ["log with vector clocks for ShiViz", "run.log", "shiviz"],
-    ["transcript as text", "run.txt", "transcript"],
-    ["events and state, as JSON", "run.json", "json"],
-    ["trace from the start, one change per line", "run.jsonl", "trace"],
-    ["report with pictures at each mark, as a web page", "report.html", "report"],
-  ]) {
-    const text = await textOf(page, format);
+  await between(page, "", "800");
+  for (const [format, name, ...asked] of FORMATS) {
+    const text = await exportedText(page, format);
     const address = name.endsWith(".svg") ? ["--url", openPage.server.url()] : [];
     const printed = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", ...address, "--as", ...asked);
     assert.equal(text.trim(), printed.trim(), format);
@@ -70,7 +46,7 @@ test("each picture opens without a script, and stands still for who wants that",
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
   for (const format of ["space-time diagram", "logs at the end", "servers at the end", "servers with their logs at the end", "client requests and responses", "metrics until the end", "animated servers"]) {
-    const text = await textOf(page, `${format}, as SVG`);
+    const text = await exportedText(page, `${format}, as SVG`);
     for (const [reducedMotion, count] of [["no-preference", "infinite"], ["reduce", "1"]]) {
       const context = await openPage.browser.newContext({ javaScriptEnabled: false, reducedMotion });
       const picture = await context.newPage();
@@ -123,7 +99,7 @@ test("a stretch is chosen by its times, and what is no stretch is said to be non
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
   await between(page, "100", "250.5");
-  const text = await textOf(page, "sequence diagram for PlantUML");
+  const text = await exportedText(page, "sequence diagram for PlantUML");
   const asked = ["--from", "100ms", "--to", "250.5ms", "--as", "plantuml"];
   assert.equal(text.trim(), raftlab("export", "core/library/scenarios/leader-crash.raft", ...asked).trim());
   await between(page, "300", "250");
@@ -134,16 +110,16 @@ test("a stretch is chosen by its times, and what is no stretch is said to be non
   assert.ok((await page.getByRole("textbox", { name: "sequence diagram for PlantUML" }).inputValue()).length > text.length);
 });
 
-test("at the start of a run, an export reaches to its last step", async (t) => {
+test("an export reaches to the end of the story", async (t) => {
   const page = await openPage(t, { hash: "#demo=figure-8&at=0ms" });
   await button(page, "Share").click();
-  assert.match(await textOf(page, "servers with their logs at the end, as SVG"), /its logs at 803\.4 ms/);
+  assert.match(await exportedText(page, "servers with their logs at the end, as SVG"), /its logs at 803\.4 ms/);
 });
 
 test("a picture becomes a PNG of twice its size", async (t) => {
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
-  await choose(page, "servers at the end, as SVG");
+  await chooseFormat(page, "servers at the end, as SVG");
   await button(page, "Create a PNG").click();
   const { name, bytes } = await download(page, "Save the PNG");
   assert.equal(name, "ring.png");
@@ -184,7 +160,7 @@ test("a stretch becomes a GIF that the browser plays, with as many pictures as i
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
   await between(page, "100", "140");
-  await choose(page, "animated servers, as GIF");
+  await chooseFormat(page, "animated servers, as GIF");
   await button(page, "Create the GIF").click();
   const link = page.getByRole("link", { name: "Save as a file" });
   await link.waitFor({ timeout: 60_000 });
@@ -201,7 +177,8 @@ test("a stretch becomes a GIF that the browser plays, with as many pictures as i
 test("a long film says how far it is, and is given up at a press", async (t) => {
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
-  await choose(page, "animated servers, as GIF");
+  await between(page, "", "800");
+  await chooseFormat(page, "animated servers, as GIF");
   await button(page, "Create the GIF").click();
   await page.getByText(/^[1-9]\d* of 201 frames$/).waitFor({ timeout: 60_000 });
   await page.getByRole("progressbar").waitFor();

@@ -57,11 +57,11 @@ test("the picture is there at the first click, as a file and with its Markdown",
   const page = await openPage(t, FIGURE_8);
   await chooseForm(page, "Picture");
   const picture = await shownPicture(page);
-  assert.match(picture, /the cluster and its logs at 803\.4 ms/);
+  assert.match(picture, />\(a\)<[^]*>\(g\)</);
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Save the SVG" }).click()]);
   assert.equal(readFileSync(await file.path(), "utf8"), picture);
   const text = await page.getByRole("textbox", { name: "Markdown for the saved picture" }).inputValue();
-  assert.equal(/^\[!\[Figure 8: .*\]\((.*)\)\]\(\S+#s2\.\S+&at=803\.488ms\)$/.exec(text)?.[1], file.suggestedFilename());
+  assert.equal(/^\[!\[Figure 8: .*\]\((.*)\)\]\(\S+#s2\.[^&]+\)$/.exec(text)?.[1], file.suggestedFilename());
   await axe(page);
 });
 

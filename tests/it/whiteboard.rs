@@ -11,7 +11,7 @@ use raft_sim::explore::Chance;
 use raft_sim::formats::export::{self, Excerpt};
 use raft_sim::formats::slides::Deck;
 use raft_sim::scenario::document::Document;
-use raft_sim::scenario::labels::{Labels, MAX_NAME};
+use raft_sim::scenario::labels::{Labelled, Labels, MAX_NAME};
 use raft_sim::scenario::{Action, parse};
 use raft_sim::world::World;
 use raft_sim::world::broken_rules::Bug;
@@ -145,7 +145,7 @@ fn names_and_captions_stay_text_in_the_scenario_and_in_all_pictures() {
     deck.add_run(scenario.clone(), Time::ZERO, "https://example.org/#board");
     let slide = deck.slides().iter().find(|slide| slide.heading() == CAPTION).unwrap().svg();
     assert!(slide.contains("&lt;script&gt;") && slide.contains("RequestVote"), "{slide}");
-    let excerpt = Excerpt::of(scenario, Time::ZERO, None, 1_000).unwrap().labelled(&labels);
+    let excerpt = Excerpt::of_story(&Labelled::new(scenario, labels), None, export::Until::End, 1_000).unwrap();
     for text in [slide, export::space_time(&excerpt), export::mermaid(&excerpt, true), export::plantuml(&excerpt, true)]
     {
         assert!(text.contains("领导") && !text.contains("<b>") && !text.contains("<script"), "{text}");

@@ -44,7 +44,7 @@ fn parse(line: impl Iterator<Item = OsString>) -> Result<(ArgMatches, Vec<String
 fn has_effect(command: &str, argument: &str, given: &ArgMatches) -> bool {
     let has = |id| given.value_source(id) == Some(ValueSource::CommandLine);
     let exports = |formats: &[export::Format]| given.get_one("format").is_some_and(|format| formats.contains(format));
-    use export::Format::{Frames, Json, Mermaid, Plantuml, Slides, Svg, Trace, Transcript};
+    use export::Format::{Figure, Frames, Json, Mermaid, Plantuml, Slides, Svg, Trace, Transcript};
     !has(argument)
         || match (command, argument) {
             ("run", "state" | "all") if has("seeds") => false,
@@ -60,8 +60,10 @@ fn has_effect(command: &str, argument: &str, given: &ArgMatches) -> bool {
             ("export", "view") => exports(&[Svg]),
             ("export", "slower") => exports(&[Svg, Frames]),
             ("export", "all") => exports(&[Mermaid, Plantuml, Transcript]),
-            ("export", "from") => !exports(&[Trace, Slides]),
-            ("export", "url") => exports(&[Svg, Frames, Slides]),
+            ("export", "from") => !exports(&[Trace, Slides, Figure]),
+            ("export", "to") => !exports(&[Figure]),
+            ("export", "stops") => exports(&[Figure]),
+            ("export", "url") => exports(&[Svg, Figure, Frames, Slides]),
             ("export", "json") => !has("format") || exports(&[Json]),
             ("explore", "merge" | "files" | "json") => true,
             ("explore", "bugs" | "from") => !has("merge") && !has("table"),

@@ -1,17 +1,18 @@
 //! `raftlab export`: a part of a run in the formats of other tools.
 
 use std::io::Write;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Arc;
 
 use clap::{Args, ValueEnum, ValueHint};
 use raft_core::Time;
+use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
-use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel};
-use raft_sim_scenario::Scenario;
-use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_explain::export::{Excerpt, FRAME, MOST_FRAMES, Reel, Until};
+use raft_sim_explain::storyboard::Storyboard;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_traces as foreign_traces;
 
 use crate::arguments::{count, time};
@@ -39,10 +40,13 @@ pub struct Export {
     /// Choose the picture, with --as svg
     #[arg(long, default_value = "spacetime")]
     view: SvgView,
-    /// Start at this simulated time
-    #[arg(long, value_name = "TIME", value_parser = time, default_value = "0ms")]
-    from: Time,
-    /// Stop at this simulated time [default: the last step]
+    /// Choose the panels of --as figure, such as 2 or 1,3-5 [default: all stops]
+    #[arg(long, value_name = "LIST", value_delimiter = ',', value_parser = stop_numbers)]
+    stops: Vec<RangeInclusive<usize>>,
+    /// Start at this simulated time [default: the start of the story]
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    from: Option<Time>,
+    /// Stop at this simulated time [default: the end of the story; for json, trace and shiviz, the last step]
     #[arg(long, aliases = ["at", "until"], value_name = "TIME", value_parser = time)]
     to: Option<Time>,
     /// Include heartbeats
@@ -77,7 +81,9 @@ pub enum Format {
     Trace,
     /// Picture: see --view
     Svg,
-    /// Web page with pictures at each mark, and the texts between them
+    /// The stops as lettered panels in one SVG: see --stops
+    Figure,
+    /// Web page with pictures at each stop and mark
     Report,
     /// The playground with this run in one file, which needs no network
     Html,
@@ -121,21 +127,28 @@ impl Export {
         }
         let loaded = Loaded::of_any(&open)?;
         let to = loaded.time(self.to);
-        let scenario = loaded.labelled.scenario;
-        if format == Format::Frames {
-            return self.write_frames(scenario, &loaded.labelled.labels, to, out);
-        }
+        let story = &loaded.labelled;
+        let until = match loaded.view.event {
+            // All events of a drawn story can have one time.
+            Some(event) if self.to.is_none() && story.is_drawn() => Until::Event(event),
+            _ => to.map_or(Until::End, Until::Time),
+        };
+        let told = || self.checked(Excerpt::of_story(story, self.from, until, MOST_EVENTS));
         let text = match format {
-            Format::Trace => foreign_traces::write(scenario, to, MOST_EVENTS),
-            Format::Report => export::report(scenario, to, MOST_EVENTS),
-            Format::Svg => {
-                let excerpt = self.excerpt(scenario.clone(), to)?.labelled(&loaded.labelled.labels);
-                export::linked(
-                    &self.text(format, &excerpt),
-                    &format!("{}&at={}", self.link(&scenario, &loaded.labelled.labels)?, excerpt.to),
-                )
+            Format::Frames => return self.write_frames(story, &told()?, out),
+            Format::Trace => foreign_traces::write(story.scenario.clone(), to, MOST_EVENTS),
+            Format::Report => export::story_report(story, to, MOST_EVENTS),
+            Format::Figure => export::linked(&self.figure(story)?, &self.link(story, View::default())?),
+            // Programs get all events, and no names.
+            Format::Json | Format::Shiviz => {
+                let excerpt = Excerpt::of(story.scenario.clone(), self.from.unwrap_or_default(), to, MOST_EVENTS);
+                self.text(format, &self.checked(excerpt)?)
             }
-            format => self.text(format, &self.excerpt(scenario, to)?),
+            Format::Svg => {
+                let excerpt = told()?;
+                export::linked(&self.text(format, &excerpt), &self.link(story, excerpt.view())?)
+            }
+            format => self.text(format, &told()?),
         };
         out.write_all(text.as_bytes())?;
         Ok(ExitCode::SUCCESS)
@@ -143,7 +156,7 @@ impl Export {
 
     /// Returns the page in one file. It opens at the time of an option, or else as the link of the run does.
     fn one_file(&self, mut open: OpenDocument) -> Result<String, String> {
-        if let Some(at) = self.to.or(Some(self.from).filter(|from| *from > Time::ZERO)) {
+        if let Some(at) = self.to.or(self.from.filter(|from| *from > Time::ZERO)) {
             open.move_to(at)?;
         }
         let link = open.link()?;
@@ -152,10 +165,37 @@ impl Export {
             .ok_or_else(|| "--page: this file is not the page raft-playground.html of this version".into())
     }
 
-    fn excerpt(&self, scenario: Arc<Scenario>, to: Option<Time>) -> Result<Excerpt, String> {
-        let excerpt = Excerpt::of(scenario, self.from, to, MOST_EVENTS)
-            .ok_or_else(|| format!("{}: the run is longer than {MOST_EVENTS} events", self.input.file))?;
-        note_late_start(self.from, excerpt.to);
+    fn figure(&self, story: &Labelled) -> Result<String, String> {
+        let file = &self.input.file;
+        let board = Storyboard::of(story);
+        let written = board.end.stops().len();
+        let reached = board.stops.len();
+        if written == 0 {
+            return Err(format!(
+                "{file}: a figure needs a stop: add a line such as \"note S1 leads.\", or use --as svg"
+            ));
+        }
+        let all = [1..=written];
+        let numbers = if self.stops.is_empty() { &all[..] } else { &self.stops };
+        let stop = |number: usize| match board.stops.get(number - 1) {
+            Some(stop) => Ok(stop),
+            None if number > written => {
+                Err(format!("--stops: the story has no stop {number}: its last one is {written}"))
+            }
+            None => Err(format!(
+                "{file}: the run fails or is too long before stop {}: try \"raftlab check\", or earlier --stops",
+                reached + 1
+            )),
+        };
+        let stops = numbers.iter().cloned().flatten().map(stop).collect::<Result<Vec<_>, _>>()?;
+        Ok(export::figure(&board, &stops, String::from))
+    }
+
+    /// Reports a part that is too long, empty or incomplete.
+    fn checked(&self, excerpt: Option<Excerpt>) -> Result<Excerpt, String> {
+        let excerpt =
+            excerpt.ok_or_else(|| format!("{}: the run is longer than {MOST_EVENTS} events", self.input.file))?;
+        note_late_start(self.from.unwrap_or_default(), excerpt.to);
         if excerpt.left_out > 0 {
             note(format!("{} later events are left out: choose a part with --from and --to", excerpt.left_out));
         }
@@ -184,10 +224,10 @@ impl Export {
         self.slower.clamp(1, 10_000)
     }
 
-    /// Returns the link to the start of a run. Without an address, it still opens when its picture is dropped on the page.
-    fn link(&self, scenario: &Arc<Scenario>, labels: &Labels) -> Result<String, String> {
+    /// Returns the link to a moment of a run. Without an address, it still opens when its picture is dropped on the page.
+    fn link(&self, story: &Labelled, view: View) -> Result<String, String> {
         Ok(known_address(self.url.clone())?.unwrap_or_default()
-            + &Route::from(Place::of_run(&Labelled::new(scenario.clone(), labels.clone()))).to_string())
+            + &Route { view, ..Place::of_run(story).into() }.to_string())
     }
 
     /// Writes slides to the folder of `--out`, and their headings and notes to standard output.
@@ -199,21 +239,28 @@ impl Export {
     }
 
     /// Writes the pictures of a film to the folder of `--out`, and their number to standard output.
-    fn write_frames(&self, scenario: Arc<Scenario>, labels: &Labels, to: Option<Time>, out: &mut Output) -> Outcome {
+    fn write_frames(&self, story: &Labelled, excerpt: &Excerpt, out: &mut Output) -> Outcome {
         let folder = out.take_folder().ok_or("--as frames writes files: add --out <FOLDER>")?;
-        let to = to.map_or_else(|| self.excerpt(scenario.clone(), None).map(|excerpt| excerpt.to), Ok)?;
-        let whole = to.since(self.from).0.saturating_mul(self.slower()) / FRAME.0 + 1;
-        if whole > MOST_FRAMES {
+        let mut reel = Reel::of(excerpt, self.slower());
+        if reel.frames == MOST_FRAMES {
             note(format!(
-                "an animation has at most {MOST_FRAMES} frames, so this one is faster than --slower {}",
+                "an animation has at most {MOST_FRAMES} frames, so this one may be faster than --slower {}",
                 self.slower()
             ));
         }
-        let link = self.link(&scenario, labels)?;
-        let mut reel = Reel::new(scenario, self.from, to, self.slower(), MOST_EVENTS);
+        let link = self.link(story, View::default())?;
         let frame = |number| Some(export::linked(&reel.next_frame()?, &format!("{link}&at={}", reel.moment(number))));
         let count = write_pictures(&folder, 0, (0..).map_while(frame))?;
         writeln!(out, "{count} pictures, each to be shown for {} ms", FRAME.0 / 1_000)?;
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Reads the number of a stop, or a range of them.
+fn stop_numbers(text: &str) -> Result<RangeInclusive<usize>, &'static str> {
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
+    match (first.trim().parse(), last.trim().parse()) {
+        (Ok(first @ 1..), Ok(last)) if first <= last => Ok(first..=last),
+        _ => Err("write the numbers of stops from 1, such as 2 or 1,3-5"),
     }
 }

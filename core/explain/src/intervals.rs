@@ -5,11 +5,13 @@ use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{Note, ServerId, Time};
+use raft_core::{Note, RoleName, ServerId, Time};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::links_between;
+use raft_sim_engine::world::node_host::Condition;
 
 /// A time interval with its content.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -75,6 +77,25 @@ pub struct Intervals {
 }
 
 impl Intervals {
+    /// Returns the states and the cuts of a world whose earlier records are not read.
+    pub(crate) fn starting_in(world: &World) -> Intervals {
+        let mut lanes = Intervals { cuts: world.network().cuts.iter().copied().collect(), ..Intervals::default() };
+        lanes.part(world.now());
+        for server in world.servers() {
+            let state = match server.view().map(|view| view.role) {
+                _ if !server.is_up() => Some(State::Down),
+                Some(RoleName::Leader) => Some(State::Leads),
+                Some(RoleName::Candidate | RoleName::PreCandidate) => Some(State::Stands),
+                _ => None,
+            };
+            lanes.becomes(server.id, state, world.now());
+            if server.condition() == Condition::Paused {
+                push(&mut lanes.states, (server.id, State::Paused), world.now());
+            }
+        }
+        lanes
+    }
+
     /// Updates the intervals with a record.
     pub fn read(&mut self, record: &Record) {
         let at = record.at;

@@ -55,6 +55,12 @@ impl Run {
         }
     }
 
+    /// Returns the run of a link, without logs, on the page of this address.
+    pub fn of_link(page: String, link: &str, title: String) -> Run {
+        let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
+        Run { page, fragment, title, has_logs: false, is_dark: false }
+    }
+
     /// Returns the address of the run as a figure.
     pub fn figure(&self) -> String {
         let theme = if self.is_dark { "&theme=dark" } else { "" };

@@ -1,17 +1,20 @@
 //! The exports in the share dialog. A text is created when its format is chosen. `film.js` creates pictures with pixels
 //! ([`super::raster_export`]).
 
-use std::sync::Arc;
-
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export;
-use raft_sim_explain::export::Excerpt;
-use raft_sim_scenario::{Scenario, parse_time};
+use raft_sim_explain::export::{Excerpt, Until};
+use raft_sim_explain::storyboard::stops_in;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{labels, parse_time};
 use raft_sim_traces as foreign_traces;
 
 use super::raster_export::{GifMaker, PngMaker};
 use super::text as says;
+use crate::dom::browser;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
 use crate::dom::take_away::{CopyField, address_of};
@@ -21,9 +24,6 @@ use crate::text::language::t;
 /// The maximum number of events for an export on the page. `raftlab` has no such limit.
 pub const MOST_EVENTS: usize = 300_000;
 
-/// The maximum number of events for a look at the end of a run, which nobody has asked for.
-const EVENTS_AHEAD: usize = 20_000;
-
 /// The factor by which an animation is slower than the run.
 pub const SLOWER: u64 = 20;
 
@@ -31,10 +31,12 @@ pub const SLOWER: u64 = 20;
 enum Make {
     /// A picture, which can also be saved as PNG.
     Picture(fn(&Excerpt) -> String),
-    /// A text.
+    /// A text for programs, which has all events and no names.
+    Data(fn(&Excerpt) -> String),
+    /// A text for people.
     Text(fn(&Excerpt) -> String),
     /// An export of the run from its start.
-    Whole(fn(Arc<Scenario>, Option<Time>, usize) -> String),
+    Whole(fn(&labels::Labelled, Option<Time>, usize) -> String),
     /// An animation as GIF.
     Film,
 }
@@ -54,11 +56,15 @@ const FORMATS: [Format; 16] = [
     (says::GIF, "moving.gif", Make::Film),
     (says::MERMAID, "run.mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
     (says::PLANTUML, "run.puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),
-    (says::SHIVIZ, "run.log", Make::Text(export::shiviz)),
+    (says::SHIVIZ, "run.log", Make::Data(export::shiviz)),
     (says::TRANSCRIPT, "run.txt", Make::Text(|excerpt| export::transcript(excerpt, false))),
-    (says::JSON, "run.json", Make::Text(export::json)),
-    (says::TRACE, "run.jsonl", Make::Whole(foreign_traces::write)),
-    (says::REPORT, "report.html", Make::Whole(export::report)),
+    (says::JSON, "run.json", Make::Data(export::json)),
+    (
+        says::TRACE,
+        "run.jsonl",
+        Make::Whole(|story, to, budget| foreign_traces::write(story.scenario.clone(), to, budget)),
+    ),
+    (says::REPORT, "report.html", Make::Whole(export::story_report)),
 ];
 
 /// The choice of a format and a time range, and the export.
@@ -66,7 +72,8 @@ const FORMATS: [Format; 16] = [
 pub fn ExportForm() -> impl IntoView {
     let made: RwSignal<Option<usize>> = RwSignal::new(None);
     let last = last_time(use_page());
-    let (from, to) = (RwSignal::new(Some(Time::ZERO)), RwSignal::new(Some(last)));
+    let from = RwSignal::new(Ok(None));
+    let to = RwSignal::new(Ok(last));
     let pick = move |event| made.set(event_target_value(&event).parse().ok());
     let formats = FORMATS
         .iter()
@@ -75,7 +82,9 @@ pub fn ExportForm() -> impl IntoView {
     let shown = move || {
         let format = made.get().and_then(|n| FORMATS.get(n))?;
         Some(match (from.get(), to.get()) {
-            (Some(from), Some(to)) if from < to => view! { <ExportResult format from to /> }.into_any(),
+            (Ok(from), Ok(to)) if from.zip(to).is_none_or(|(from, to)| from < to) => {
+                view! { <ExportResult format from to /> }.into_any()
+            }
             _ => view! {
                 <p class="warm" role="status">
                     {t(says::NO_STRETCH)}
@@ -92,34 +101,52 @@ pub fn ExportForm() -> impl IntoView {
                     <Choice value="" name=says::CHOOSE is_chosen=false />
                     {formats.collect_view()}
                 </select>
-                <TimeField name=says::FROM time=from first=Time::ZERO />
-                <TimeField name=says::TO time=to first=last />
+                <TimeField name=says::FROM time=from first=None empty=says::FROM_START />
+                <TimeField name=says::TO time=to first=last empty=says::TO_END />
             </div>
             <Anew view=shown />
         </div>
     }
 }
 
-/// Returns the run up to its last step, unless it is long.
-pub fn whole_run(page: Page) -> Option<Excerpt> {
-    Excerpt::of(page.scenario(), Time::ZERO, None, EVENTS_AHEAD)
+/// Returns the time at which an export ends at first; `None` for the end of the story.
+fn last_time(page: Page) -> Option<Time> {
+    let story = page.labelled();
+    if story.is_drawn() || !stops_in(&story).is_empty() {
+        return None;
+    }
+    // Any other run has no end of its own, so its reader decides how far it goes.
+    match page.now() {
+        Time::ZERO => story.scenario.steps.is_empty().then_some(Time::seconds(1)),
+        now => Some(now),
+    }
 }
 
-/// Returns the time at which an export ends at first: the present moment. At the start of a run, it is the last step,
-/// or else one second.
-fn last_time(page: Page) -> Time {
-    let is_later = |time: &Time| *time > Time::ZERO;
-    let end = || whole_run(page).map(|whole| whole.to).filter(is_later);
-    Some(page.now()).filter(is_later).or_else(end).unwrap_or(Time::seconds(1))
-}
+/// The content of a time field that is no time.
+#[derive(Clone, Copy)]
+struct NoTime;
 
-/// A field for a time in milliseconds. An empty field has the initial value.
+/// A field for a time in milliseconds. An empty field has the initial value, or else the meaning `empty`.
 #[component]
-fn TimeField(name: &'static str, time: RwSignal<Option<Time>>, first: Time) -> impl IntoView {
-    let set = move |event| time.set(read(&event_target_value(&event), first));
+fn TimeField(
+    name: &'static str,
+    time: RwSignal<Result<Option<Time>, NoTime>>,
+    first: Option<Time>,
+    empty: &'static str,
+) -> impl IntoView {
+    let set = move |event| time.set(read(&event_target_value(&event)).map(|typed| typed.or(first)));
+    let value = first.map(milliseconds);
+    let hint = value.as_ref().map_or(empty.into(), Text::verbatim);
     view! {
         <Labelled name>
-            <input type="text" inputmode="decimal" size="7" prop:value=milliseconds(first) on:change=set />
+            <input
+                type="text"
+                inputmode="decimal"
+                size="7"
+                placeholder=t(hint)
+                prop:value=value.unwrap_or_default()
+                on:change=set
+            />
         </Labelled>
     }
 }
@@ -130,30 +157,48 @@ fn milliseconds(time: Time) -> String {
     if part == 0 { whole.to_string() } else { format!("{whole}.{part:03}") }
 }
 
-fn read(typed: &str, empty: Time) -> Option<Time> {
+fn read(typed: &str) -> Result<Option<Time>, NoTime> {
     let typed = typed.trim();
     if typed.is_empty() {
-        return Some(empty);
+        return Ok(None);
     }
     let typed = typed.replace(',', ".");
     // A number without a unit is in milliseconds.
-    parse_time(&[&typed, "ms"].concat()).or_else(|| parse_time(&typed))
+    parse_time(&[&typed, "ms"].concat()).or_else(|| parse_time(&typed)).map(Some).ok_or(NoTime)
 }
 
 /// The export of a time range in a format, with the buttons that save it.
 #[component]
-fn ExportResult(format: &'static Format, from: Time, to: Time) -> impl IntoView {
-    let (&(words, file, ref make), scenario) = (format, use_page().scenario());
+fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -> impl IntoView {
+    let page = use_page();
+    let &(words, file, ref make) = format;
+    let story = page.labelled();
+    let told = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MOST_EVENTS);
+    let saved_text = |text| view! { <SavedText text words file /> }.into_any();
     let made = match make {
-        Make::Film => return view! { <GifMaker scenario from to file /> }.into_any(),
-        Make::Whole(make) => Some((make(scenario, Some(to), MOST_EVENTS), false)),
-        Make::Picture(make) => excerpt(scenario, from, to).map(|excerpt| (make(&excerpt), true)),
-        Make::Text(make) => excerpt(scenario, from, to).map(|excerpt| (make(&excerpt), false)),
+        Make::Film => told().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
+        Make::Picture(make) => told().map(|excerpt| {
+            view! { <SavedPicture svg=make(&excerpt) link=link_to_view(page, excerpt.view()) file /> }.into_any()
+        }),
+        Make::Text(make) => told().as_ref().map(make).map(saved_text),
+        Make::Data(make) => {
+            let excerpt = Excerpt::of(story.scenario.clone(), from.unwrap_or_default(), to, MOST_EVENTS);
+            excerpt.as_ref().map(make).map(saved_text)
+        }
+        Make::Whole(make) => Some(saved_text(make(&story, to, MOST_EVENTS))),
     };
-    let Some((text, picture)) = made else { return view! { <p role="status">{t(says::TOO_LONG)}</p> }.into_any() };
-    if picture {
-        return view! { <SavedPicture svg=text at=to file /> }.into_any();
-    }
+    made.unwrap_or_else(|| view! { <TooLong /> }.into_any())
+}
+
+/// The message in place of an export with too many events.
+#[component]
+pub fn TooLong() -> impl IntoView {
+    view! { <p role="status">{t(says::TOO_LONG)}</p> }
+}
+
+/// A text, with the buttons that copy and save it.
+#[component]
+fn SavedText(text: String, words: &'static str, file: &'static str) -> impl IntoView {
     let address = address_of("text/plain", &text);
     view! {
         <div class="field">
@@ -165,13 +210,12 @@ fn ExportResult(format: &'static Format, from: Time, to: Time) -> impl IntoView 
             </div>
         </div>
     }
-    .into_any()
 }
 
-/// A picture, with the buttons that save it as SVG and as PNG. Both contain the link to the run at this time.
+/// A picture, with the buttons that save it as SVG and as PNG. Both contain the link.
 #[component]
-pub fn SavedPicture(svg: String, at: Time, file: &'static str) -> impl IntoView {
-    let svg = export::linked(&svg, &use_page().link_at(at, None));
+pub fn SavedPicture(svg: String, link: String, file: &'static str) -> impl IntoView {
+    let svg = export::linked(&svg, &link);
     let address = address_of("image/svg+xml", &svg);
     view! {
         <div class="form-preview">
@@ -186,7 +230,15 @@ pub fn SavedPicture(svg: String, at: Time, file: &'static str) -> impl IntoView 
     }
 }
 
-/// Returns the part of a run between two times, unless the run is too long for the page.
-pub fn excerpt(scenario: Arc<Scenario>, from: Time, to: Time) -> Option<Excerpt> {
-    Excerpt::of(scenario, from, Some(to), MOST_EVENTS).map(|excerpt| excerpt.labelled(&use_page().labels()))
+/// Returns the link to a moment of the open run.
+pub fn link_to_view(page: Page, view: View) -> String {
+    let story = page.labelled();
+    let needs_program = story.scenario.programs.are_needed();
+    browser::published() + &Route { view, needs_program, ..Place::of_run(&story).into() }.to_string()
+}
+
+/// Returns the picture of the cluster and its moment, unless the run is too long for the page.
+pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, View)> {
+    let excerpt = Excerpt::of_story(story, None, until, MOST_EVENTS)?;
+    Some((if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) }, excerpt.view()))
 }

@@ -7,7 +7,11 @@ pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod forms_view;
 #[cfg(target_arch = "wasm32")]
+mod moments;
+#[cfg(target_arch = "wasm32")]
 mod one_file_view;
+#[cfg(target_arch = "wasm32")]
+mod picture_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod raster_export;
 #[cfg(target_arch = "wasm32")]

@@ -2,18 +2,15 @@
 
 use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
-use std::sync::Arc;
 
 use js_sys::{Array, Function};
 use leptos::prelude::*;
 use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
-use raft_core::Time;
-use raft_sim_explain::export::{FRAME, Reel};
+use raft_sim_explain::export::{Excerpt, FRAME, Reel};
 use raft_sim_picture::svg::all_light;
-use raft_sim_scenario::Scenario;
 
-use super::export::{MOST_EVENTS, SLOWER};
+use super::export::SLOWER;
 use super::text as says;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::NotLoaded;
@@ -78,11 +75,11 @@ pub fn PngMaker(svg: String, file: &'static str) -> impl IntoView {
 
 /// The controls that create an animation of the ring, show its progress, and save it.
 #[component]
-pub fn GifMaker(scenario: Arc<Scenario>, from: Time, to: Time, file: &'static str) -> impl IntoView {
+pub fn GifMaker(excerpt: Excerpt, file: &'static str) -> impl IntoView {
     let (page, stage) = (use_page(), RwSignal::new(Export::Idle));
-    let frames = Reel::new(Arc::clone(&scenario), from, to, SLOWER, 0).frames;
+    let frames = Reel::of(&excerpt, SLOWER).frames;
     let make = Callback::new(move |()| {
-        let mut reel = Reel::new(Arc::clone(&scenario), from, to, SLOWER, MOST_EVENTS);
+        let mut reel = Reel::of(&excerpt, SLOWER);
         let next = Closure::new(move || reel.next_frame().map_or(JsValue::UNDEFINED, JsValue::from));
         let colours: Array = all_light().map(JsValue::from).collect();
         let delay = (FRAME.0 / 10_000) as u32;

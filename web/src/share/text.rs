@@ -20,6 +20,18 @@ pub const START: &str = "the start of the run";
 pub const END: &str = "the end of the run";
 /// The label of the moment of a picture.
 pub const SHOWS: &str = "Shows";
+/// The choice of a figure from the stops.
+pub const STOPS: &str = "the stops of the story";
+/// The button that ticks all stops.
+pub const ALL_STOPS: &str = "Select all stops";
+/// The button that ticks none.
+pub const NO_STOPS: &str = "Clear the selection";
+/// The message in place of a figure without panels.
+pub const NO_STOP: &str = "Select at least one stop.";
+/// The meaning of an empty start time.
+pub const FROM_START: &str = "the start";
+/// The meaning of an empty end time.
+pub const TO_END: &str = "the end";
 /// The heading of the forms.
 pub const FORMS: &str = "For your page or lecture";
 /// The figure as an `iframe`.
@@ -30,10 +42,10 @@ pub const FRAME_USE: &str = "A figure for any page";
 pub const COMPONENT: &str = "Component";
 /// Its use.
 pub const COMPONENT_USE: &str = "A figure for HTML or Markdown";
-/// The picture of one moment.
+/// The picture of stops, or of one moment.
 pub const PICTURE: &str = "Picture";
 /// Its use.
-pub const PICTURE_USE: &str = "One moment, as SVG or PNG";
+pub const PICTURE_USE: &str = "Stops or a moment, as SVG or PNG";
 /// The slides of the run.
 pub const SLIDES: &str = "Slides";
 /// Their use.
@@ -106,7 +118,7 @@ pub const JSON: &str = "events and state, as JSON";
 /// The trace for `raftlab trace` and other tools.
 pub const TRACE: &str = "trace from the start, one change per line";
 /// The pictures at the marks, with the notes.
-pub const REPORT: &str = "report with pictures at each mark, as a web page";
+pub const REPORT: &str = "report with pictures at each stop and mark, as a web page";
 /// The button that saves the export.
 pub const SAVE: &str = "Save as a file";
 /// The warning below a link that no page opens.
@@ -154,6 +166,11 @@ pub fn failed(why: &str) -> Text {
 /// Returns the present moment, at which a figure can start.
 pub fn present(now: Time) -> Text {
     text!("this moment ({moment})", moment = moment(now))
+}
+
+/// Returns the name of a stop in a list.
+pub fn stop(number: usize, caption: Text) -> Text {
+    text!("Stop {number}: {caption}", number, caption)
 }
 
 /// Returns a mark of the run, at which a figure can start.

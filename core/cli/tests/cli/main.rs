@@ -16,6 +16,7 @@ mod manual;
 mod seeds;
 mod slides;
 mod spreadsheets;
+mod stories;
 mod typical_mistakes;
 mod own_raft;
 mod page;

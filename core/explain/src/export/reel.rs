@@ -4,12 +4,13 @@ use alloc::string::String;
 use alloc::sync::Arc;
 
 use raft_core::Time;
-use raft_sim_engine::world::event_log::Trace;
-use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labelled;
 
 use super::Excerpt;
+use super::film::Film;
 use super::svg::frame;
+use crate::storyboard::Walk;
 
 /// The maximum number of pictures.
 pub const MOST_FRAMES: u64 = 300;
@@ -20,7 +21,9 @@ pub const FRAME: Time = Time::millis(80);
 /// The run of an animation at the moment of its next picture.
 #[derive(Debug)]
 pub struct Reel {
-    excerpt: Excerpt,
+    film: Film,
+    /// True if the pictures have room for a caption.
+    has_captions: bool,
     /// The number of pictures.
     pub frames: u64,
     next: u64,
@@ -31,18 +34,31 @@ impl Reel {
     /// Creates an animation of the part between two times, slowed down by a factor. It is faster if it would have more
     /// than [`MOST_FRAMES`] pictures. `budget` limits the events between two pictures.
     pub fn new(scenario: Arc<Scenario>, from: Time, to: Time, slower: u64, budget: usize) -> Reel {
-        let from = from.min(to);
-        let frames = to.since(from).0.saturating_mul(slower.max(1)) / FRAME.0 + 1;
-        let run = Run::new(scenario, &mut Trace::new());
-        let excerpt = Excerpt::empty(run, from, Some(to));
-        Reel { excerpt, frames: frames.clamp(2, MOST_FRAMES), next: 0, budget }
+        let walk = Walk::new(&Labelled::plain(scenario)).with_max_events(u64::MAX).endless();
+        Reel::of_film(Film::in_real_time(walk, from.min(to)..to), slower, budget)
+    }
+
+    /// Creates the animation of a part, with its names, its captions and its moves by hand.
+    #[doc(hidden)]
+    pub fn of(excerpt: &Excerpt, slower: u64) -> Reel {
+        let has_captions = excerpt.records.iter().any(|record| record.what.is_text());
+        Reel { has_captions, ..Reel::of_film(Film::of(excerpt), slower, usize::MAX) }
+    }
+
+    fn of_film(film: Film, slower: u64, budget: usize) -> Reel {
+        let frames = film.span.end.since(film.span.start).0.saturating_mul(slower.max(1)) / FRAME.0 + 1;
+        Reel { film, has_captions: false, frames: frames.clamp(2, MOST_FRAMES), next: 0, budget }
     }
 
     /// Returns the time of picture `n`.
     pub fn moment(&self, n: u64) -> Time {
-        let span = u128::from(self.excerpt.to.since(self.excerpt.from).0);
-        let passed = span * u128::from(n) / u128::from(self.frames - 1);
-        Time(self.excerpt.from.0 + u64::try_from(passed).expect("a part of a time"))
+        self.film.real_time(self.time_in_film(n))
+    }
+
+    fn time_in_film(&self, n: u64) -> Time {
+        let span = &self.film.span;
+        let passed = u128::from(span.end.since(span.start).0) * u128::from(n) / u128::from(self.frames - 1);
+        span.start + Time(u64::try_from(passed).expect("a part of a time"))
     }
 
     /// Returns the next picture; `None` at the end, or if it needs too many events.
@@ -50,15 +66,8 @@ impl Reel {
         if self.next == self.frames {
             return None;
         }
-        let (at, mut trace) = (self.moment(self.next), Trace::new());
-        let there = self.excerpt.run.advance(at, self.budget, &mut trace);
-        self.excerpt.take(&mut trace);
-        // A frame tells no story.
-        self.excerpt.records.clear();
+        let time = self.time_in_film(self.next);
         self.next += 1;
-        let end = core::mem::replace(&mut self.excerpt.to, at);
-        let picture = there.then(|| frame(&self.excerpt));
-        self.excerpt.to = end;
-        picture
+        self.film.advance(time, self.budget).then(|| frame(&self.film, self.has_captions))
     }
 }

@@ -11,6 +11,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Scenario};
 
+use super::excerpt::title_of;
 use super::svg::{clock, escaped};
 use crate::narration::line;
 use crate::storyboard::{Ending, Move, Walk};
@@ -56,7 +57,7 @@ impl HtmlReport {
     fn new(walk: Walk) -> HtmlReport {
         let scenario = walk.story().scenario.clone();
         let language = escaped(scenario.lang.as_deref().unwrap_or("en"));
-        let title = escaped(if scenario.title.is_empty() { "A run of Raft" } else { &scenario.title });
+        let title = escaped(title_of(&scenario));
         let html = format!(
             "<!doctype html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
              <meta name=\"viewport\" content=\"width=device-width\">\n<title>{title}</title>\n<style>{STYLE}</style>\n\

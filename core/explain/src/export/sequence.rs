@@ -61,7 +61,7 @@ pub fn plantuml(excerpt: &Excerpt, all: bool) -> String {
 
 /// Returns the lines that declare the servers and the clients. `aliased` writes a server that has its own name.
 fn participants(excerpt: &Excerpt, indent: &str, aliased: fn(Place, &str) -> String) -> String {
-    let declared = |place: Place| match place.server().map(|id| excerpt.labels.own_name(id)) {
+    let declared = |place: Place| match place.server().map(|id| excerpt.labels().own_name(id)) {
         Some(Some(name)) => format!("participant {}", aliased(place, name)),
         Some(None) => format!("participant {place}"),
         None => format!("actor {place}"),
@@ -96,7 +96,11 @@ fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
     let mut items = Vec::new();
     let mut asks: BTreeMap<ClientId, String> = BTreeMap::new();
     let mut heartbeats: BTreeSet<(Time, Place, Place)> = BTreeSet::new();
-    for (place, record) in excerpt.records.iter().enumerate() {
+    // Where no time passes, every reply would look like that to a heartbeat.
+    let paced = excerpt.paced();
+    // The author of a drawn story has sent each heartbeat on purpose.
+    let all = all || excerpt.story().is_drawn();
+    for (place, record) in paced.as_ref().unwrap_or(excerpt).records.iter().enumerate() {
         match (&record.what, record.what.ended_trip()) {
             (What::Asks { client, operation, .. }, _) => _ = asks.insert(*client, operation.to_string()),
             (_, Some((trip, _))) if !all && is_routine(trip, record.at, &mut heartbeats) => {}
@@ -140,7 +144,7 @@ fn note(excerpt: &Excerpt, place: usize) -> Option<Item> {
         What::Ended { client, .. } => Some(Place::Client(client)),
         _ => told.server.map(Place::Server),
     };
-    Some(Item::Note(place, excerpt.labels.named(told.text).into()))
+    Some(Item::Note(place, excerpt.say(told.text)))
 }
 
 /// Escapes characters that end a statement, begin a comment or could be markup.

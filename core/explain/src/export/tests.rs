@@ -1,8 +1,11 @@
 //! Tests of the exports against the formats of other tools.
 
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
 use alloc::{format, vec};
 
+use raft_core::Time;
 use raft_sim_scenario::parse;
 
 use super::*;
@@ -22,7 +25,7 @@ fn an_excerpt_has_its_events_and_its_final_world() {
     let part = Excerpt::of(scenario, Time::millis(50), Some(Time::millis(150)), 1_000_000).expect("it ends");
     assert!(part.records.iter().all(|record| (part.from..=part.to).contains(&record.at)));
     assert_eq!((part.to, part.world().now()), (Time::millis(150), Time::millis(150)));
-    assert!(Excerpt::of(part.run.scenario().clone(), Time::ZERO, None, 3).is_none(), "too many events");
+    assert!(Excerpt::of(part.story().scenario.clone(), Time::ZERO, None, 3).is_none(), "too many events");
 }
 
 #[test]
@@ -191,7 +194,7 @@ fn an_animation_has_the_texts_of_the_picture_at_each_moment() {
         let part = until(FAULTS, 0, 10 * percent);
         // A message keeps one shape for its whole flight, and a change can be 2 ms late.
         let is_calm = part.records.last().is_some_and(|last| last.at + Time::millis(2) < part.to);
-        if is_calm && part.moment().messages.iter().all(|message| message.is_routine) {
+        if is_calm && part.end.moment().messages.iter().all(|message| message.is_routine) {
             assert_eq!(texts(&picture, Some(percent)), texts(&ring(&part), None), "at {}", part.to);
             compared += 1;
         }

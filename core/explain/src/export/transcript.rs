@@ -6,13 +6,14 @@ use core::slice;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::Record;
+use raft_sim_scenario::labels::{Labels, NO_LABELS};
 
 use super::Excerpt;
 use crate::narration::{Weight, line_at};
 
 /// Returns the records of a part in words. `all` includes routine events such as heartbeats.
 pub fn transcript(excerpt: &Excerpt, all: bool) -> String {
-    (0..excerpt.records.len()).filter_map(|place| transcript_line_at(&excerpt.records, place, all)).collect()
+    (0..excerpt.records.len()).filter_map(|place| named_line(&excerpt.records, place, all, excerpt.labels())).collect()
 }
 
 /// Returns a record alone in words with a line end; `None` for a record that is left out.
@@ -23,14 +24,18 @@ pub fn transcript_line(record: &Record, all: bool) -> Option<String> {
 /// Returns a record of a run in words with a line end; `None` for a record that is left out, or that another line tells.
 /// `>` marks the texts of the scenario's author.
 pub fn transcript_line_at(records: &[Record], place: usize, all: bool) -> Option<String> {
+    named_line(records, place, all, &NO_LABELS)
+}
+
+fn named_line(records: &[Record], place: usize, all: bool, labels: &Labels) -> Option<String> {
     let line = line_at(records, place)?;
     if line.weight == Weight::Routine && !all {
         return None;
     }
     let section = line.section.map(|section| format!(" [{section}]")).unwrap_or_default();
-    let why = line.why.map(|why| format!(" {why}")).unwrap_or_default();
+    let why = line.why.map(|why| format!(" {}", labels.named(why))).unwrap_or_default();
     let mark = if records[place].what.is_text() { "> " } else { "" };
-    Some(format!("{:>12}  {mark}{}{why}{section}\n", millis(records[place].at), line.text))
+    Some(format!("{:>12}  {mark}{}{why}{section}\n", millis(records[place].at), labels.named(line.text)))
 }
 
 /// Returns milliseconds with three decimals, so that columns are aligned.

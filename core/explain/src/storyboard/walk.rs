@@ -102,6 +102,7 @@ impl Walk {
         let mut run = Run::new(story.scenario.clone(), &mut trace);
         while run.steps_done() < hidden && !run.is_halted() && run.step(&mut trace) {
             trace = Trace::new();
+            run.measure_anew();
         }
         let mut walk = Walk {
             story: story.clone(),

@@ -1,10 +1,10 @@
 //! The task that puts a scenario of the library into an instructor's page.
 
-use std::sync::Arc;
-
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_explain::export::Until;
+use raft_sim_scenario::labels;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::slides::FIGURE_8;
@@ -89,7 +89,7 @@ fn FigureOffer(name: &'static str) -> impl IntoView {
     };
     Some(view! {
         <div class="offer">
-            <FigurePreview scenario=Arc::new(scenario) at=Time::ZERO run />
+            <FigurePreview story=labels::Labelled::plain(scenario) until=Until::Time(Time::ZERO) run />
             <div class="offer-buttons">
                 <CopyButton field=CODE words=says::COPY_CODE />
                 <input type="text" id=CODE readonly aria-label=t(says::CODE) value=code />

@@ -119,24 +119,9 @@ fn story(excerpt: &Excerpt) -> String {
     let records = &excerpt.records;
     let told = (0..records.len()).filter_map(|place| Some((records[place].at, line_at(records, place)?)));
     for (at, told) in told.filter(|(_, told)| told.weight == Weight::Story).take(TOLD) {
-        out.push_str(&format!(" {at}: {}", told.text));
+        out.push_str(&format!(" {at}: {}", excerpt.say(told.text)));
     }
     out
-}
-
-/// Returns true for replies, which are drawn thinner than requests.
-pub(super) fn is_answer(kind: MessageKind) -> bool {
-    matches!(
-        kind,
-        MessageKind::PreVoteReply
-            | MessageKind::VoteReply
-            | MessageKind::AppendReply
-            | MessageKind::HeartbeatReply
-            | MessageKind::SnapshotReply
-            | MessageKind::ReadIndexReply
-            | MessageKind::StreamAck
-            | MessageKind::Answer
-    )
 }
 
 /// Returns the colour of a term.

@@ -3,10 +3,12 @@
 use alloc::format;
 use alloc::string::String;
 
+use raft_core::Time;
 use raft_sim_picture::lettering::Font;
 use raft_sim_picture::{Arrangement, Moment, View, picture, svg};
 
 use super::super::Excerpt;
+use super::super::film::Film;
 use super::canvas::{self, Canvas, FAINT, SOFT};
 
 /// The space around a picture, and the height of its heading.
@@ -18,40 +20,61 @@ const RING: (u16, u16) = (624, 476);
 
 /// Returns the picture of the servers on a ring, with clients and messages.
 pub fn ring(excerpt: &Excerpt) -> String {
-    still(excerpt, "the cluster", |_| ring_view(), None)
+    still(excerpt, "the cluster", ring_view())
 }
 
 /// Returns the picture of the ring for a film. A ring that needs more room shrinks, so all frames have one size.
-pub(in crate::export) fn frame(excerpt: &Excerpt) -> String {
-    still(excerpt, "the cluster", |_| ring_view(), Some(RING.1.into()))
+pub(in crate::export) fn frame(film: &Film, has_captions: bool) -> String {
+    let position = Excerpt::at(film.walk.clone());
+    let ((width, needed), mut elements) = drawn(&position, &film.moment(), ring_view());
+    let mut height = i64::from(RING.1);
+    if needed > height {
+        elements = format!("<g transform=\"scale(0.{:03})\">\n{elements}</g>\n", height * 1_000 / needed);
+    }
+    if has_captions {
+        let caption = svg::caption_elements(&film.caption, &ring_view()).concat();
+        elements += &format!("<g transform=\"translate(0 {height})\">\n{caption}</g>\n");
+        height += svg::CAPTION_HEIGHT;
+    }
+    with_time(&position, "the cluster", (width, height), &elements)
 }
 
 /// Returns the whole picture: a row for each server with its log, and the clients and messages.
 pub fn rows(excerpt: &Excerpt) -> String {
-    still(excerpt, "the cluster and its logs", |moment| svg::roomy_rows(moment, true), None)
+    still(excerpt, "the cluster and its logs", rows_view(excerpt, &excerpt.end.moment(), true))
 }
 
 /// Returns the picture of all logs: the rows without clients and messages.
 pub fn log(excerpt: &Excerpt) -> String {
-    still(excerpt, "logs", |moment| svg::roomy_rows(moment, false), None)
+    still(excerpt, "logs", rows_view(excerpt, &excerpt.end.moment(), false))
 }
 
 pub(super) fn ring_view() -> View<'static> {
     View::new(RING.0.into(), RING.1.into(), Arrangement::Ring)
 }
 
-fn still(excerpt: &Excerpt, what: &str, view: fn(&Moment<'_>) -> View<'static>, highest: Option<i64>) -> String {
-    let moment = excerpt.moment();
-    let mut view: View<'_> = view(&moment);
-    view.labels = &excerpt.labels;
-    let picture = picture(&moment, &view);
-    let ((width, height), mut elements) = (svg::size(&picture), svg::elements(&picture));
-    let shown = highest.unwrap_or(height);
-    if height > shown {
-        elements = format!("<g transform=\"scale(0.{:03})\">\n{elements}</g>\n", shown * 1_000 / height);
+pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, has_messages: bool) -> View<'static> {
+    svg::roomy_rows_from(moment, has_messages, excerpt.labels().first_index())
+}
+
+fn still(excerpt: &Excerpt, what: &str, view: View<'static>) -> String {
+    let (size, elements) = drawn(excerpt, &excerpt.end.moment(), view);
+    with_time(excerpt, what, size, &elements)
+}
+
+/// Returns the size and the elements of a moment, with the names of the story.
+fn drawn<'e>(excerpt: &'e Excerpt, moment: &Moment<'_>, mut view: View<'e>) -> ((i64, i64), String) {
+    view.labels = excerpt.labels();
+    let picture = picture(moment, &view);
+    (svg::size(&picture), svg::elements(&picture))
+}
+
+fn with_time(excerpt: &Excerpt, what: &str, size: (i64, i64), elements: &str) -> String {
+    if excerpt.story().is_drawn() && excerpt.to == Time::ZERO {
+        return framed(excerpt, what, "", size, elements);
     }
     let time = canvas::clock(excerpt.to);
-    framed(excerpt, &format!("{what} at {time}"), &time, (width, shown), &elements)
+    framed(excerpt, &format!("{what} at {time}"), &time, size, elements)
 }
 
 /// Returns a file with elements of a size under a heading: the title on the left, and a remark on the right.

@@ -4,13 +4,17 @@
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 use raft_core::{Term, Time};
 use raft_sim_engine::world::event_log::Trip;
 use raft_sim_engine::world::network::Place;
-use raft_sim_scenario::MessageKind;
+use raft_sim_picture::lettering::Font;
+use raft_sim_picture::stroke::Stroke;
 
 use super::super::Excerpt;
+use super::super::figure::stop_caption;
+use super::super::pace::{Cause, Pace};
 use super::canvas::{self, Canvas, EDGE, FAULT, FAULT_TINT, INK, LINE, SOFT};
 use crate::intervals::{End, State, Stretch};
 
@@ -28,17 +32,15 @@ const LEADS: &str = " stroke-width=\"6\"";
 const STANDS: &str = " stroke-width=\"5\" stroke-dasharray=\"6 4\"";
 const STOPPED: &str = " stroke-width=\"4\" stroke-dasharray=\"2 5\"";
 
-/// The lines of messages.
-const ENTRIES: &str = " stroke-width=\"2.4\"";
-const REQUEST: &str = " stroke-width=\"1.2\"";
-const HEARTBEAT: &str = " stroke-width=\"1\" opacity=\".4\"";
-const REPLY: &str = " stroke-width=\"1\" stroke-dasharray=\"5 3\"";
-const HEARTBEAT_REPLY: &str = " stroke-width=\"1\" stroke-dasharray=\"5 3\" opacity=\".4\"";
+/// The height of the caption of a stop.
+const CAPTION: i64 = 20;
 
 /// A bold text with a white edge, which hides the lines behind it.
 const ABOVE_LINES: &str = " font-weight=\"bold\" stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"";
 
 struct DiagramLayout {
+    /// The left end of the lines, after the names.
+    left: i64,
     from: Time,
     to: Time,
     lines: BTreeMap<Place, i64>,
@@ -49,27 +51,53 @@ pub fn space_time(excerpt: &Excerpt) -> String {
     let lines: BTreeMap<Place, i64> =
         excerpt.places().zip(0..).map(|(place, n)| (place, TOP + STEP * n + STEP / 2)).collect();
     let bottom = TOP + STEP * lines.len() as i64;
-    let frame = DiagramLayout { from: excerpt.from, to: excerpt.to.max(excerpt.from + Time(1)), lines };
-    let mut canvas = Canvas::new(WIDTH, bottom + 64, "space-time diagram", excerpt);
+    let widest_name = lines.keys().map(|place| Font::regular(13.0).width(&excerpt.say(place)) as i64).max();
+    let paced = excerpt.paced();
+    let shown = paced.as_ref().unwrap_or(excerpt);
+    let left = LEFT.max(widest_name.unwrap_or(0) + 24);
+    let frame = DiagramLayout { left, from: shown.from, to: shown.to.max(shown.from + Time(1)), lines };
+    let stops = stops_between_moves(&excerpt.pace);
+    let captions = if stops.is_empty() { 0 } else { 8 + CAPTION * stops.len() as i64 };
+    let mut canvas = Canvas::new(WIDTH, bottom + 64 + captions, "space-time diagram", excerpt);
     canvas.bold((LEFT, 22), excerpt.title());
-    parted(&mut canvas, excerpt, &frame, bottom);
+    parted(&mut canvas, shown, &frame, bottom);
     for (place, y) in &frame.lines {
-        canvas.text((12, y + 5), INK, "", &String::from(excerpt.labels.named(place.into())));
-        canvas.line((LEFT, *y), (WIDTH - RIGHT, *y), LINE, "");
+        canvas.text((12, y + 5), INK, "", &excerpt.say(place));
+        canvas.line((left, *y), (WIDTH - RIGHT, *y), LINE, "");
     }
-    messages(&mut canvas, excerpt, &frame);
-    states(&mut canvas, excerpt, &frame);
-    calls(&mut canvas, excerpt, &frame);
-    axis(&mut canvas, &frame, bottom);
+    for ((at, stop), row) in stops.into_iter().zip(1..) {
+        let x = frame.x(at);
+        canvas.line((x, TOP + 4), (x, bottom), EDGE, "");
+        canvas.text((x, TOP - 1), INK, " text-anchor=\"middle\"", &format!("{}", stop + 1));
+        let caption = format!("{}. {}", stop + 1, stop_caption(&excerpt.end.stops()[stop]));
+        let room = (WIDTH - RIGHT - LEFT) as u16;
+        canvas.text((LEFT, bottom + 60 + CAPTION * row), INK, "", &Font::regular(13.0).fit(caption, room.into()));
+    }
+    messages(&mut canvas, shown, &frame);
+    if paced.is_some() {
+        doomed_messages(&mut canvas, excerpt, &frame);
+    }
+    states(&mut canvas, shown, &frame);
+    calls(&mut canvas, shown, &frame);
+    axis(&mut canvas, excerpt, &frame, bottom);
     legend(&mut canvas, bottom + 52);
     canvas.done()
 }
 
+/// Returns the stops that have a beat, each with its time in the diagram. They are the landmarks where no time passes.
+fn stops_between_moves(pace: &Pace) -> Vec<(Time, usize)> {
+    let stops = pace.beats.iter().enumerate().filter_map(|(index, beat)| match beat.cause {
+        Cause::Stop(stop) => Some((beat.at + pace.time_of(index + 1), stop)),
+        _ => None,
+    });
+    stops.collect()
+}
+
 impl DiagramLayout {
     fn x(&self, at: Time) -> i64 {
-        let (span, wide) = (self.to.since(self.from).0.max(1), (WIDTH - RIGHT - LEFT) as u64);
+        let (span, wide) = (self.to.since(self.from).0.max(1), (WIDTH - RIGHT - self.left) as u64);
         let at = at.max(self.from).min(self.to).since(self.from).0;
-        LEFT + (u128::from(at) * u128::from(wide) / u128::from(span)) as i64
+        self.left + (u128::from(at) * u128::from(wide) / u128::from(span)) as i64
     }
 
     /// Returns the visible part of an interval.
@@ -128,6 +156,16 @@ fn messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
     }
 }
 
+/// Draws the messages that the network loses. Without time, they never reach the place of their loss.
+fn doomed_messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
+    let earlier = excerpt.start.world().flights_sent();
+    let doomed = excerpt.world().flights().into_iter().filter(|flight| flight.lost.is_some() && flight.id > earlier);
+    for trip in doomed.take(ARROWS).map(|flight| flight.trip()) {
+        let sent = excerpt.pace.departure(&trip);
+        arrow(canvas, frame, &Trip { sent, ..trip }, sent + Time(excerpt.pace.time_of(1).0 / 2), true);
+    }
+}
+
 fn arrow(canvas: &mut Canvas, frame: &DiagramLayout, trip: &Trip, at: Time, lost: bool) {
     let (Some(from), Some(to)) = (frame.lines.get(&trip.from), frame.lines.get(&trip.to)) else { return };
     // The arrow of a lost message ends on the way. A message that was sent before the start comes from the edge.
@@ -135,19 +173,22 @@ fn arrow(canvas: &mut Canvas, frame: &DiagramLayout, trip: &Trip, at: Time, lost
     let (whole, shown) = (at.since(trip.sent).0.max(1) as i64, at.since(trip.sent.max(frame.from)).0 as i64);
     let start = to - (to - from) * shown / whole;
     let colour = canvas::colour(trip.gist.term());
-    let style = match trip.kind {
-        MessageKind::Heartbeat => HEARTBEAT,
-        MessageKind::HeartbeatReply => HEARTBEAT_REPLY,
-        kind if canvas::is_answer(kind) => REPLY,
-        MessageKind::Append | MessageKind::Stream | MessageKind::Snapshot => ENTRIES,
-        _ => REQUEST,
-    };
     let (x, end) = (frame.x(trip.sent), frame.x(at));
-    canvas.line((x, start), (end, to), colour, style);
+    canvas.line((x, start), (end, to), colour, style(Stroke::of(trip.kind)));
     if lost {
         canvas.cross((end, to), FAULT);
     } else {
         canvas.put(format_args!("<circle cx=\"{end}\" cy=\"{to}\" r=\"2.5\" fill=\"{colour}\"/>\n"));
+    }
+}
+
+/// Returns the attributes of a stroke, as `space-time.css` has them for the page.
+fn style(stroke: Stroke) -> &'static str {
+    match stroke {
+        Stroke::Plain => " stroke-width=\"1\" opacity=\".45\"",
+        Stroke::Client => " stroke-width=\"1.3\" stroke-dasharray=\"1 3\" stroke-linecap=\"round\"",
+        Stroke::Vote => " stroke-width=\"1.3\" stroke-dasharray=\"5 2.5\"",
+        Stroke::Entries => " stroke-width=\"2.2\"",
     }
 }
 
@@ -174,18 +215,31 @@ fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
 }
 
 /// Draws about ten round times.
-fn axis(canvas: &mut Canvas, frame: &DiagramLayout, bottom: i64) {
-    let span = frame.to.since(frame.from).0;
+fn axis(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout, bottom: i64) {
+    canvas.line((frame.left, bottom), (WIDTH - RIGHT, bottom), SOFT, "");
+    let span = excerpt.to.since(excerpt.from).0;
+    if span == 0 && !excerpt.pace.is_real_time() {
+        return canvas.text(
+            (frame.left, bottom + 20),
+            SOFT,
+            "",
+            "No time passes: the moves follow each other from left to right.",
+        );
+    }
     let mut step: u64 = 1;
     while span / step > 12 {
         step *= [2, 5].into_iter().find(|times| span / (step * times) <= 12).unwrap_or(10);
     }
-    canvas.line((LEFT, bottom), (WIDTH - RIGHT, bottom), SOFT, "");
-    let mut at = frame.from.0.div_ceil(step) * step;
-    while at <= frame.to.0 {
-        let x = frame.x(Time(at));
-        canvas.line((x, bottom), (x, bottom + 5), SOFT, "");
-        canvas.text((x, bottom + 20), SOFT, " text-anchor=\"middle\"", &format!("{}", Time(at)));
+    let mut at = excerpt.from.0.div_ceil(step) * step;
+    let mut free = 0;
+    while at <= excerpt.to.0 {
+        let x = frame.x(excerpt.pace.shown(Time(at)));
+        // Between moves by hand, the times stand close together.
+        if x >= free {
+            canvas.line((x, bottom), (x, bottom + 5), SOFT, "");
+            canvas.text((x, bottom + 20), SOFT, " text-anchor=\"middle\"", &format!("{}", Time(at)));
+            free = x + 60;
+        }
         at += step;
     }
 }
@@ -195,10 +249,10 @@ fn legend(canvas: &mut Canvas, y: i64) {
         (SOFT, LEADS, "leader"),
         (SOFT, STANDS, "candidate"),
         (FAULT, STOPPED, "crashed or paused"),
-        (SOFT, ENTRIES, "entries"),
-        (SOFT, HEARTBEAT, "heartbeats"),
-        (SOFT, REQUEST, "other requests"),
-        (SOFT, REPLY, "replies"),
+        (SOFT, style(Stroke::Entries), "entries"),
+        (SOFT, style(Stroke::Vote), "election"),
+        (SOFT, style(Stroke::Client), "client"),
+        (SOFT, style(Stroke::Plain), "heartbeat or reply"),
         (FAULT_TINT, " stroke-width=\"14\"", "links cut"),
     ];
     let mut x = LEFT;

@@ -1,0 +1,273 @@
+//! The part of a run that an export shows. Every export gets it from here, so all have the same start, end and names.
+
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Note, ServerId, Term, Time};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::run::Failure;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::text::Text;
+
+use super::pace::Pace;
+use crate::intervals::Intervals;
+use crate::storyboard::{Ending, Move, Walk, hidden_steps};
+
+/// The maximum number of stored records. The export names the number of the others.
+pub const MOST_RECORDS: usize = 100_000;
+
+/// The number of earlier elections that a part remembers at least.
+const REMEMBERED: usize = 4_096;
+
+/// A part of a run, and the world at its end.
+#[derive(Clone, Debug)]
+pub struct Excerpt {
+    /// The start of the part.
+    pub from: Time,
+    /// The end of the part.
+    pub to: Time,
+    /// The events.
+    pub records: Vec<Record>,
+    /// The number of records that are not stored because there are too many.
+    pub left_out: usize,
+    /// The intervals since the start of the run.
+    pub lanes: Intervals,
+    /// The latest times at which a server became the candidate or leader of a term.
+    pub(super) terms: Vec<(Time, ServerId, Term)>,
+    pub(super) start: Walk,
+    pub(super) end: Walk,
+    /// The number of moves from the start to the end.
+    pub(super) moves: usize,
+    pub(super) pace: Pace,
+    /// True if the part leaves out the clients of a drawn story's set-up.
+    hides_set_up: bool,
+}
+
+/// The end of a part.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Until {
+    /// The end of the story.
+    End,
+    /// The first stop, or the beginning of a story without one.
+    FirstStop,
+    /// The last step and its expectations.
+    LastStep,
+    /// A time, after all its events.
+    Time(Time),
+    /// An event, by its number.
+    Event(u64),
+}
+
+impl Until {
+    fn is_reached(self, walk: &Walk) -> bool {
+        match self {
+            Until::End => walk.ending().is_some_and(|ending| ending != Ending::TooLong),
+            Until::FirstStop => walk.next_stop().is_none_or(|next| next.line != walk.stops()[0].line),
+            Until::LastStep => walk.is_script_over() && walk.event().is_some(),
+            Until::Time(time) => walk.next_due().is_none_or(|due| due > time),
+            Until::Event(last) => walk.event().is_some_and(|event| event >= last),
+        }
+    }
+
+    fn prepare(self, walk: Walk, budget: usize) -> Walk {
+        let walk = walk.with_max_events(budget as u64);
+        if matches!(self, Until::End | Until::FirstStop) { walk } else { walk.endless() }
+    }
+
+    fn next_move(self, walk: &mut Walk) -> Option<Move> {
+        if self.is_reached(walk) { None } else { walk.next() }
+    }
+}
+
+impl Excerpt {
+    /// Runs a scenario and returns the part between two times; `None` for `to` means the last step. Returns `None` if
+    /// the run exceeds the budget of events.
+    pub fn of(scenario: Arc<Scenario>, from: Time, to: Option<Time>, budget: usize) -> Option<Excerpt> {
+        let until = to.map_or(Until::LastStep, Until::Time);
+        let walk = until.prepare(Walk::from_start(&Labelled::plain(scenario)), budget);
+        let mut excerpt = Excerpt::at(walk).played(from, until)?;
+        // The records of the start come with the first move, if there is one.
+        if excerpt.moves == 0 && from == Time::ZERO {
+            let mut trace = Trace::new();
+            World::new(&excerpt.story().scenario, &mut trace);
+            excerpt.records.extend(trace.drain());
+        }
+        Some(excerpt)
+    }
+
+    /// Returns a part of a story as people read it: with its names, and without its hidden set-up. Without `from`, a
+    /// drawn story starts at its first stop. Returns `None` if the run exceeds the budget of events.
+    #[doc(hidden)]
+    pub fn of_story(story: &Labelled, from: Option<Time>, until: Until, budget: usize) -> Option<Excerpt> {
+        let mut walk = until.prepare(Walk::new(story), budget);
+        if from.is_none() && story.is_drawn() {
+            let skipped = moves_before_first_stop(walk.clone(), until);
+            walk.by_ref().take(skipped).for_each(drop);
+        }
+        let from = from.unwrap_or(walk.world().now());
+        Excerpt { hides_set_up: story.is_drawn() || hidden_steps(story) > 0, ..Excerpt::at(walk) }.played(from, until)
+    }
+
+    /// Returns the part that has only one position.
+    pub(super) fn at(walk: Walk) -> Excerpt {
+        let world = walk.world();
+        let leaders = world.servers().iter().filter(|server| server.leads());
+        Excerpt {
+            from: world.now(),
+            to: world.now(),
+            records: Vec::new(),
+            left_out: 0,
+            lanes: Intervals::starting_in(world),
+            terms: leaders.map(|leader| (world.now(), leader.id, leader.term())).collect(),
+            start: walk.clone(),
+            end: walk,
+            moves: 0,
+            pace: Pace::default(),
+            hides_set_up: false,
+        }
+    }
+
+    fn played(mut self, from: Time, until: Until) -> Option<Excerpt> {
+        while self.end.next_due().is_some_and(|due| due < from)
+            && let Some(earlier) = self.next_move(until)
+        {
+            earlier.records.iter().for_each(|record| self.track(record));
+        }
+        self.start = self.end.clone();
+        while let Some(made) = self.next_move(until) {
+            made.records.iter().for_each(|record| self.track(record));
+            let room = MOST_RECORDS - self.records.len();
+            if room > 0 {
+                self.pace.add(&made, self.moves, self.records.len(), self.end.world());
+            }
+            self.moves += 1;
+            self.left_out += made.records.len().saturating_sub(room);
+            self.records.extend(made.records.into_iter().take(room));
+        }
+        if !until.is_reached(&self.end) && self.end.ending() == Some(Ending::TooLong) {
+            return None;
+        }
+        if let Until::Time(time) = until {
+            self.end.pass_time(time);
+        }
+        self.to = self.world().now();
+        self.from = from.min(self.to);
+        self.start.pass_time(self.from);
+        self.pace.finish(self.from..self.to, self.moves);
+        Some(self)
+    }
+
+    fn next_move(&mut self, until: Until) -> Option<Move> {
+        // A drawn entry is a write of the set-up, whose client can get its answer much later.
+        let clients = self.world().clients().iter().filter(|_| self.hides_set_up);
+        let fillers = clients.filter(|client| client.last_call().is_some_and(|call| is_filler(&call.operation)));
+        let hidden: Vec<Place> = fillers.map(|client| Place::Client(client.id)).collect();
+        let mut made = until.next_move(&mut self.end)?;
+        made.records.retain(|record| match (&record.what, record.what.ended_trip()) {
+            (What::Asks { operation, .. } | What::Ended { operation, .. }, _) => {
+                !(self.hides_set_up && is_filler(operation))
+            }
+            (_, Some((trip, _))) => !hidden.contains(&trip.from) && !hidden.contains(&trip.to),
+            _ => true,
+        });
+        Some(made)
+    }
+
+    /// Updates the lanes and the terms.
+    fn track(&mut self, record: &Record) {
+        self.lanes.read(record);
+        if let What::Decided(id, Note::Campaigns { term, .. } | Note::Leads { term, .. }) = record.what {
+            if self.terms.len() == 2 * REMEMBERED {
+                self.terms.drain(..REMEMBERED);
+            }
+            self.terms.push((record.at, id, term));
+        }
+    }
+
+    /// Returns the part with the times that a diagram shows, if moves by hand make them differ from the real ones.
+    pub(super) fn paced(&self) -> Option<Excerpt> {
+        if self.pace.is_real_time() {
+            return None;
+        }
+        let mut paced = Excerpt { to: self.to + self.pace.added(), ..Excerpt::at(self.start.clone()) };
+        for (index, record) in self.records.iter().enumerate() {
+            let record = self.pace.retimed(index, record);
+            paced.track(&record);
+            paced.records.push(record);
+        }
+        Some(paced)
+    }
+
+    /// Returns the world at the end.
+    pub fn world(&self) -> &World {
+        self.end.world()
+    }
+
+    /// Returns the end as the moment of a link.
+    #[doc(hidden)]
+    pub fn view(&self) -> View {
+        let is_time_enough = Until::Time(self.to).is_reached(&self.end);
+        View { at: Some(self.to), event: self.end.event().filter(|_| !is_time_enough), ..View::default() }
+    }
+
+    /// Returns the steps and expectations that failed until the end.
+    pub fn failures(&self) -> &[Failure] {
+        self.end.failures()
+    }
+
+    /// Returns the title of the scenario.
+    pub fn title(&self) -> &str {
+        title_of(&self.story().scenario)
+    }
+
+    /// Returns all servers, then all clients.
+    pub fn places(&self) -> impl Iterator<Item = Place> + '_ {
+        let servers = self.world().servers().iter().map(|server| Place::Server(server.id));
+        let clients = self.world().clients().iter().map(|client| Place::Client(client.id));
+        let takes_part = |client: Place| {
+            self.records.iter().any(|record| {
+                record.what.subject() == Some(client)
+                    || record.what.ended_trip().is_some_and(|(trip, _)| trip.from == client)
+            })
+        };
+        servers.chain(clients.filter(move |client| !self.hides_set_up || takes_part(*client)))
+    }
+
+    pub(super) fn story(&self) -> &Labelled {
+        self.end.story()
+    }
+
+    pub(super) fn labels(&self) -> &Labels {
+        &self.story().labels
+    }
+
+    /// Returns a text with the names of the story.
+    pub(super) fn say(&self, text: impl Into<Text>) -> String {
+        self.labels().named(text.into()).into()
+    }
+}
+
+pub(super) fn title_of(scenario: &Scenario) -> &str {
+    match scenario.title.as_str() {
+        "" => "A run of Raft",
+        title => title,
+    }
+}
+
+pub(super) fn is_filler(operation: &Operation) -> bool {
+    *operation == Operation::filler()
+}
+
+/// Returns the number of moves before the first text; 0 if nothing happens after it, because they are the story then.
+fn moves_before_first_stop(mut walk: Walk, until: Until) -> usize {
+    let mut moves = core::iter::from_fn(|| until.next_move(&mut walk));
+    let before = moves.position(|made| made.records.iter().any(|record| record.what.is_text()));
+    before.filter(|_| moves.any(|made| !made.is_remark)).unwrap_or(0)
+}

@@ -1,0 +1,128 @@
+//! The clock of diagrams and animations. A move by hand takes no time, so this clock adds a *beat* for each one.
+
+use alloc::vec::Vec;
+use core::ops::Range;
+
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trip, What};
+use raft_sim_scenario::Network;
+
+use crate::storyboard::Move;
+
+/// The least length of a beat: half a second in an animation at the default speed.
+const SHORTEST_BEAT: Time = Time::millis(25);
+
+/// The number of beats that are at least as long as the real time of a part, so that they stay visible in a long one.
+const BEATS_IN_SPAN: u64 = 50;
+
+/// The beats of a part. It has none if all its messages travel in real time.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Pace {
+    pub beats: Vec<Beat>,
+    length: Time,
+    has_delivery_by_hand: bool,
+}
+
+/// A pause of the real time, with the numbers of the first move, record and message after it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Beat {
+    pub at: Time,
+    pub next_move: usize,
+    next_record: usize,
+    pub next_message: u64,
+    pub cause: Cause,
+}
+
+/// The reason for a beat.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Cause {
+    /// The message with this number travels to its receiver.
+    Delivery(u64),
+    /// Another action follows.
+    Action,
+    /// The story rests at the stop with this index.
+    Stop(usize),
+    /// The result of the last move stays in view.
+    End,
+}
+
+impl Pace {
+    /// Adds the beats of a move. It has a number, as its first record does, and has led to a world.
+    pub fn add(&mut self, made: &Move, number: usize, first_record: usize, world: &World) {
+        let arrival = |record: &Record| if let What::Arrived(trip) = record.what { Some(trip) } else { None };
+        let is_action = made.line.is_some() && !made.is_remark && !made.records.is_empty();
+        if is_action {
+            let delivered = made.records.iter().find_map(arrival);
+            let is_manual = world.settings().network() == Network::Manual;
+            // On an automatic network, a script can also deliver a message that has had its time on the way.
+            self.has_delivery_by_hand |= delivered.is_some_and(|trip| is_manual || trip.sent == made.at);
+            self.beats.push(Beat {
+                at: made.at,
+                next_move: number,
+                next_record: first_record,
+                next_message: made.sent.start,
+                cause: delivered.map_or(Cause::Action, |trip| Cause::Delivery(trip.id)),
+            });
+        }
+        self.beats.extend(made.stop.map(|stop| Beat {
+            at: made.at,
+            next_move: number + 1,
+            next_record: first_record + made.records.len(),
+            next_message: made.sent.end,
+            cause: Cause::Stop(stop),
+        }));
+    }
+
+    /// Completes the beats of a part with these real times and this number of moves.
+    pub fn finish(&mut self, times: Range<Time>, moves: usize) {
+        if !self.has_delivery_by_hand && !times.is_empty() {
+            self.beats.clear();
+        }
+        if self.beats.last().is_some_and(|last| !matches!(last.cause, Cause::Stop(_))) {
+            let cause = Cause::End;
+            self.beats.push(Beat {
+                at: times.end,
+                next_move: moves,
+                next_record: usize::MAX,
+                next_message: u64::MAX,
+                cause,
+            });
+        }
+        self.length = SHORTEST_BEAT.max(Time(times.end.since(times.start).0 / BEATS_IN_SPAN));
+    }
+
+    pub fn is_real_time(&self) -> bool {
+        self.beats.is_empty()
+    }
+
+    /// Returns the time of all beats.
+    pub fn added(&self) -> Time {
+        self.time_of(self.beats.len())
+    }
+
+    /// Returns the time of a number of beats.
+    pub fn time_of(&self, beats: usize) -> Time {
+        Time(self.length.0 * beats as u64)
+    }
+
+    /// Returns the time on this clock at which a real time begins.
+    pub fn shown(&self, real: Time) -> Time {
+        real + self.time_of(self.beats.partition_point(|beat| beat.at < real))
+    }
+
+    /// Returns the time on this clock at which a message is sent.
+    pub fn departure(&self, trip: &Trip) -> Time {
+        trip.sent + self.time_of(self.beats.partition_point(|beat| beat.next_message <= trip.id))
+    }
+
+    /// Returns the record with this index, with the times of this clock.
+    pub fn retimed(&self, index: usize, record: &Record) -> Record {
+        let mut record = record.clone();
+        record.at = record.at + self.time_of(self.beats.partition_point(|beat| beat.next_record <= index));
+        if let What::Arrived(trip) | What::Lost(trip, _) = &mut record.what {
+            trip.sent = self.departure(trip);
+        }
+        record
+    }
+}

@@ -1,0 +1,108 @@
+//! The form *Picture*: stops of the story as one figure, or the whole picture of one moment.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_sim_engine::share_link::View;
+use raft_sim_explain::export;
+use raft_sim_explain::storyboard::{Stop, Storyboard, stops_in};
+use raft_sim_scenario::text::Text;
+
+use super::embed_snippets::Run;
+use super::export::{SavedPicture, TooLong, cluster_picture, link_to_view};
+use super::moments::{MomentField, TickBox, moments};
+use super::text as says;
+use crate::dom::browser;
+use crate::dom::flow::Anew;
+use crate::dom::take_away::CopyField;
+use crate::state::app_state::use_page;
+use crate::text::common;
+use crate::text::language::t;
+
+/// The choice of what the picture shows, and the picture.
+#[component]
+pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
+    let page = use_page();
+    let story = page.labelled();
+    let board = (!stops_in(&story).is_empty()).then(|| Arc::new(Storyboard::of(&story)));
+    let board = board.filter(|board| !board.stops.is_empty());
+    let has_stops = board.is_some();
+    let moments = moments(page);
+    let names = moments.iter().map(|moment| moment.name.clone());
+    let choices: Vec<Text> = has_stops.then(|| says::STOPS.into()).into_iter().chain(names).collect();
+    // At the start of a run, a picture has nothing to show.
+    let is_at_start = moments[0].digest.is_none();
+    let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
+    let moment = move || chosen.get().checked_sub(usize::from(has_stops));
+    let result = move || {
+        let Some(index) = moment() else {
+            return board.clone().map(|board| view! { <StopsFigure board /> }.into_any());
+        };
+        let file = if has_logs.get() { "rows.svg" } else { "ring.svg" };
+        Some(match cluster_picture(&story, moments.get(index)?.until, has_logs.get()) {
+            Some((svg, opens)) => view! { <PictureResult svg opens file /> }.into_any(),
+            None => view! { <TooLong /> }.into_any(),
+        })
+    };
+    view! {
+        <div class="with">
+            <MomentField name=says::SHOWS choices chosen />
+            <span class="with" hidden=move || moment().is_none()>
+                <TickBox name=says::WITH_LOGS is_on=has_logs />
+            </span>
+        </div>
+        <Anew view=result />
+    }
+}
+
+/// A tick box for each stop, and the figure of the ticked ones.
+#[component]
+fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
+    let ticks: Vec<RwSignal<bool>> = board.stops.iter().map(|_| RwSignal::new(true)).collect();
+    let tick_box = |(index, stop): (usize, &Stop)| {
+        view! { <TickBox name=says::stop(index + 1, export::stop_caption(&stop.text)) is_on=ticks[index] /> }
+    };
+    let boxes = board.stops.iter().enumerate().map(tick_box).collect_view();
+    let ticks = StoredValue::new(ticks);
+    let has_all = move || ticks.get_value().iter().all(|tick| tick.get());
+    let switch_all = move |_| {
+        let is_on = !untrack(has_all);
+        ticks.get_value().iter().for_each(|tick| tick.set(is_on));
+    };
+    let figure = move || {
+        let ticked = board.stops.iter().zip(ticks.get_value()).filter(|(_, tick)| tick.get());
+        let stops: Vec<&Stop> = ticked.map(|(stop, _)| stop).collect();
+        if stops.is_empty() {
+            return view! { <p role="status">{t(says::NO_STOP)}</p> }.into_any();
+        }
+        let svg = export::figure(&board, &stops, t);
+        view! { <PictureResult svg opens=View::default() file="figure.svg" /> }.into_any()
+    };
+    view! {
+        <div class="field stops-figure">
+            <div class="stop-ticks" role="group" aria-label=t(says::STOPS)>
+                {boxes}
+            </div>
+            <div class="with">
+                <button on:click=switch_all>
+                    {move || t(if has_all() { says::NO_STOPS } else { says::ALL_STOPS })}
+                </button>
+            </div>
+            <Anew view=figure />
+        </div>
+    }
+}
+
+/// A picture with its files and its Markdown. `opens` is the moment of its link.
+#[component]
+fn PictureResult(svg: String, opens: View, file: &'static str) -> impl IntoView {
+    let page = use_page();
+    let link = link_to_view(page, opens);
+    let run = Run::of_link(browser::published(), &link, untrack(|| page.title_or(common::NAME)));
+    let is_local = run.is_local();
+    let notes = move || is_local.then(|| view! { <small>{t(says::LOCAL)}</small> });
+    view! {
+        <SavedPicture svg link file />
+        <CopyField id="share-embed" name=says::MARKDOWN rows=2 text=move || run.picture(file) notes />
+    }
+}
