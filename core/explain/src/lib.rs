@@ -16,6 +16,8 @@ extern crate raft_sim_scenario;
 
 pub mod narration;
 #[doc(hidden)]
+pub mod situation;
+#[doc(hidden)]
 pub mod figure_2;
 pub mod why;
 pub mod knowledge;

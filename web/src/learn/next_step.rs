@@ -6,11 +6,11 @@
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::situation::{Caption, Cluster, Situation};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, text};
 
 use crate::scene::partition;
-use crate::state::caption::{Caption, Cluster, Situation};
 use crate::state::playback::Playback;
 use crate::state::progress::Tried;
 
@@ -46,7 +46,7 @@ pub struct Hint {
 
 /// Returns the hint for the present moment.
 pub fn hint(playback: &Playback, tried: Tried) -> Hint {
-    let (Caption { text: says, situation }, world) = (playback.caption(), playback.world());
+    let (Caption { text: says, situation, .. }, world) = (playback.caption(), playback.world());
     let cluster = Cluster::of(world);
     let deed = next_deed(&cluster, tried);
     match (situation, cluster.down, world.leading()) {

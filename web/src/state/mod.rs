@@ -3,7 +3,6 @@
 //! State that only one feature uses is in the folder of the feature.
 
 pub mod activity;
-pub mod caption;
 pub mod membership;
 pub mod fixed_times;
 pub mod first_run;

@@ -1,10 +1,10 @@
 //! The caption under the picture.
 
 use leptos::prelude::*;
+use raft_sim_explain::situation::{Caption, Situation};
 
 use crate::dom::flow::When;
 use crate::state::app_state::{Page, use_page};
-use crate::state::caption::{Caption, Situation};
 use crate::state::playback::Playback;
 use crate::state::sentence::{PointingSentence, Sentence};
 

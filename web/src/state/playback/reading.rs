@@ -6,10 +6,10 @@ use std::sync::Arc;
 use raft_core::Time;
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_explain::situation::{self, Caption, Situation};
 use raft_sim_scenario::{MessageKind, Scenario};
 
 use super::Playback;
-use crate::state::caption::{Caption, Situation};
 
 /// The shortest real time of a caption, in microseconds. It has a margin, because texts are drawn ten times a second.
 const SHORTEST: u64 = 1_600_000;
@@ -59,7 +59,7 @@ impl Limit {
 impl Playback {
     /// Returns the caption of the present moment.
     pub fn caption(&self) -> Caption {
-        Caption::of(self.run(), self.past())
+        situation::caption(self.run(), self.past())
     }
 
     /// Returns true if the run waits for the reader at an event that also has a note.
@@ -122,7 +122,7 @@ impl Playback {
             // The card of a halt replaces the caption.
             let halts = records.iter().any(|it| matches!(it.what, What::Stops(_) | What::Poses(_) | What::Violates(_)));
             ahead.extend(records.into_iter().filter(|record| !is_routine(&record.what)));
-            if halts || Caption::of(&run, ahead.iter().rev().chain(self.past())) != *caption {
+            if halts || situation::caption(&run, ahead.iter().rev().chain(self.past())) != *caption {
                 return Outlook::Ends { event: run.world().events(), at: run.world().now() };
             }
         }
@@ -148,3 +148,6 @@ fn reading_time(caption: &Caption) -> u64 {
     // A Chinese character has three bytes, and takes about as long to read as three letters.
     (caption.text.len() as u64 * per_letter).max(SHORTEST)
 }
+
+#[cfg(test)]
+mod tests;

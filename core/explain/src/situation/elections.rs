@@ -1,14 +1,16 @@
 //! The captions of a cluster that has no undisputed leader.
 
+use alloc::vec::Vec;
+
 use raft_core::{RoleName, ServerId, Term, Time};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{MessageKind, text};
+use raft_sim_scenario::MessageKind;
 
 use super::Situation::{NeedsHealing, TooFewUp, UnderWay};
 use super::{Caption, Cluster};
-use crate::text::common;
+use crate::narration::names;
 
 /// The greatest number of candidates that a caption names.
 const NAMED_CANDIDATES: usize = 3;
@@ -40,7 +42,7 @@ impl<'w> Cluster<'w> {
             };
         };
         let names = match candidates.len() {
-            ..=NAMED_CANDIDATES => common::list(&candidates),
+            ..=NAMED_CANDIDATES => names(&candidates),
             count => text!("{count} candidates", count),
         };
         match (&candidates[..], self.are_votes_under_way(), self.down) {

@@ -6,19 +6,19 @@
 mod cluster;
 mod elections;
 mod replication;
-#[cfg(test)]
-mod tests;
 
 use raft_core::{Note, Time};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Trigger, text};
+use raft_sim_scenario::{Action, Trigger};
 
 pub use cluster::Cluster;
 
 /// The caption of a moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Caption {
     /// Its sentences.
     pub text: Text,
@@ -28,6 +28,7 @@ pub struct Caption {
 
 /// The subject of a caption.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Situation {
     /// The scenario's author explains the moment.
     Note,
@@ -49,20 +50,23 @@ impl Situation {
     }
 }
 
-impl Caption {
-    /// Returns the caption of a run. `past` has its records without the routine ones, the latest first.
-    pub fn of<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) -> Caption {
-        if let Some(failure) = run.failures().last().filter(|_| run.is_halted()) {
-            return Situation::Note.says(text!("The scenario fails: {reason}.", reason = &failure.text));
-        }
-        if let Some(note) = latest_note(run).filter(|_| !have_roles_changed_since_note(past.clone())) {
-            return Situation::Note.says(note);
-        }
-        let cluster = Cluster::of(run.world());
-        match cluster.leader_or_caption() {
-            Ok(leader) => cluster.replication(leader, past),
-            Err(caption) => caption,
-        }
+/// Returns the caption of a run. `past` has its records without the routine ones, the latest first.
+pub fn caption<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) -> Caption {
+    if let Some(failure) = run.failures().last().filter(|_| run.is_halted()) {
+        return Situation::Note.says(text!("The scenario fails: {reason}.", reason = &failure.text));
+    }
+    match latest_note(run).filter(|_| !have_roles_changed_since_note(past.clone())) {
+        Some(note) => Situation::Note.says(note),
+        None => without_notes(run.world(), &mut { past }),
+    }
+}
+
+/// Returns the caption of a moment about which its author says nothing.
+pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> Caption {
+    let cluster = Cluster::of(world);
+    match cluster.leader_or_caption() {
+        Ok(leader) => cluster.replication(leader, past),
+        Err(caption) => caption,
     }
 }
 

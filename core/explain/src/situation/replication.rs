@@ -1,5 +1,7 @@
 //! The captions of a cluster with a working leader: membership changes, repairs of logs, and the requests of clients.
 
+use alloc::vec::Vec;
+
 use raft_core::{Index, Note, Payload, Progress, State, View};
 use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
@@ -7,11 +9,11 @@ use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_picture::text::payload;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Protocol, text};
+use raft_sim_scenario::Protocol;
 
 use super::Situation::{Calm, Elected, UnderWay};
 use super::{Caption, Cluster};
-use crate::text::common;
+use crate::narration::names;
 
 /// The number of entries at the end of a log, and of the latest records, that a caption looks at.
 const RECENT: usize = 64;
@@ -54,8 +56,8 @@ impl Cluster<'_> {
         if view.members.is_joint() {
             return Some(text!(
                 "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
-                old = common::list(&view.members.outgoing),
-                new = common::list(&view.members.voters)
+                old = names(&view.members.outgoing),
+                new = names(&view.members.voters)
             ));
         }
         if let Some(server) = view.joining {
