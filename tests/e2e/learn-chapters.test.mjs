@@ -165,7 +165,7 @@ test("a wrong rule survives one fault, fails on another, and leads back to its c
 
 test("the caption of a stop leaves when the run moves, and the events take its place", async (t) => {
   for (const [hash, press, event] of [
-    ["#lesson=old-leader&stop=2", "Let S3 take over", "S3 wins term 2."],
+    ["#lesson=old-leader&stop=2", "Let S3 take over", "S3 becomes the leader of term 2."],
     ["#lesson=still-lost&stop=4", "Join S1 and S2", "S1 steps down."],
   ]) {
     const page = await openPage(t, { hash });

@@ -79,7 +79,7 @@ const TASKS = {
     await page.locator(".picture .one-way").waitFor({ state: "attached" });
     assert.deepEqual(await eventually(() => wordsOf(page, "server-2", "slow"), ["slow link"]), ["slow link"]);
     await press("Close", "Play");
-    await caption(page, "S1 has not heard S3");
+    await caption(page, "S1 cannot hear S3");
   },
   async "streaming against stop-and-wait"(page, press) {
     await press("Cluster settings", "Compare replication modes");

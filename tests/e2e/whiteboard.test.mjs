@@ -7,6 +7,7 @@ import { after, before, test } from "node:test";
 import JSZip from "jszip";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { eventually } from "./lib/place.mjs";
 import { button, command, leader, link, scenario, state, until } from "./lib/play.mjs";
 import { Author, card } from "./lib/whiteboard.mjs";
 
@@ -203,6 +204,16 @@ test("in Auto, a selected message has the same checks", async (t) => {
   await page.locator(".flight").first().click();
   await button(page, "Show details").click();
   await page.locator(".inspect .check").filter({ hasText: "Is term at least currentTerm?" }).waitFor();
+  await page.locator(".inspect dt", { hasText: "lastLogIndex" }).waitFor();
+});
+
+test("the proposed caption tells all moves since the previous still", async (t) => {
+  const [page, author] = await atBoard(t, { hash: text("set network manual", "at 0ms stop One.") });
+  await author.menu("S1", /^Time out/);
+  await author.menu("S3", /^Crash(?! leader)/);
+  const expected = "S1 starts an election for term 1, and asks for votes. S3 crashes.";
+  const proposed = () => page.getByRole("textbox", { name: "Caption" }).inputValue();
+  assert.equal(await eventually(proposed, expected), expected);
 });
 
 test("an embed steps through the stills and takes moves, and one in an exam shows neither checks nor rules", async (t) => {

@@ -300,7 +300,7 @@ fn the_sentence_of_a_move_names_what_the_broken_rule_has_done() {
     for (number, moves, news) in [
         (5, 3, "S5 counts the vote of S4 again, and becomes the leader of term 2."),
         (6, 4, "S2 crashes, and forgets its vote for S1."),
-        (9, 3, "S2 crashes, and its disk loses entries."),
+        (9, 3, "S2 crashes, and loses entries."),
     ] {
         assert!(best(&levels::all()[number - 1]).until(moves).news().ends_with(news), "{news}");
     }

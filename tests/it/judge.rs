@@ -1,4 +1,4 @@
-//! A judge for the story and for "Why?": each sentence is compared with the world of a random run.
+//! A judge for the story, the captions and "Why?": each sentence is compared with the world of a random run.
 //!
 //! The judge reads the sentence that a reader gets, and not the record behind it. It knows the meaning of each kind of
 //! sentence, and checks it with the states before and after the event, and with the messages. A sentence without a
@@ -14,6 +14,9 @@ mod elections;
 mod logs;
 mod paxos;
 mod answers;
+mod briefs;
+mod situations;
+mod captions;
 mod runs;
 mod former;
 
@@ -199,11 +202,15 @@ impl Judge {
                     found.extend(self.search(*chance.pick(&questions), &moment.after, 60));
                 }
             }
-            for (text, context) in found {
-                let example =
-                    || format!("{text}\n{context} (seed {seed}, at {})\n{}", moment.after.now(), format(&scenario));
-                self.findings.entry(Sentence::of(&text).kind().into()).or_insert_with(|| (0, example())).0 += 1;
-            }
+            self.report(found, &scenario, moment.after.now());
+        }
+    }
+
+    /// Counts false sentences, each with its context.
+    fn report(&mut self, found: Vec<(Text, String)>, scenario: &Scenario, now: Time) {
+        for (text, context) in found {
+            let example = || format!("{text}\n{context} (at {now})\n{}", format(scenario));
+            self.findings.entry(Sentence::of(&text).kind().into()).or_insert_with(|| (0, example())).0 += 1;
         }
     }
 
@@ -314,8 +321,13 @@ impl Judge {
 /// Returns each text with several words in the sources of the story and of the answers.
 fn all_kinds() -> BTreeSet<String> {
     let mut files = tidy::files("core/explain/src/narration", &[".rs"]);
+    files.retain(|(path, _)| !captions::is_source(path));
     let verdict = tidy::text("core/engine/src/checks/verdict.rs");
     files.push((String::new(), verdict.split_once("pub fn conflict").unwrap().1.into()));
+    kinds_in(&files)
+}
+
+fn kinds_in(files: &[(String, String)]) -> BTreeSet<String> {
     let code = files.iter().flat_map(|(_, text)| text.split("#[cfg(test)]").next().unwrap().lines());
     let code = code.filter(|line| !line.trim_start().starts_with("//")).map(|line| line.replace("\\\"", "\u{1}"));
     let texts = code

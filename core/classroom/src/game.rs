@@ -10,7 +10,7 @@ mod harm;
 mod hints;
 mod landmarks;
 mod moves;
-pub(crate) mod news;
+mod news;
 pub(crate) mod piles;
 mod replay;
 mod search;

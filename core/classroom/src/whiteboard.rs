@@ -3,16 +3,18 @@
 //!
 //! - [`Setup`]: the start that an author draws. `prelude` elects its leader, because a `start` line cannot name one.
 //! - [`WaitingPile`]: the messages that wait at a server. The game shows the same piles.
-//! - [`Storyboard`]: the stills of a story. [`proposed_caption`]: a true sentence about the last move.
+//! - [`Storyboard`]: the stills of a story. [`proposed_caption`]: the changes since the previous one.
 //! - [`Wait`]: the things that no move can do, because they need time.
 
 mod as_scenario;
 mod prelude;
+mod proposal;
 mod setup;
 mod stills;
 mod waiting;
 
 pub use as_scenario::TEMPLATES;
+pub use proposal::{caption_of_last_move, proposed_caption};
 pub use setup::{Setup, SetupRole, SetupRow};
-pub use stills::{Still, Storyboard, Thumbnail, ThumbnailRow, caption_of, proposed_caption, with_caption};
+pub use stills::{Still, Storyboard, Thumbnail, ThumbnailRow, caption_of, with_caption};
 pub use waiting::{Wait, WaitingMessage, WaitingPile};

@@ -3,7 +3,6 @@
 //! This module decides nothing. It gives the message to a copy of the receiver, watches the rules that this copy asks,
 //! and puts their answers into words. A broken rule therefore shows as broken.
 
-mod fields;
 mod replies;
 mod requests;
 
@@ -19,8 +18,20 @@ use raft_sim_scenario::rule::{AskedRule, Value, WatchedRules};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Select, Which};
 
+use crate::message;
 use crate::narration::line;
-pub use fields::fields;
+
+/// Returns the card of a message before its delivery.
+pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
+    let mut card = MessageFacts::default();
+    card.name = message::name(world, flight);
+    card.route = text!("{from} to {to}", from = flight.from, to = flight.to);
+    card.fields = message::fields(world, flight).into_iter().map(|field| (field.name, field.value)).collect();
+    if let Parcel::Raft(envelope) = &flight.parcel {
+        card.term = envelope.term;
+    }
+    card
+}
 
 /// Returns the card of a message with what happens if it arrives now.
 pub fn on_arrival(world: &World, flight: &Flight) -> MessageFacts {

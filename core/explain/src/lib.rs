@@ -18,6 +18,8 @@ pub mod narration;
 #[doc(hidden)]
 pub mod situation;
 #[doc(hidden)]
+pub mod message;
+#[doc(hidden)]
 pub mod figure_2;
 pub mod why;
 pub mod knowledge;

@@ -3,10 +3,13 @@
 //! The page, `raftlab` and the golden scripts use the same sentences. [`line`](fn@line) tells a record alone, and
 //! [`line_at`] in its run, where some records share a line. `events.rs` has one `match` over all events, and
 //! `decisions.rs` one over all decisions of a server. A new event or decision does not compile without its sentence.
+//! `brief.rs` has the shorter sentences of lessons, the game and the whiteboard, and `headlines.rs` chooses among them.
 //! `tests/it/judge.rs` compares each sentence with random runs. The Chinese sentences are in `www/lang/zh-Hans.po`.
 
+mod brief;
 mod decisions;
 mod events;
+mod headlines;
 mod joined;
 mod own_rules;
 mod paxos;
@@ -19,7 +22,11 @@ use raft_core::ServerId;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::text::Text;
 
+#[doc(hidden)]
+pub use self::brief::brief;
 pub use self::decisions::vote_refusal;
+#[doc(hidden)]
+pub use self::headlines::{headline, headline_between, headlines};
 pub use self::joined::{has_line, line_at};
 pub use self::own_rules::own_rule;
 pub use self::paxos::vote_content;

@@ -1,10 +1,12 @@
 //! The caption under the picture: the author's note while it lasts, and otherwise what the cluster does now.
 //!
 //! A caption follows from the present moment and the records before it, so it is the same after playing, stepping and
-//! opening a link. It names a phase and not a single event, because the automatic pace waits for each caption.
+//! opening a link. It names a phase and not a single event, because the automatic pace waits for each caption. Where
+//! the outcome is open, it says how things are and predicts nothing. `tests/it/judge/situations.rs` checks each sentence.
 
 mod cluster;
 mod elections;
+mod members;
 mod replication;
 
 use raft_core::{Note, Time};

@@ -124,3 +124,20 @@ pub fn action(world: &World, chance: &mut Chance) -> Option<Action> {
         }
     })
 }
+
+/// Returns an action that silences a server or a link without a crash or a cut, or that ends such a silence.
+pub fn silence(world: &World, chance: &mut Chance) -> Option<Action> {
+    let count = world.servers().len() as u64;
+    let [one, other] = [(); 2].map(|()| ServerId(1 + chance.below(count) as u32));
+    let leader = world.leader().unwrap_or(other);
+    let lines = [
+        format!("pause {one}"),
+        format!("resume {one}"),
+        format!("set loss 100% on {one}->{leader}"),
+        format!("set loss 100% on {leader}->{one}"),
+        format!("set loss {}%", chance.pick(&[0, 0, 90, 100])),
+    ];
+    let parsed = parse(&format!("raft 1\nservers {count}\nat 0ms {}", chance.pick(&lines)));
+    assert!(parsed.is_ok() || one == leader, "{parsed:?}");
+    Some(parsed.ok()?.scenario.steps.remove(0).actions.remove(0))
+}

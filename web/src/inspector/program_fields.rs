@@ -4,10 +4,10 @@ use raft_core::{Index, ServerId};
 use raft_sim_engine::programs::fields::{LostValue, ProgramField};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::message::{Field, field};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::fields::{Field, field};
 use crate::text::common::moment;
 
 /// A variable of the program.

@@ -2,12 +2,13 @@
 
 use raft_core::Time;
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_explain::message::outcome;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::clients::{Answer, Lock, PastRequest, Pending, Place, Proof, Stage, Step};
 use crate::scene::spacetime::SIGNS;
-use crate::text::common::{moment, outcome};
+use crate::text::common::moment;
 use raft_sim_explain::intervals::End;
 
 /// The heading of a client's history.

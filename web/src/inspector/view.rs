@@ -4,12 +4,12 @@ use leptos::prelude::*;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::figure_2;
+use raft_sim_explain::message::Field;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::clients_view::{ClientCard, StoreContents};
 use super::fields;
-use super::fields::Field;
 use super::link_panel::LinkCard;
 use super::program_view::ProgramVariables;
 use crate::dom::flow::{Anew, Repeat, When};
@@ -58,14 +58,14 @@ fn Inspector() -> impl IntoView {
 #[component]
 fn FieldList(facts: Memo<Vec<Field>>) -> impl IntoView {
     let part = move |n: usize, of: fn(&Field) -> Text| facts.with(|facts| facts.get(n).map(of).unwrap_or_default());
-    let has_why = move |n: usize| facts.with(|facts| facts.get(n).is_some_and(|field| !field.why.is_empty()));
+    let has_why = move |n: usize| facts.with(|facts| facts.get(n).is_some_and(|field| !field.meaning.is_empty()));
     view! {
         <dl class="facts">
             <Repeat count=move || facts.with(Vec::len) let:n>
                 <dt>{move || t(part(n, |field| field.name.into()))}</dt>
                 <dd>
                     {move || t(part(n, |field| field.value.clone()))} <When holds=move || has_why(n)>
-                        <span class="why">{move || t(part(n, |field| common::section(field.why)))}</span>
+                        <span class="why">{move || t(part(n, |field| field.meaning.clone()))}</span>
                     </When>
                 </dd>
             </Repeat>
@@ -176,7 +176,7 @@ fn MessageCard() -> impl IntoView {
         let id = chosen.get()?;
         page.watch(|playback| {
             let flight = playback.world().flights().into_iter().find(|flight| flight.id == id)?;
-            Some(fields::of_message(flight, playback.now(), playback.world().protocol()))
+            Some(fields::of_message(playback.world(), flight, playback.now()))
         })
     });
     let arrival = Memo::new(move |_| {

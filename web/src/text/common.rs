@@ -6,6 +6,7 @@ use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::message::outcome;
 use raft_sim_explain::narration;
 use raft_sim_explain::why::{Question, Step};
 use raft_sim_picture::moment::ServerState;
@@ -215,19 +216,6 @@ pub fn said(caption: &str) -> Text {
         "·" => "no-op".into(),
         "⚙" => "configuration".into(),
         other => Text::verbatim(other),
-    }
-}
-
-/// Returns the answer to a client.
-pub fn outcome(outcome: &Outcome) -> Text {
-    match outcome {
-        Outcome::Done => "done".into(),
-        Outcome::Value(Some(value)) => Text::verbatim(value),
-        Outcome::Value(None) => "no value".into(),
-        Outcome::Expired => "the session expired".into(),
-        Outcome::Token(token) => text!("done, with the fencing token {token}", token),
-        Outcome::OldToken => "rejected, the fencing token is old".into(),
-        Outcome::Mismatch(_) => "the value was different".into(),
     }
 }
 

@@ -1,8 +1,7 @@
 //! The caption of the present moment, and the strip with the stills of the story.
 
 use leptos::prelude::*;
-use raft_core::Time;
-use raft_sim_classroom::whiteboard::{Setup, Still, Thumbnail, ThumbnailRow, proposed_caption};
+use raft_sim_classroom::whiteboard::{Still, Thumbnail, ThumbnailRow, caption_of_last_move, proposed_caption};
 use raft_sim_picture::marks::hue;
 use raft_sim_scenario::{Action, Step, Trigger};
 
@@ -46,10 +45,11 @@ pub fn StoryStrip() -> impl IntoView {
     }
 }
 
-/// Returns a true sentence about the present moment.
-fn proposal(playback: &Playback) -> String {
-    let is_start = playback.now() == Time::ZERO && playback.run().steps_done() <= Setup::steps_in(playback.scenario());
-    t(proposed_caption(if is_start { &[] } else { playback.records() }))
+/// Returns true sentences about the way to the present moment.
+fn proposal(playback: &Playback, is_embedded: bool) -> String {
+    // The reader of an embed keeps no stills, and needs the result of each single move.
+    let caption = if is_embedded { caption_of_last_move } else { proposed_caption };
+    t(caption(playback.scenario(), playback.records()))
 }
 
 /// The caption of a still, or the field for that of the present moment, with the buttons that go through the story.
@@ -57,7 +57,12 @@ fn proposal(playback: &Playback) -> String {
 fn CaptionRow() -> impl IntoView {
     let (page, is_edited) = (use_page(), RwSignal::new(false));
     let kept = Memo::new(move |_| page.watch(|playback| Some(playback.caption_here()?.1.to_owned())));
-    let proposed = Memo::new(move |_| if page.figure.exam { String::new() } else { page.watch(proposal) });
+    let proposed =
+        Memo::new(
+            move |_| {
+                if page.figure.exam { String::new() } else { page.watch(|playback| proposal(playback, page.embed)) }
+            },
+        );
     let position = Memo::new(move |_| page.watch(|playback| (playback.version(), playback.world().events())));
     react(move || {
         position.get();

@@ -9,11 +9,11 @@ use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{Outcome, caption};
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::narration::headline;
 use raft_sim_picture::text::value as key_value;
 use raft_sim_scenario::text::Text;
 
 use super::Game;
-use super::news::sentence;
 use crate::level::Level;
 
 /// The comparison of a game with the same moves against correct Raft.
@@ -56,7 +56,8 @@ impl Game {
     fn refusal(&self, correct: &Game) -> Option<Text> {
         correct.turns.iter().zip(&self.turns).enumerate().rev().find_map(|(n, (right, wrong))| {
             let is_own = |record: &&Record| !wrong.records.iter().any(|other| other.what == record.what);
-            let sentence = sentence(right.records.iter().filter(|record| is_refusal(record)).find(is_own)?);
+            let refusal = right.records.iter().filter(|record| is_refusal(record)).find(is_own)?;
+            let sentence = headline(refusal, right.world.protocol());
             Some(if n + 1 == correct.turns.len() { sentence } else { text!("In move {n}: {sentence}", n, sentence) })
         })
     }

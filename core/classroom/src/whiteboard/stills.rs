@@ -4,15 +4,12 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Note, Term, Time};
+use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
-use raft_sim_explain::narration::line;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger, format_action};
-
-use crate::game::news::{rank, sentence};
 
 /// The highest event of a still. A link opens no later one.
 const MAX_EVENTS: u64 = 100_000;
@@ -135,25 +132,4 @@ pub fn with_caption(scenario: &Scenario, step: usize, caption: Option<String>) -
         scenario.steps.remove(step);
     }
     scenario
-}
-
-/// Returns at most two sentences about the last move. `records` are those of the run so far.
-pub fn proposed_caption(records: &[Record]) -> Text {
-    let is_move = |record: &&Record| !record.what.is_text() && !matches!(record.what, What::Marks(_) | What::Holds(_));
-    let Some(last) = records.iter().rfind(is_move).filter(|record| record.event > 0) else {
-        return text!("This is the start.");
-    };
-    let own: Vec<&Record> = records.iter().filter(is_move).filter(|record| record.event == last.event).collect();
-    // Of equally important lines, the last one is still true.
-    let best =
-        |besides: Option<usize>| (0..own.len()).filter(|it| Some(*it) != besides).max_by_key(|it| rank(own[*it]));
-    let first = best(None).unwrap_or_default();
-    let second = best(Some(first)).filter(|second| rank(own[*second]) >= 7);
-    let chosen = (0..own.len()).filter(|place| *place == first || Some(*place) == second);
-    // The game's sentence for a truncation points at a card, which a slide may not have.
-    let words = |record: &Record| match record.what {
-        What::Decided(_, Note::Truncates { .. }) => line(record).text,
-        _ => sentence(record),
-    };
-    Text::sentences(chosen.map(|place| words(own[place])))
 }

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Term, Time, Timer};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
-use raft_sim_explain::figure_2;
+use raft_sim_explain::message;
 use raft_sim_picture::Moment;
 use raft_sim_scenario::text::Text;
 
@@ -70,7 +70,7 @@ fn other_card(world: &World, flight: &Flight) -> MessageCard {
         _ => Text::default(),
     };
     let is_reply = matches!(flight.parcel, Parcel::Answer { .. });
-    MessageCard { name: figure_2::fields(world, flight).name, is_reply, term: Term(0), says }
+    MessageCard { name: message::name(world, flight), is_reply, term: Term(0), says }
 }
 
 /// A time that has to pass before the story can go on.

@@ -1,18 +1,31 @@
-//! The facts of a moment that several captions need.
+//! The facts of a moment that several captions need. The rules of the run define a majority, and each server counts
+//! it in its own configuration.
 
-use raft_core::{Membership, ServerId};
+use raft_core::{Membership, ServerId, Tally};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::node_host::{Condition, Server};
-use raft_sim_picture::moment::members;
+use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::node_host::Server;
 
 /// A cluster at a moment.
 pub struct Cluster<'w> {
     pub(super) world: &'w World,
-    pub(super) members: Membership,
     /// The first server that is down.
     pub down: Option<ServerId>,
     /// True if a link is cut.
     pub has_cuts: bool,
+}
+
+/// The state of a connection, from worst to best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Link {
+    /// No new message gets through.
+    Dead,
+    /// Messages wait until somebody releases them.
+    Held,
+    /// Chance decides which messages get through.
+    Lossy,
+    /// Each message gets through.
+    Clear,
 }
 
 impl Cluster<'_> {
@@ -20,8 +33,7 @@ impl Cluster<'_> {
     pub fn of(world: &World) -> Cluster<'_> {
         Cluster {
             world,
-            members: members(world).cloned().unwrap_or_else(|| Membership::of(world.ids())),
-            down: world.servers().iter().find(|server| server.condition() == Condition::Down).map(|server| server.id),
+            down: world.servers().iter().find(|server| !server.is_up()).map(|server| server.id),
             has_cuts: !world.network().cuts.is_empty(),
         }
     }
@@ -30,18 +42,56 @@ impl Cluster<'_> {
         self.world.server(id).is_some_and(Server::is_up)
     }
 
-    /// Returns true if a server exchanges messages with another one that is up.
-    pub(super) fn reaches(&self, id: ServerId, other: ServerId) -> bool {
-        self.is_up(other) && !self.world.is_cut(id, other) && !self.world.is_cut(other, id)
+    pub(super) fn runs(&self, id: ServerId) -> bool {
+        self.world.server(id).is_some_and(Server::runs)
     }
 
-    /// Returns true if a server is up, and exchanges messages with a majority of servers that are up.
-    pub(super) fn reaches_majority(&self, id: ServerId) -> bool {
-        self.is_up(id) && self.is_majority(|other| self.reaches(id, other))
+    pub(super) fn link(&self, from: ServerId, to: ServerId) -> Link {
+        let ends = (Place::Server(from), Place::Server(to));
+        match self.world.settings().of_link(from, to).loss_percent {
+            _ if from == to => Link::Clear,
+            loss if loss >= 100 || self.world.is_cut(from, to) => Link::Dead,
+            _ if self.world.network().holds.iter().any(|hold| hold.link.is_none_or(|link| link == ends)) => Link::Held,
+            0 => Link::Clear,
+            _ => Link::Lossy,
+        }
     }
 
-    pub(super) fn is_majority(&self, counts: impl Fn(ServerId) -> bool) -> bool {
-        let has = |voters: &[ServerId]| 2 * voters.iter().filter(|id| counts(**id)).count() > voters.len();
-        has(&self.members.voters) && (!self.members.is_joint() || has(&self.members.outgoing))
+    /// Returns the state of the way of a request and its reply.
+    pub(super) fn round_trip(&self, from: ServerId, to: ServerId) -> Link {
+        if self.runs(from) && self.runs(to) { self.link(from, to).min(self.link(to, from)) } else { Link::Dead }
     }
+
+    /// Returns the best state in which a server has connections to a majority.
+    pub(super) fn link_to_majority(&self, server: &Server) -> Link {
+        let Some(members) = configuration(server).filter(|_| server.runs()) else { return Link::Dead };
+        let suffices = |state: &Link| self.tally(members, &|voter| self.round_trip(server.id, voter) >= *state).agreed;
+        [Link::Clear, Link::Lossy, Link::Held].into_iter().find(suffices).unwrap_or(Link::Dead)
+    }
+
+    pub(super) fn is_cut_off(&self, server: &Server) -> bool {
+        self.link_to_majority(server) == Link::Dead
+    }
+
+    pub(super) fn tally(&self, members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> Tally {
+        members.tally(&self.world.in_force().rules, agrees)
+    }
+
+    /// Returns true if no server can commit without the majority that it needs now. A broken rule or somebody's
+    /// program may commit anyway, and a membership change may bring another majority.
+    pub(super) fn is_predictable(&self) -> bool {
+        let world = self.world;
+        let is_changing = world.waiting_newcomers().next().is_some()
+            || world
+                .servers()
+                .iter()
+                .filter_map(Server::view)
+                .any(|view| view.members.is_joint() || view.joining.is_some());
+        world.bugs().is_empty() && world.edited_rules().is_empty() && !world.has_programs() && !is_changing
+    }
+}
+
+/// Returns `None` for a server that is down, or that waits to be added.
+pub(super) fn configuration(server: &Server) -> Option<&Membership> {
+    server.view().map(|view| view.members).filter(|members| !members.voters.is_empty())
 }

@@ -2,14 +2,15 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{RoleName, ServerId, Term, Time};
+use raft_core::{RoleName, ServerId, Tally, Term, Time, View};
 use raft_sim_engine::world::network::Flight;
-use raft_sim_engine::world::node_host::{Condition, Server};
-use raft_sim_scenario::text::Text;
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
 
 use super::Situation::{NeedsHealing, TooFewUp, UnderWay};
-use super::{Caption, Cluster};
+use super::cluster::{Link, configuration};
+use super::{Caption, Cluster, Situation};
 use crate::narration::names;
 
 /// The greatest number of candidates that a caption names.
@@ -18,16 +19,62 @@ const NAMED_CANDIDATES: usize = 3;
 impl<'w> Cluster<'w> {
     /// Returns the only leader if it reaches a majority, and otherwise the caption that says why there is none.
     pub(super) fn leader_or_caption(&self) -> Result<&'w Server, Caption> {
-        if !self.is_majority(|id| self.is_up(id)) {
-            let voters = self.members.all_voters();
-            let (up, all) = (voters.iter().filter(|id| self.is_up(**id)).count(), voters.len());
-            return Err(TooFewUp.says(text!("Only {up} of {all} servers are up: too few to elect a leader.", up, all)));
+        if let Some(text) = self.leaders_of_one_term() {
+            return Err(UnderWay.says(text));
         }
-        if !self.world.ids().any(|id| self.reaches_majority(id)) {
-            return Err(NeedsHealing.says("No server reaches a majority, so no new write can be committed."));
+        if self.world.servers().iter().all(|server| self.is_cut_off(server)) {
+            return Err(self.too_few_running().unwrap_or_else(|| {
+                self.trouble_with_links().says(match self.is_predictable() {
+                    true => text!("No server reaches a majority, so no new write can be committed."),
+                    false => text!("No server reaches a majority."),
+                })
+            }));
         }
         let leader = self.world.leading().ok_or_else(|| UnderWay.says(self.election()))?;
         self.dispute(leader).map_or(Ok(leader), Err)
+    }
+
+    fn leaders(&self) -> impl Iterator<Item = &Server> {
+        self.world.servers().iter().filter(|server| server.leads())
+    }
+
+    fn leaders_of_one_term(&self) -> Option<Text> {
+        let of_term = |term: Term| self.leaders().filter(move |leader| leader.term() == term).map(|leader| leader.id);
+        let term = self.leaders().map(Server::term).filter(|term| of_term(*term).count() > 1).max()?;
+        let leaders = names(&Vec::from_iter(of_term(term)));
+        Some(text!("Term {term} has more than one leader: {leaders}.", term, leaders))
+    }
+
+    /// Healing restores cut links, but not those that lose every message.
+    fn trouble_with_links(&self) -> Situation {
+        if self.has_cuts { NeedsHealing } else { UnderWay }
+    }
+
+    /// Describes the voters that lack their majority: those of the leader, or else of the latest log.
+    fn too_few_running(&self) -> Option<Caption> {
+        let configured = self.world.servers().iter().filter(|server| configuration(server).is_some());
+        let informed = self.world.leading().or_else(|| configured.max_by_key(|server| server.log().last()));
+        let Some(members) = informed.and_then(configuration) else {
+            return Some(TooFewUp.says(match self.world.servers().iter().any(Server::is_up) {
+                true => text!("No server that is up has a configuration, so none starts an election."),
+                false => text!("All servers are down."),
+            }));
+        };
+        let runs: &dyn Fn(ServerId) -> bool = &|id| self.runs(id);
+        let worst @ Tally { have: up, of: all, need, agreed } = self.tally(members, runs);
+        // An edited rule can refuse the majorities of both sets of voters.
+        if agreed || up >= need {
+            return None;
+        }
+        Some(TooFewUp.says(match members.joint_tally(&self.world.in_force().rules, runs) {
+            None => text!("Too few voters are running: {up} of {all}, and a majority needs {need}.", up, all, need),
+            Some((_, new)) if new == worst => {
+                text!("Too few new voters are running: {up} of {all}, and their majority needs {need}.", up, all, need)
+            }
+            Some(_) => {
+                text!("Too few old voters are running: {up} of {all}, and their majority needs {need}.", up, all, need)
+            }
+        }))
     }
 
     /// Describes a moment without a leader, or with several rivals of the leader.
@@ -59,38 +106,57 @@ impl<'w> Cluster<'w> {
     }
 
     /// Describes what keeps the newest leader from being the only one.
-    fn dispute(&self, leader: &Server) -> Option<Caption> {
-        let (term, leader, is_paused) = (leader.term(), leader.id, leader.condition() == Condition::Paused);
-        if is_paused {
+    fn dispute(&self, newest: &Server) -> Option<Caption> {
+        let view @ View { id: leader, term, .. } = newest.view()?;
+        if !newest.runs() {
             return Some(UnderWay.says(text!("The leader {leader} is paused, so it sends no heartbeats.", leader)));
         }
         // A candidate of the leader's own term has lost, and hears of it in a moment.
         if let Some((_, rivals)) = self.latest_candidates().filter(|(theirs, _)| *theirs > term) {
-            let is_stuck = self.has_cuts && !rivals.iter().any(|rival| self.reaches_majority(*rival));
-            return Some(if is_stuck { NeedsHealing } else { UnderWay }.says(match rivals[..] {
-                [rival] if !self.members.all().contains(&rival) => {
-                    text!("{rival} is no member any more, so it gets no heartbeats, and asks for votes.", rival)
-                }
-                [rival] => text!("{rival} has not heard {leader}, and asks for votes in a new term.", rival, leader),
-                _ if is_stuck => {
-                    text!("Several candidates are cut off from a majority, so {leader} still leads.", leader)
-                }
-                _ => self.election(),
+            return Some(self.challenge(&view, &rivals));
+        }
+        let link = self.link_to_majority(newest);
+        if link == Link::Dead {
+            return Some(self.too_few_running().unwrap_or_else(|| {
+                UnderWay.says(match self.is_predictable() {
+                    true => text!("{leader} reaches no majority, so it cannot commit a new write.", leader),
+                    false => text!("{leader} reaches no majority.", leader),
+                })
             }));
         }
-        if !self.reaches_majority(leader) {
-            return Some(
-                UnderWay.says(text!("{leader} reaches no majority, so it cannot commit a new write.", leader)),
-            );
-        }
-        let old = self.world.servers().iter().find(|old| old.is_up() && old.leads() && old.term() < term)?.id;
-        Some(match self.reaches_majority(old) {
-            true => UnderWay.says(text!("{old} steps down when it hears of the newer term of {leader}.", old, leader)),
-            false => NeedsHealing.says(text!(
-                "{old} and {leader} both lead, but only the newer one reaches a majority.",
-                old,
+        let outdated = self.leaders().find(|server| server.term() < term)?;
+        let old = outdated.id;
+        let is_stuck = outdated.runs() && self.is_cut_off(outdated);
+        let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
+        Some(situation.says(match is_stuck && link == Link::Clear {
+            true => text!("{old} and {leader} both lead, but only the newer one reaches a majority.", old, leader),
+            false => text!("{old} still leads an old term, while {leader} leads term {term}.", old, leader, term),
+        }))
+    }
+
+    /// Describes the candidates of a term after the leader's. It gives a reason only if the moment shows one.
+    fn challenge(&self, view: &View<'_>, rivals: &[ServerId]) -> Caption {
+        let leader = view.id;
+        let is_stuck = rivals.iter().filter_map(|id| self.world.server(*id)).all(|rival| self.is_cut_off(rival));
+        // A removed server gets heartbeats until its removal is committed.
+        let is_outside = |id| !view.members.contains(id) && view.followers.iter().all(|follower| follower.server != id);
+        let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
+        situation.says(match *rivals {
+            [rival] if view.transfer == Some(rival) => {
+                text!("{leader} hands its leadership over to {rival}, which asks for votes.", leader, rival)
+            }
+            // Only a program itself knows to whom it sends.
+            [rival] if is_outside(rival) && !self.world.has_programs() => text!(
+                "{rival} is outside the configuration of {leader}, gets no heartbeats, and asks for votes.",
+                rival,
                 leader
-            )),
+            ),
+            [rival] if self.link(leader, rival) == Link::Dead => {
+                text!("{rival} cannot hear {leader}, and asks for votes in a new term.", rival, leader)
+            }
+            [rival] => text!("{rival} asks for votes in a new term, while {leader} still leads.", rival, leader),
+            _ if is_stuck => text!("Several candidates are cut off from a majority, and {leader} still leads.", leader),
+            _ => self.election(),
         })
     }
 
@@ -101,16 +167,17 @@ impl<'w> Cluster<'w> {
     }
 
     fn with_role(&self, role: RoleName) -> impl Iterator<Item = &Server> {
-        let has_role = move |server: &&Server| server.is_up() && server.view().is_some_and(|view| view.role == role);
+        let has_role = move |server: &&Server| server.runs() && server.view().is_some_and(|view| view.role == role);
         self.world.servers().iter().filter(has_role)
     }
 
     /// Returns true if a candidate may still get a vote. A vote can also wait for a disk, or be a program's message.
     fn are_votes_under_way(&self) -> bool {
-        let is_vote = |flight: &&Flight| {
+        let is_vote = |flight: &Flight| {
             matches!(flight.kind(), MessageKind::Vote | MessageKind::VoteReply) || flight.parcel.of_program().is_some()
         };
-        self.world.flights().iter().any(is_vote)
+        let held = self.world.network().held.iter().map(|flight| &**flight);
+        self.world.arrivals().chain(held).any(is_vote)
             || self.world.ids().any(|id| self.world.settings().fsync(id) > Time::ZERO)
     }
 }

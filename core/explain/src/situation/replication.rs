@@ -1,19 +1,20 @@
-//! The captions of a cluster with a working leader: membership changes, repairs of logs, and the requests of clients.
+//! The captions of a cluster with a working leader: repairs of logs, the requests of clients, and tolerated faults.
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Note, Payload, Progress, State, View};
+use raft_core::{Index, Note, Payload, Progress, ServerId, State, View};
 use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
-use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::text::payload;
-use raft_sim_scenario::text::Text;
 use raft_sim_scenario::Protocol;
+use raft_sim_scenario::rule::RuleTable;
+use raft_sim_scenario::text::Text;
 
 use super::Situation::{Calm, Elected, UnderWay};
+use super::cluster::{Link, configuration};
 use super::{Caption, Cluster};
-use crate::narration::names;
 
 /// The number of entries at the end of a log, and of the latest records, that a caption looks at.
 const RECENT: usize = 64;
@@ -25,6 +26,13 @@ impl Cluster<'_> {
     /// Returns the caption of a cluster with this leader.
     pub(super) fn replication<'r>(&self, leader: &Server, past: impl Iterator<Item = &'r Record>) -> Caption {
         let Some(view) = leader.view() else { return Calm.says(self.calm(leader)) };
+        if let Some(server) = view.transfer {
+            return UnderWay.says(text!(
+                "{leader} tries to hand its leadership over to {server}.",
+                leader = leader.id,
+                server
+            ));
+        }
         if let Some(text) = self.membership_change(&view) {
             return UnderWay.says(text);
         }
@@ -51,34 +59,12 @@ impl Cluster<'_> {
         }
     }
 
-    fn membership_change(&self, view: &View<'_>) -> Option<Text> {
-        let leader = view.id;
-        if view.members.is_joint() {
-            return Some(text!(
-                "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new}).",
-                old = names(&view.members.outgoing),
-                new = names(&view.members.voters)
-            ));
-        }
-        if let Some(server) = view.joining {
-            return Some(text!(
-                "{server} is a learner: it catches up with {leader} before it may vote.",
-                server,
-                leader
-            ));
-        }
-        if view.members_index > view.commit {
-            let voters = payload(&Payload::Membership(view.members.clone().into()));
-            return Some(text!("{leader} replicates a new configuration with {voters}.", leader, voters));
-        }
-        let server = self.world.waiting_newcomers().next()?;
-        Some(text!("{server} has started, and waits until {leader} can add it.", server, leader))
-    }
-
     /// Describes a follower whose log the leader cannot simply extend.
     fn repair<'r>(&self, leader: &Server, view: &View<'_>, past: impl Iterator<Item = &'r Record>) -> Option<Text> {
         let (log, leader) = (leader.log(), leader.id);
-        if let Some((follower, _)) = self.followers(view).find(|(_, it)| matches!(it.state, State::Snapshot { .. })) {
+        let gets_snapshot = |(_, progress): &(_, &Progress)| matches!(progress.state, State::Snapshot { .. });
+        // An edited rule can make a leader send a snapshot although its log is complete.
+        if let Some((follower, _)) = self.followers(view).find(gets_snapshot).filter(|_| log.base().index > Index(0)) {
             let server = follower.id;
             return Some(text!(
                 "{leader} sends {server} a snapshot: the entries that {server} needs are compacted.",
@@ -92,8 +78,10 @@ impl Cluster<'_> {
         }
         let replaced = past.take(RECENT).find_map(|record| {
             let What::Decided(server, Note::Truncates { from, .. }) = &record.what else { return None };
-            let (_, progress) = self.followers(view).find(|(follower, _)| follower.id == *server)?;
-            (progress.matched < from.index).then_some((server, from.index))
+            let (follower, progress) = self.followers(view).find(|(follower, _)| follower.id == *server)?;
+            // The new entry can be that of an earlier leader, or with a broken rule the same one again.
+            let term = follower.log().term(from.index).filter(|term| *term != from.term)?;
+            (progress.matched < from.index && log.term(from.index) == Some(term)).then_some((server, from.index))
         });
         if let Some((server, index)) = replaced {
             return Some(text!(
@@ -117,7 +105,9 @@ impl Cluster<'_> {
 
     /// Returns the followers that the leader reaches and whose logs are known.
     fn followers<'a>(&'a self, view: &'a View<'_>) -> impl Iterator<Item = (&'a Server, &'a Progress)> {
-        let is_seen = |it: &&Progress| self.reaches(view.id, it.server) && !self.world.hides_log(it.server);
+        let is_seen = |progress: &&Progress| {
+            self.round_trip(view.id, progress.server) != Link::Dead && !self.world.hides_log(progress.server)
+        };
         view.followers.iter().filter(is_seen).filter_map(|it| Some((self.world.server(it.server)?, it)))
     }
 
@@ -125,6 +115,7 @@ impl Cluster<'_> {
     fn open_request(&self, leader: &Server) -> Option<Text> {
         let open = self.calls().filter(|(_, call)| call.result.is_none());
         let open: Vec<_> = open.map(|(client, call)| (client, call, index_of_write(leader, client, call))).collect();
+        let is_commit_backed = || self.is_commit_backed(leader);
         let (log, commit, term, leader) = (leader.log(), leader.commit(), leader.term(), leader.id);
         // A majority alone does not commit an entry of an older term: Figure 8.
         let is_old = |index: Index| index > commit && log.term(index) < Some(term);
@@ -150,6 +141,14 @@ impl Cluster<'_> {
             None if !asks_leader => {
                 text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader)
             }
+            Some(index) if index <= commit && !is_commit_backed() => {
+                text!(
+                    "{leader} counts {write} as committed. {client} still waits for the answer.",
+                    leader,
+                    write,
+                    client
+                )
+            }
             Some(index) if index <= commit => {
                 text!("{write} is committed. {client} still waits for the answer.", write, client)
             }
@@ -162,10 +161,20 @@ impl Cluster<'_> {
         })
     }
 
+    /// Returns true if the logs show that a leader's commit index is right: a majority has that entry, and it is of the
+    /// leader's term (§5.4.2). A broken rule or somebody's program can count an entry as committed without that.
+    fn is_commit_backed(&self, leader: &Server) -> bool {
+        let (index, term) = (leader.commit(), leader.term());
+        let has_it = |server: &Server| server.log().term(index) == Some(term) || server.log().base().index > index;
+        let stores = |id| self.world.server(id).is_some_and(has_it);
+        has_it(leader) && configuration(leader).is_some_and(|members| self.tally(members, &stores).agreed)
+    }
+
     /// Describes a cluster in which nothing is under way.
     fn calm(&self, leader: &Server) -> Text {
         let last = leader.log().entry(leader.log().last_index()).map(|entry| &entry.payload);
         let latest_result = match last {
+            _ if leader.commit() != leader.log().last_index() || !self.is_commit_backed(leader) => None,
             Some(members @ Payload::Membership(_)) => {
                 Some(text!("The new configuration with {voters} is committed.", voters = payload(members)))
             }
@@ -174,26 +183,51 @@ impl Cluster<'_> {
                 .map(|(client, write)| text!("{client} hears “saved”: {write} is committed.", client, write)),
             _ => None,
         };
-        self.fault(leader).or(latest_result).unwrap_or_else(|| match self.members.all().len() {
-            1 => text!("{leader} is the only member, so it is a majority by itself.", leader = leader.id),
-            _ => text!("{leader} is the leader. Its followers wait for its heartbeats.", leader = leader.id),
+        let is_alone = || configuration(leader).is_some_and(|members| members.all() == [leader.id]);
+        let news = self.fault(leader).or(latest_result).or_else(|| self.doubtful_majority(leader));
+        news.unwrap_or_else(|| match is_alone() {
+            true => text!("{leader} is the only member, so it is a majority by itself.", leader = leader.id),
+            false => text!("{leader} is the leader. Its followers wait for its heartbeats.", leader = leader.id),
         })
     }
 
-    /// Describes a fault that the cluster tolerates.
-    pub fn fault(&self, leader: &Server) -> Option<Text> {
-        let (leader, is_paused) = (leader.id, |server: &&Server| server.condition() == Condition::Paused);
-        match (self.down, self.world.servers().iter().find(is_paused)) {
-            _ if self.has_cuts => {
-                Some(text!("Links are cut, but the leader {leader} still reaches a majority.", leader))
+    /// Describes a fault that has not cut the leader off.
+    pub fn fault(&self, leading: &Server) -> Option<Text> {
+        let leader = leading.id;
+        let tolerated = match self.down {
+            _ if self.has_cuts => text!("Links are cut, but the leader {leader} still reaches a majority.", leader),
+            Some(server) => {
+                text!("{server} is down, but the leader {leader} still reaches a majority.", server, leader)
             }
-            (Some(server), _) => {
-                Some(text!("{server} is down, but the leader {leader} still reaches a majority.", server, leader))
-            }
-            (None, paused) => paused.map(|Server { id: server, .. }| {
+            None => {
+                let server = self.world.ids().find(|id| !self.runs(*id))?;
                 text!("{server} is paused, but the leader {leader} still reaches a majority.", server, leader)
-            }),
-        }
+            }
+        };
+        Some(self.doubtful_majority(leading).unwrap_or(tolerated))
+    }
+
+    /// Describes a majority that may never answer, or that is none by the rules of the paper.
+    fn doubtful_majority(&self, leading: &Server) -> Option<Text> {
+        let leader = leading.id;
+        let members = configuration(leading)?;
+        let answers: &dyn Fn(ServerId) -> bool = &|voter| self.round_trip(leader, voter) != Link::Dead;
+        Some(match self.link_to_majority(leading) {
+            Link::Held => text!("{leader} leads, but the network holds messages back.", leader),
+            Link::Lossy => {
+                text!("{leader} leads, but the network loses some of its messages or their replies.", leader)
+            }
+            Link::Clear if !members.tally(&RuleTable::default(), answers).agreed => {
+                let voters = members.all_voters();
+                text!(
+                    "{leader} reaches {have} of {all} voters, which the changed rule counts as a majority.",
+                    leader,
+                    have = voters.iter().filter(|voter| answers(**voter)).count(),
+                    all = voters.len()
+                )
+            }
+            Link::Clear | Link::Dead => return None,
+        })
     }
 
     /// Returns a client and its latest write, if that has succeeded and the leader has its value.

@@ -130,7 +130,7 @@ fn a_leader_that_nobody_hears_is_not_praised() {
     assert_eq!(says(Some(Action::Pause(Who::Leader))), "The leader S* is paused, so it sends no heartbeats.");
     assert_eq!(says(Some(Action::Isolate(Who::Leader))), "S* reaches no majority, so it cannot commit a new write.");
     let rival = says(Some(Action::Timeout(Who::Server(ServerId(1)))));
-    assert_eq!(rival, "S1 has not heard S*, and asks for votes in a new term.");
+    assert_eq!(rival, "S1 asks for votes in a new term, while S* still leads.");
 }
 
 #[test]

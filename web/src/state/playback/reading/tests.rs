@@ -32,7 +32,10 @@ fn an_election_names_all_its_candidates() {
 
 #[test]
 fn a_removed_server_that_campaigns_is_called_no_member() {
-    check_captions("servers 4\nat 0ms timeout S1\nat 100ms isolate S4\nremove S4", &["S4 is no member any more"]);
+    check_captions(
+        "servers 4\nat 0ms timeout S1\nat 100ms isolate S4\nremove S4",
+        &["S4 is outside the configuration of S1"],
+    );
 }
 
 #[test]

@@ -1,0 +1,204 @@
+//! The fields of a message under the names of Figure 2, for its card and for the Details panel.
+
+use alloc::string::ToString;
+use alloc::vec::Vec;
+use alloc::{format, vec};
+
+use raft_core::{Entry, Envelope, Message, Position, ServerId, VoteRefusal};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::Outcome;
+use raft_sim_engine::world::network::{Flight, Parcel, Reply};
+use raft_sim_picture::text::caption;
+use raft_sim_scenario::Protocol;
+use raft_sim_scenario::programs::contract;
+use raft_sim_scenario::text::Text;
+
+use crate::narration::{kind, vote_refusal};
+
+/// The number of entries that a field lists.
+const LISTED_ENTRIES: usize = 6;
+
+/// A field of a message or of a server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Field {
+    /// Its name, from the paper if the paper has the field.
+    pub name: &'static str,
+    /// Its value.
+    pub value: Text,
+    /// An explanation, for which a card has no room; may be empty.
+    pub meaning: Text,
+}
+
+/// Creates a field.
+pub fn field(name: &'static str, value: impl Into<Text>, meaning: &'static str) -> Field {
+    Field { name, value: value.into(), meaning: meaning.into() }
+}
+
+/// Returns the name of a message.
+pub fn name(world: &World, flight: &Flight) -> Text {
+    let own = match &flight.parcel {
+        Parcel::Raft(envelope) if world.protocol() == Protocol::Raft => name_of_rpc(&envelope.message),
+        parcel => parcel.of_program().map(|body| Text::verbatim(contract::kind(body))),
+    };
+    own.unwrap_or_else(|| Text::from(kind(flight.kind())).capital())
+}
+
+fn name_of_rpc(message: &Message) -> Option<Text> {
+    let reply = |request: &str| text!("{request} reply", request = Text::verbatim(request));
+    Some(match message {
+        Message::RequestVote { .. } => Text::verbatim("RequestVote"),
+        Message::RequestVoteReply { .. } => reply("RequestVote"),
+        Message::RequestPreVote { .. } => Text::verbatim("PreVote"),
+        Message::PreVoteReply { .. } => reply("PreVote"),
+        Message::AppendEntries { .. } => Text::verbatim("AppendEntries"),
+        Message::AppendAccepted { .. } | Message::AppendRefused { .. } => reply("AppendEntries"),
+        Message::InstallSnapshot { .. } => Text::verbatim("InstallSnapshot"),
+        _ => return None,
+    })
+}
+
+/// Returns the fields of a message. That of a program is a single field.
+pub fn fields(world: &World, flight: &Flight) -> Vec<Field> {
+    if let Some(body) = flight.parcel.of_program() {
+        return vec![field("message", Text::verbatim(body), "as the program wrote it")];
+    }
+    match &flight.parcel {
+        Parcel::Raft(envelope) => {
+            let of_paxos = of_paxos(&envelope.message, flight).filter(|_| world.protocol() == Protocol::MultiPaxos);
+            let mut fields = of_paxos.unwrap_or_else(|| of_raft(envelope));
+            fields.insert(0, field("term", envelope.term, "the sender’s"));
+            fields
+        }
+        Parcel::Request { serial, operation, .. } => {
+            vec![field("command", operation, ""), field("sequenceNum", *serial, "a retry has the same number")]
+        }
+        Parcel::Answer { reply: Reply::Outcome(result), .. } => vec![field("response", outcome(result), "")],
+        Parcel::Answer { reply: Reply::NotLeader(leader), .. } => {
+            vec![field("leaderHint", leader.map_or("none".into(), Text::from), "the request is rejected")]
+        }
+    }
+}
+
+/// Returns the answer to a client.
+pub fn outcome(outcome: &Outcome) -> Text {
+    match outcome {
+        Outcome::Done => "done".into(),
+        Outcome::Value(Some(value)) => Text::verbatim(value),
+        Outcome::Value(None) => "no value".into(),
+        Outcome::Expired => "the session expired".into(),
+        Outcome::Token(token) => text!("done, with the fencing token {token}", token),
+        Outcome::OldToken => "rejected, the fencing token is old".into(),
+        Outcome::Mismatch(_) => "the value was different".into(),
+    }
+}
+
+fn of_raft(Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
+    let last_log_index = |last: &Position| field("lastLogIndex", last.index, "the end of the sender’s log");
+    let last_log_term = |last: &Position| field("lastLogTerm", last.term, "");
+    let next_term = |next| field("nextTerm", next, "the term of the election it would start");
+    let success = |is_true: bool| field("success", Text::verbatim(is_true), "");
+    match message {
+        Message::RequestVote { last, .. } => {
+            vec![field("candidateId", from, ""), last_log_index(last), last_log_term(last)]
+        }
+        Message::RequestVoteReply { refused } => vec![vote_granted(*from, *refused)],
+        Message::RequestPreVote { next, last } => vec![next_term(next), last_log_index(last), last_log_term(last)],
+        Message::PreVoteReply { next, refused } => vec![next_term(next), vote_granted(*from, *refused)],
+        Message::TimeoutNow => vec![field("leaderId", from, "asks for an election at once")],
+        Message::AppendEntries { previous, entries, commit, .. }
+        | Message::StreamEntries { previous, entries, commit, .. } => vec![
+            field("leaderId", from, ""),
+            field("prevLogIndex", previous.index, "the entry before the new ones"),
+            field("prevLogTerm", previous.term, ""),
+            listed(entries),
+            field("leaderCommit", commit, ""),
+        ],
+        // Figure 2 lacks the fields after `success`, which spare the leader from remembering its request.
+        Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
+            vec![success(true), field("matchIndex", matched, "the last entry that it acknowledges")]
+        }
+        Message::AppendRefused { last, hint, .. } => vec![
+            success(false),
+            field("hintIndex", hint.index, HINT),
+            field("hintTerm", hint.term, ""),
+            field("lastIndex", last, "the end of the sender’s log"),
+        ],
+        Message::InstallSnapshot { last, offset, of, piece, .. } => vec![
+            field("lastIncludedIndex", last.index, ""),
+            field("lastIncludedTerm", last.term, ""),
+            field("chunk", Text::verbatim(format!("{offset}–{}/{of}", offset + piece.len())), "bytes of the snapshot"),
+        ],
+        Message::PieceAccepted { last, received, .. } => {
+            vec![field("lastIncludedIndex", last.index, ""), field("bytesReceived", *received, "")]
+        }
+        Message::ReadIndex { .. } => vec![field("followerId", from, "asks how far to apply entries before a read")],
+        Message::ReadIndexReply { index: Some(index), .. } => {
+            vec![field("readIndex", index, "apply up to this entry, then read")]
+        }
+        Message::ReadIndexReply { index: None, .. } => vec![field("readIndex", "none", "the request is rejected")],
+        Message::Heartbeat { commit, sent, .. } => vec![
+            field("leaderCommit", commit, "limited to the entries verified on the stream"),
+            field("sentIndex", sent.map_or("no stream".into(), Text::from), "the last entry sent on the stream"),
+        ],
+        Message::HeartbeatReply { verified, .. } => {
+            vec![field("verifiedIndex", verified, "on this leader’s stream in this term")]
+        }
+        Message::StreamOpen { epoch, last } => vec![
+            field("stream", *epoch, "counted by the follower in this term"),
+            field("prevLogIndex", last.index, "the entry before the new ones"),
+            field("prevLogTerm", last.term, ""),
+        ],
+        Message::StreamReset { at, .. } => vec![field("hintIndex", at.index, HINT), field("hintTerm", at.term, "")],
+    }
+}
+
+const HINT: &str = "the last entry at which the logs can match";
+
+/// Returns the fields of a message that has another meaning in Multi-Paxos.
+fn of_paxos(message: &Message, flight: &Flight) -> Option<Vec<Field>> {
+    Some(match (message, &flight.vote) {
+        (_, Some(vote)) => {
+            let snapshot = vote.snapshot.as_ref().map(|snapshot| text!("up to {index}", index = snapshot.last.index));
+            vec![
+                field("voteGranted", Text::verbatim(true), "Paxos calls it \"promise\""),
+                field("snapshot", snapshot.unwrap_or("none".into()), ""),
+                field("firstIndex", vote.first, if vote.is_last { "" } else { "more follow" }),
+                listed(&vote.entries),
+            ]
+        }
+        (Message::RequestVote { last, .. }, _) => vec![field("wantsAfter", last.index, "Paxos calls it \"prepare\"")],
+        (Message::AppendEntries { previous, entries, commit, .. }, _) => vec![
+            field("firstIndex", previous.index.next(), "Paxos calls it \"accept\""),
+            listed(entries),
+            field("leaderCommit", commit, ""),
+        ],
+        (Message::AppendRefused { previous, last, .. }, _) if last < previous => {
+            vec![field("wantsAfter", last, "it has accepted the later ones")]
+        }
+        (Message::AppendRefused { .. }, _) => vec![field("success", Text::verbatim(false), "it has a higher term")],
+        (Message::Heartbeat { .. }, _) => {
+            vec![field("candidateId", flight.from, "wait: a long vote is still arriving")]
+        }
+        _ => return None,
+    })
+}
+
+fn vote_granted(voter: ServerId, refused: Option<VoteRefusal>) -> Field {
+    let meaning = refused.map(|reason| vote_refusal(voter, &reason).0).unwrap_or_default();
+    Field { name: "voteGranted", value: Text::verbatim(refused.is_none()), meaning }
+}
+
+/// Returns the terms of the first entries, and as their meaning the commands.
+fn listed(entries: &[Entry]) -> Field {
+    let (first, rest) = entries.split_at(entries.len().min(LISTED_ENTRIES));
+    let terms: Vec<_> = first.iter().map(|entry| entry.term.to_string()).collect();
+    let value = Text::verbatim(format!("[{}{}]", terms.join(" "), if rest.is_empty() { "" } else { " …" }));
+    let commands = first.iter().map(caption).filter(|command| !command.is_empty());
+    let meaning = match (commands.reduce(|list, s| text!("{list}, {s}", list, s)), rest.len()) {
+        (None, _) => Text::default(),
+        (Some(list), 0) => text!("their terms; they hold {list}", list),
+        (Some(list), n) => text!("their terms; they hold {list} and {n} more", list, n),
+    };
+    Field { name: "entries", value, meaning }
+}

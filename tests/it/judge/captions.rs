@@ -1,0 +1,236 @@
+//! The trial of the captions and of the short sentences, in all shipped scenarios and in random runs.
+
+use std::sync::Arc;
+
+use raft_core::{Index, ServerId};
+use raft_library::scenarios::{self, BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
+use raft_sim::explain::narration::{brief, headline_between, line};
+use raft_sim::explain::situation::without_notes;
+use raft_sim::explore::Chance;
+use raft_sim::scenario::{Action, Scenario, Step, Trigger, parse};
+use raft_sim::text;
+use raft_sim::text::Text;
+use raft_sim::timeline::is_routine;
+use raft_sim::world::World;
+use raft_sim::world::event_log::{Record, Trace};
+use raft_sim::world::run::Run;
+use raft_sim_picture::moment::{RaftPart, ShownParts};
+
+use super::moment::{History, Moment};
+use super::sentence::{Sentence, sentences};
+use super::situations::PastEntries;
+use super::{Judge, MOMENTS, briefs, kinds_in, runs, situations};
+use crate::tidy;
+
+/// The number of random runs, unless `CAPTION_RUNS` has another one.
+const RUNS: u64 = 600;
+
+/// The starts of runs with sentences that random runs seldom have.
+const RARE: [&str; 2] = [
+    "raft 1\nservers 3\nat 0ms timeout S1\nadd S4",
+    "raft 1\nservers 5\nbug votes-counted-by-message\nset duplicate 100%\nat 0ms partition S1 S2 | S3 S4 S5\ntimeout S1",
+];
+
+/// Returns true for a file with captions or short sentences.
+pub fn is_source(path: &str) -> bool {
+    ["/situation/", "/narration/brief.rs", "/narration/headlines.rs"].iter().any(|part| path.contains(part))
+}
+
+/// A run as far as it has been played.
+struct Played {
+    moment: Moment,
+    entries: PastEntries,
+    /// The input of the narrator, which the judge does not read.
+    records: Vec<Record>,
+}
+
+impl Played {
+    fn new(world: &World) -> Played {
+        let mut played = Played { moment: Moment::at(world), entries: PastEntries::new(), records: Vec::new() };
+        played.add(Vec::new());
+        played
+    }
+
+    /// Plays a scenario to its last step, and shows each moment to `look`.
+    fn to_end(scenario: &Scenario, mut look: impl FnMut(&Played)) -> Played {
+        let mut trace = Trace::new();
+        let mut run = Run::new(Arc::new(scenario.clone()), &mut trace);
+        let mut played = Played::new(run.world());
+        look(&played);
+        while !run.is_over() && run.step(&mut trace) {
+            played.moment.after.clone_from(run.world());
+            played.add(trace.drain().collect());
+            look(&played);
+        }
+        played
+    }
+
+    fn add(&mut self, records: Vec<Record>) {
+        self.records.extend(records.into_iter().filter(|record| !is_routine(&record.what)));
+        for server in self.moment.after.servers() {
+            let log = server.log();
+            // Only a load makes long logs, and its captions name no entry.
+            let recent = (log.base().index.0..=log.last_index().0).rev().take(40).map(Index);
+            self.entries.extend(recent.filter_map(|index| Some((server.id, index, log.term(index)?))));
+        }
+    }
+
+    fn caption(&self) -> Text {
+        without_notes(&self.moment.after, &mut self.records.iter().rev()).text
+    }
+
+    fn holds(&self, sentence: &Text) -> Option<bool> {
+        situations::holds(&Sentence::of(sentence), &self.moment, &self.entries)
+    }
+}
+
+impl Judge {
+    fn caption(&mut self, played: &Played, scenario: &Scenario) {
+        let caption = played.caption();
+        self.see(&caption);
+        let found = sentences(&caption).iter().filter(|sentence| played.holds(sentence) != Some(true));
+        self.report(
+            found.map(|text| (text.clone(), "a caption".into())).collect(),
+            scenario,
+            played.moment.after.now(),
+        );
+    }
+
+    /// Judges the short sentences of a record in the words of an early, a middle and a late chapter, and of the game.
+    fn briefs(&mut self, record: &Record, moment: &Moment, history: &History, scenario: &Scenario) {
+        let early = ShownParts::NONE.with(RaftPart::Copies).with(RaftPart::Timers);
+        let middle = early.with(RaftPart::Logs).with(RaftPart::Terms);
+        let of_lessons = [early, middle, ShownParts::default()]
+            .into_iter()
+            .filter_map(|parts| brief(record, parts, moment.after.protocol()));
+        let of_story = line(record).text;
+        let all = of_lessons.chain([headline_between(record, &moment.before, &moment.after)]);
+        // The lines of the story have their own trial.
+        for text in all.filter(|text| *text != of_story) {
+            self.see(&text);
+            if briefs::holds(&Sentence::of(&text), moment, history) != Some(true) {
+                self.report(vec![(text, format!("for: {of_story}"))], scenario, moment.after.now());
+            }
+        }
+    }
+
+    fn captions_of_seed(&mut self, seed: u64) {
+        let mut chance = Chance::new(seed);
+        let header = runs::header(seed, &mut chance);
+        // Most captions need a working leader, so faults are rarer than in the trial of the story.
+        let calm = *chance.pick(&[6, 15, 40]);
+        self.captions_of_run(header, |world| {
+            let draw = if chance.once_in(6) { runs::silence } else { runs::action };
+            chance.once_in(calm).then(|| draw(world, &mut chance)).flatten()
+        });
+    }
+
+    /// Judges a run in which `next` chooses each action, or with `None` lets the next event happen.
+    fn captions_of_run(&mut self, mut scenario: Scenario, mut next: impl FnMut(&World) -> Option<Action>) {
+        let mut played = Played::new(&World::new(&scenario, &mut Trace::silent()));
+        let (mut history, mut trace) = (History::default(), Trace::new());
+        for _ in 0..MOMENTS {
+            let action = next(&played.moment.after);
+            played.moment.advance(action.clone(), &mut trace);
+            history.add(&played.moment);
+            let (world, records) = (&played.moment.after, Vec::from_iter(trace.drain()));
+            if world.full_since().is_some() {
+                break;
+            }
+            let step = |action| Step { trigger: Trigger::At(world.now()), actions: vec![action] };
+            scenario.steps.extend(action.filter(|_| !records.is_empty()).map(step));
+            records.iter().for_each(|record| self.briefs(record, &played.moment, &history, &scenario));
+            played.add(records);
+            self.caption(&played, &scenario);
+        }
+    }
+}
+
+#[test]
+fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
+    let mut judge = Judge::default();
+    let shipped = [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten();
+    let shipped = shipped.map(|shipped| parse(shipped.text).unwrap().scenario);
+    for scenario in shipped.chain(former_mistakes().into_iter().map(|(scenario, ..)| scenario)) {
+        Played::to_end(&scenario, |played| judge.caption(played, &scenario));
+    }
+    for text in RARE {
+        let mut scenario = parse(text).unwrap().scenario;
+        let mut actions = scenario.steps.remove(0).actions.into_iter();
+        judge.captions_of_run(scenario, |_| actions.next());
+    }
+    let runs = std::env::var("CAPTION_RUNS").map_or(RUNS, |count| count.parse().unwrap());
+    (0..runs).for_each(|seed| judge.captions_of_seed(seed));
+    judge.must_be_silent();
+    let mut sources = tidy::files("core/explain/src", &[".rs"]);
+    sources.retain(|(path, _)| is_source(path));
+    let all = kinds_in(&sources);
+    println!("{} sentences of {} kinds", judge.sentences, all.len());
+    assert_eq!(Vec::from_iter(all.difference(&judge.kinds)), [""; 0], "no run has these sentences");
+}
+
+/// Returns runs, each with a false caption that its end once had, and with the true one.
+fn former_mistakes() -> Vec<(Scenario, Text, &'static str)> {
+    let [s1, s2, s3, s4] = [1, 2, 3, 4].map(ServerId);
+    let led_by_s1 = |header: &str, steps: &str| {
+        parse(&format!("raft 1\n{header}\nset latency 10ms\nat 0ms timeout S1\nat 100ms {steps}")).unwrap().scenario
+    };
+    let shipped = |name| parse(scenarios::find(name).unwrap().text).unwrap().scenario;
+    let only = |up: u64, all: u64| text!("Only {up} of {all} servers are up: too few to elect a leader.", up, all);
+    vec![
+        (
+            Scenario { steps: Vec::new(), ..shipped("joint-consensus") },
+            only(0, 0),
+            "No server leads. Who times out first?",
+        ),
+        (
+            led_by_s1("servers 3", "pause S2\npause S3"),
+            text!("{server} is paused, but the leader {leader} still reaches a majority.", server = s2, leader = s1),
+            "Too few voters are running: 1 of 3, and a majority needs 2.",
+        ),
+        (
+            led_by_s1("servers 3", "crash S3\nset loss 100% on S2->S1"),
+            text!("{server} is down, but the leader {leader} still reaches a majority.", server = s3, leader = s1),
+            "No server reaches a majority, so no new write can be committed.",
+        ),
+        (
+            led_by_s1("servers 3\nrule majority = 1", "isolate S1"),
+            text!("{leader} reaches no majority, so it cannot commit a new write.", leader = s1),
+            "S1 reaches 1 of 3 voters, which the changed rule counts as a majority.",
+        ),
+        (
+            shipped("majority"),
+            text!("No server reaches a majority, so no new write can be committed."),
+            "Term 1 has more than one leader: S1 and S3.",
+        ),
+        (
+            parse("raft 1\nservers 3\nrule majority = 1\nat 0ms timeout S1\ntimeout S2").unwrap().scenario,
+            text!("{leader} is the leader. Its followers wait for its heartbeats.", leader = s2),
+            "Term 1 has more than one leader: S1 and S2.",
+        ),
+        (
+            led_by_s1("servers 5", "reconfigure S1 S2 S3\ncrash S2\ncrash S3"),
+            only(3, 5),
+            "Too few new voters are running: 1 of 3, and their majority needs 2.",
+        ),
+        (
+            led_by_s1("servers 3", "transfer to S2\nwhen S2 is candidate mark now"),
+            text!("{rival} has not heard {leader}, and asks for votes in a new term.", rival = s2, leader = s1),
+            "S1 hands its leadership over to S2, which asks for votes.",
+        ),
+        (
+            led_by_s1("servers 3", "add S4\ncrash S4"),
+            text!("{server} is a learner: it catches up with {leader} before it may vote.", server = s4, leader = s1),
+            "The learner S4 is down, so it cannot catch up with S1.",
+        ),
+    ]
+}
+
+#[test]
+fn each_former_caption_is_found_false_and_has_a_true_one_in_its_place() {
+    for (scenario, former, right) in former_mistakes() {
+        let played = Played::to_end(&scenario, |_| {});
+        assert_eq!(played.holds(&former), Some(false), "{former}");
+        assert_eq!(played.caption(), right);
+    }
+}

@@ -1,0 +1,47 @@
+//! The whiteboard proposes the most important changes since the previous stop.
+
+use raft_sim::scenario::{Scenario, parse};
+use raft_sim::world::event_log::{Record, Trace};
+use raft_sim::world::run::Run;
+use raft_sim_classroom::whiteboard::{caption_of_last_move, proposed_caption};
+
+/// A drawn start: the hidden set-up elects S1.
+const DRAWN: &str = "set network manual\nat 0ms timeout S1\nsettle\nwrite _=_ to S1\nsettle\ndrop all";
+
+/// Plays a start, and then each move as a step of its own.
+fn played(start: &str, moves: &str) -> (Scenario, Vec<Record>) {
+    let steps: Vec<String> = moves.split_terminator("; ").map(|action| format!("after 0ms {action}")).collect();
+    let scenario = parse(&format!("raft 1\nservers 3\n{start}\n{}", steps.join("\n"))).unwrap().scenario;
+    let mut trace = Trace::new();
+    let mut run = Run::new(scenario.clone().into(), &mut trace);
+    assert!(run.finish(1_000, &mut trace) && run.failures().is_empty(), "{moves}: {:?}", run.failures());
+    (scenario, trace.drain().collect())
+}
+
+#[test]
+fn a_proposal_tells_the_main_changes_since_the_previous_stop() {
+    let watched = "at 0ms timeout S1\nat 100ms set network manual";
+    for (start, moves, expected) in [
+        (DRAWN, "", "This is the start."),
+        (DRAWN, "write x=1 to S1; crash S1; drop all", "C1 sends x=1 to S1. S1 crashes."),
+        (DRAWN, "crash S3; stop Down.; heartbeat S1", "S1 sends heartbeats."),
+        (DRAWN, "crash S3; restart S3; crash S3", "S3 restarts. S3 crashes."),
+        (DRAWN, "pause S2; write x=1 to S1; drop all", "S2 is paused. C1 sends x=1 to S1."),
+        (DRAWN, "set pre-vote on", "Setting changed: pre-vote on."),
+        (watched, "heartbeat S1", "S1 sends heartbeats."),
+        (
+            "set network manual\nrule majority = 1",
+            "timeout S1; timeout S2; crash S1; crash S2",
+            "Election Safety is violated: S1 and S2 are both leaders of term 1. S2 crashes.",
+        ),
+    ] {
+        let (scenario, records) = played(start, moves);
+        assert_eq!(proposed_caption(&scenario, &records), expected, "{moves}");
+    }
+}
+
+#[test]
+fn a_reader_is_told_the_last_move_alone() {
+    let (scenario, records) = played(DRAWN, "crash S3; heartbeat S1; mark here");
+    assert_eq!(caption_of_last_move(&scenario, &records), "S1 sends heartbeats.");
+}
