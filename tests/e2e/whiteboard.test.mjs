@@ -209,8 +209,8 @@ test("in Auto, a selected message has the same checks", async (t) => {
 
 test("the proposed caption tells all moves since the previous still", async (t) => {
   const [page, author] = await atBoard(t, { hash: text("set network manual", "at 0ms stop One.") });
-  await author.menu("S1", /^Time out/);
-  await author.menu("S3", /^Crash(?! leader)/);
+  await author.menu("S1", "Time out");
+  await author.menu("S3", "Crash");
   const expected = "S1 starts an election for term 1, and asks for votes. S3 crashes.";
   const proposed = () => page.getByRole("textbox", { name: "Caption" }).inputValue();
   assert.equal(await eventually(proposed, expected), expected);
