@@ -40,8 +40,8 @@ fn figure_8_has_a_slide_for_each_step_and_each_picture_opens_its_moment() {
 
     // A shorter deck replaces the longer one, and leaves other files alone.
     fs::write(folder.join("mine.svg"), "<svg/>").expect("a file");
-    let lesson = slides("www/course/lessons/one-server.raft", &folder);
-    let count = lesson.iter().filter(|line| line.contains(".svg  ")).count();
+    let shorter = slides("tests/stories/drawn.raft", &folder);
+    let count = shorter.iter().filter(|line| line.contains(".svg  ")).count();
     assert!((2..headings.len()).contains(&count));
     assert_eq!(fs::read_dir(&folder).expect("the folder").count(), count + 1);
     let foreign = raftlab(&["run", &folder.join("mine.svg").to_string_lossy()], "");
