@@ -3,15 +3,18 @@
 use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{BROKEN, EXERCISES, FIXES, RULES, SHIPPED, find};
 use raft_sim::explain::storyboard::{Ending, Move, Reached, Storyboard, Walk, stops_in};
+use raft_sim::formats::export::story_report;
+use raft_sim::scenario::Action;
+use raft_sim::scenario::document::Document;
 use raft_sim::scenario::labels::Labelled;
-use raft_sim::scenario::{Action, parse};
+use raft_sim::scenario::prediction::predict;
 use raft_sim::world::event_log::{Record, Trace, What};
 use raft_sim::world::run::Run;
 
 use crate::chaos;
 
 fn read(text: &str) -> Labelled {
-    Labelled::plain(parse(text).expect("a scenario").scenario)
+    Document::parse(text).expect("a scenario").first_run().labelled()
 }
 
 fn story(lines: &str) -> Labelled {
@@ -63,6 +66,10 @@ fn each_text_of_a_shipped_story_is_at_one_stop_whose_world_is_that_of_its_line()
         let texts = board.stops.iter().map(|stop| &stop.text);
         let told = texts.flat_map(|text| text.texts.iter().chain(text.question.iter().map(|quiz| &quiz.question)));
         assert_eq!(told.collect::<Vec<_>>(), written.collect::<Vec<_>>(), "{name}");
+        for (stop, condition) in board.stops.iter().filter_map(|stop| Some((stop, stop.text.condition()?))) {
+            let in_sandbox = predict(&stop.at.run_after_step(), condition, usize::MAX).map(|prediction| prediction.yes);
+            assert_eq!(stop.at.comes_true(condition), in_sandbox, "{name}: {:?}", stop.text);
+        }
         for stop in board.stops.iter().filter(|stop| stop.at.event().is_none()) {
             let mut trace = Trace::silent();
             let mut cut = Run::new(stop.at.scenario_until_here().into(), &mut trace);
@@ -155,4 +162,32 @@ fn a_walk_keeps_to_its_budget_and_its_limit() {
     pauses.dedup();
     assert_eq!(pauses, [Reached::Budget, Reached::Stop(0), Reached::Budget, Reached::End(Ending::TooLong)]);
     assert_eq!(walk.event(), Some(1_000));
+}
+
+#[test]
+fn the_last_question_gets_its_answer_before_the_end() {
+    for (condition, answer) in [("S3 term = 3", true), ("S3 is leader", false)] {
+        let board =
+            Storyboard::of(&story(&format!("at 0ms timeout S1\nat 100ms isolate S3\nask \"Will it?\" = {condition}")));
+        let condition = board.stops[0].text.condition().expect("a condition");
+        assert_eq!(
+            (board.stops[0].at.comes_true(condition), board.end.world().holds(condition)),
+            (Some(answer), answer)
+        );
+    }
+}
+
+#[test]
+fn the_report_of_a_drawn_story_has_each_stop_with_the_names_the_broken_rule_and_the_violation() {
+    let drawn = story(
+        "drawn\nname S1 <Ann>\nset network manual\nset no-op off\nbug double-vote\n\
+         at 0ms timeout S1\nat 0ms timeout S3\n\
+         at 0ms stop Two ask.\nat 0ms settle S1 S2\nat 0ms settle S2 S3\nat 0ms stop Both win.",
+    );
+    let html = story_report(&drawn, None, 1_000);
+    let [head, first, second] = html.split("<h2>").collect::<Vec<_>>()[..] else { panic!("two stops: {html}") };
+    assert!(head.contains("Broken rule: double-vote") && first.contains("&lt;Ann&gt;") && !html.contains("<Ann>"));
+    assert_eq!([first, second].map(|stop| stop.matches(">leader<").count()), [0, 2]);
+    assert!(second.contains("<p>Both win.</p>\n<p><strong>Election Safety is violated: "));
+    assert!(story_report(&drawn, None, 2).contains("too long"));
 }

@@ -142,8 +142,7 @@ fn names_and_captions_stay_text_in_the_scenario_and_in_all_pictures() {
     assert_eq!((&parsed.scenario, read.name(ServerId(1))), (&scenario, NAME.into()));
 
     let (scenario, mut deck) = (Arc::new(scenario), Deck::new(String::from));
-    deck.set_style(&labels, false);
-    deck.add_run(scenario.clone(), Time::ZERO, "https://example.org/#board");
+    deck.add_story(&Labelled::new(scenario.clone(), labels.clone()), Time::ZERO, "https://example.org/#board");
     let slide = deck.slides().iter().find(|slide| slide.heading() == CAPTION).unwrap().svg();
     assert!(slide.contains("&lt;script&gt;") && slide.contains("RequestVote"), "{slide}");
     let excerpt = Excerpt::of_story(&Labelled::new(scenario, labels), None, export::Until::End, 1_000).unwrap();

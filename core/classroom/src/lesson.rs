@@ -36,12 +36,13 @@ use alloc::vec::Vec;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Verdict;
-use raft_sim_engine::world::event_log::{Record, Trace, What};
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{Operation, Outcome, Request};
-use raft_sim_engine::world::run::Run;
+use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_picture::Moment;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Who, has_opening};
 
@@ -154,7 +155,7 @@ impl LessonScript {
     /// Plays a run, and records its false claims.
     fn play(&mut self, DocumentRun { scenario, lines, .. }: &DocumentRun, wrong: Wrong<'_>) -> Played {
         let played = Played::of(scenario);
-        for failure in played.run.failures() {
+        for failure in played.walk.failures() {
             let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
             self.false_claims.push((failure.at, wrong(line, failure.text.clone())));
         }
@@ -236,7 +237,7 @@ type Wrong<'a> = &'a dyn Fn(u32, Text) -> LineMistake;
 
 /// A scenario after its last step.
 struct Played {
-    run: Run,
+    walk: Walk,
     /// The time and the number of events after each step that it has reached.
     ends: Vec<(Time, u64)>,
     broken_at: Option<u64>,
@@ -246,25 +247,31 @@ struct Played {
 
 impl Played {
     fn of(scenario: &Scenario) -> Played {
-        let mut trace = Trace::new();
-        let (mut run, mut ends, mut broken_at) = (Run::new(Arc::new(scenario.clone()), &mut trace), Vec::new(), None);
+        let is_read = |record: &Record| matches!(&record.what, What::Ended { operation, .. } if operation.is_read());
+        let mut walk = lesson_walk(scenario);
+        let mut ends = Vec::new();
+        let mut broken_at = None;
         let mut checks = 0..MOST_CHECKS;
-        let mut is_cut = true;
-        for _ in 0..MOST_EVENTS {
-            if run.is_over() || !run.step(&mut trace) {
-                is_cut = false;
-                break;
+        let mut has_read = false;
+        while !walk.is_script_over()
+            && let Some(step) = walk.next()
+        {
+            has_read |= step.records.iter().any(is_read);
+            let Some(event) = walk.event() else { continue };
+            // Only a read can reveal the harm, and a check is expensive.
+            let is_checked = core::mem::take(&mut has_read) && broken_at.is_none() && checks.next().is_some();
+            if is_checked && !walk.world().holds(&Predicate::Linearizable) {
+                broken_at = Some(event);
             }
-            let is_read =
-                |record: &Record| matches!(&record.what, What::Ended { operation, .. } if operation.is_read());
-            let (world, has_read) = (run.world(), trace.drain().filter(is_read).count() > 0);
-            if has_read && broken_at.is_none() && checks.next().is_some() && !world.holds(&Predicate::Linearizable) {
-                broken_at = Some(world.events());
-            }
-            ends.resize(run.steps_done(), (world.now(), world.events()));
+            ends.resize(walk.steps_done(), (step.at, event));
         }
-        Played { run, ends, broken_at, is_cut }
+        Played { is_cut: walk.ending() == Some(Ending::TooLong), walk, ends, broken_at }
     }
+}
+
+/// Returns the start of a lesson's run. A lesson hides no step, and its last stop is its end.
+pub(crate) fn lesson_walk(scenario: &Scenario) -> Walk {
+    Walk::from_start(&Labelled::plain(scenario.clone())).with_max_events(MOST_EVENTS as u64).endless()
 }
 
 fn timeouts(scenario: &Scenario, ends: &[(Time, u64)]) -> Vec<(Time, ServerId)> {

@@ -1,4 +1,4 @@
-//! A run or a lesson as slides: for each of its texts and marks, the picture, the sentence, and a link to this moment.
+//! A run or a lesson as slides: for each of its stops and marks, the picture, the sentence, and a link to this moment.
 //!
 //! ```
 //! use raft_sim_classroom::slides::Deck;
@@ -18,12 +18,12 @@ mod of_lesson;
 mod of_run;
 
 use alloc::string::String;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::Note;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{Weight, line_at};
-use raft_sim_picture::slide::SlideStyle;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Quiz};
@@ -41,19 +41,20 @@ pub struct Deck {
     slides: Vec<Slide>,
     is_cut: bool,
     translate: fn(Text) -> String,
-    style: SlideStyle,
+    labels: Arc<Labels>,
+    is_ring: bool,
 }
 
 impl Deck {
     /// Creates a deck without slides. `translate` returns a text in the reader's language.
     pub fn new(translate: fn(Text) -> String) -> Deck {
-        Deck { slides: Vec::new(), is_cut: false, translate, style: SlideStyle::default() }
+        Deck { slides: Vec::new(), is_cut: false, translate, labels: Arc::default(), is_ring: false }
     }
 
-    /// Gives the slides of runs these labels, and puts their servers on a ring if the run is not a drawn story.
+    /// Puts the servers of later runs on a ring, except those of a drawn story.
     #[doc(hidden)]
-    pub fn set_style(&mut self, labels: &Labels, is_ring: bool) {
-        (self.style.labels, self.style.is_ring) = (labels.clone(), is_ring);
+    pub fn set_ring(&mut self, is_ring: bool) {
+        self.is_ring = is_ring;
     }
 
     /// Returns the slides.
@@ -70,12 +71,12 @@ impl Deck {
     pub fn add_text(&mut self, heading: Text, paragraphs: Vec<Text>, notes: Vec<Text>, link: String) {
         let mut slide = Slide::new(String::new(), self.say(heading), self.link(link));
         paragraphs.into_iter().for_each(|words| slide.add(self.say(words), false));
-        slide.notes = notes.into_iter().map(|note| (self.translate)(self.style.labels.named(note))).collect();
+        slide.notes = notes.into_iter().map(self.translate).collect();
         self.slides.push(slide);
     }
 
     fn say(&self, text: impl Into<Text>) -> String {
-        (self.translate)(self.style.labels.named(text.into()))
+        (self.translate)(self.labels.named(text.into()))
     }
 
     fn link(&self, address: String) -> (String, String) {

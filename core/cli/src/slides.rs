@@ -28,8 +28,7 @@ pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, S
     let loaded = Loaded::of_any(&open)?;
     let until = loaded.time(until).unwrap_or_default();
     let link = format!("{address}{}", Route::from(Place::of_run(&loaded.labelled)));
-    deck.set_style(&loaded.labelled.labels, false);
-    deck.add_run(loaded.labelled.scenario, until, &link);
+    deck.add_story(&loaded.labelled, until, &link);
     if deck.is_cut() {
         note(format!("the slides end before the run does: the limit is {MOST_SLIDES} slides, or 100,000 events"));
     }

@@ -2,6 +2,9 @@
 
 use alloc::string::ToString;
 
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::run::Run;
+
 use super::*;
 
 const TWO_RUNS: &str = "raft 1

@@ -4,30 +4,31 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_sim_engine::world::event_log::{Record, Trace};
-use raft_sim_engine::world::run::Run;
 use raft_sim_picture::moment::RaftPart;
 use raft_sim_picture::slide::SlidePicture;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::{Deck, Slide};
-use crate::lesson::{Button, LessonScript, LessonStop};
+use crate::lesson::{Button, LessonScript, LessonStop, lesson_walk};
 
 impl Deck {
     /// Adds the slides of a lesson. `link` returns the address of a stop, which is counted from 0.
     pub fn add_lesson(&mut self, label: Text, script: &LessonScript, link: &dyn Fn(usize, &LessonStop) -> String) {
         let (label, mut place, mut answer) = (self.say(label), 0, (String::new(), false));
         for stops in script.stops().chunk_by(|one, next| Arc::ptr_eq(&one.run, &next.run)) {
-            let (mut trace, mut records) = (Trace::new(), Vec::<Record>::new());
-            let mut run = Run::new(Arc::new(stops[0].run.scenario().clone()), &mut trace);
+            let mut walk = lesson_walk(stops[0].run.scenario());
+            let mut records = Vec::new();
             for stop in stops {
-                while run.world().events() < stop.event && run.step(&mut trace) {}
                 let shown = records.len();
-                records.extend(trace.drain());
+                while walk.event() != Some(stop.event)
+                    && let Some(step) = walk.next()
+                {
+                    records.extend(step.records);
+                }
                 let (said, question) = (self.say(stop.text.clone()), stop.question.as_ref());
                 let mut slide = self.slide(label.clone(), &said, question, link(place, stop));
-                let moment = stop.run.moment(run.world(), &records);
+                let moment = stop.run.moment(walk.world(), &records);
                 slide.picture = Some(SlidePicture::of(moment, &said, question.is_some(), self.translate));
                 let own = question.map(|quiz| self.answer(quiz, None, &stop.reason)).unwrap_or_default();
                 slide.notes.extend((!own.is_empty()).then(|| own.clone()));

@@ -1,5 +1,5 @@
-//! The slides of a run: one for each text, question and mark of its scenario, and for its first violation. A run without
-//! texts and marks has one for each turn of its story.
+//! The slides of a run: one for each stop and mark, for its first violation, and for its end. A run without stops and
+//! marks has one for each turn of its story.
 
 use alloc::format;
 use alloc::string::String;
@@ -7,155 +7,192 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{Note, Time};
-use raft_sim_engine::world::event_log::{Record, Trace, What};
-use raft_sim_engine::world::run::Run;
-use raft_sim_explain::figure_2::next_delivery;
-use raft_sim_picture::Moment;
-use raft_sim_picture::card::MessageFacts;
-use raft_sim_picture::slide::SlidePicture;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::narration::{headline, headlines, line};
+use raft_sim_explain::storyboard::{Ending, StopText, Walk};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Quiz, Scenario, Step};
+use raft_sim_scenario::{Action, Scenario};
 
-use super::{Deck, is_authors, story};
-use crate::prediction::predict;
+use super::{Deck, Slide, is_routine, story};
 
 /// The most slides of one run.
 pub const MOST_SLIDES: usize = 100;
 
-/// The most events of a run with slides. A link opens no later one.
-const MOST_EVENTS: usize = 100_000;
+impl Deck {
+    /// Adds the slides of a run, up to the end of its story and at least up to a time. `link` opens the run at its start.
+    pub fn add_run(&mut self, scenario: Arc<Scenario>, until: Time, link: &str) {
+        self.add_story(&Labelled::plain(scenario), until, link);
+    }
 
-/// A run on its way from slide to slide.
-struct SlideWalk<'a> {
-    run: Run,
+    /// Does the same with the names and the look of a story.
+    #[doc(hidden)]
+    pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
+        let walk = Walk::new(story);
+        let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
+        let has_texts = !walk.stops().is_empty() || actions.any(|action| matches!(action, Action::Mark(_)));
+        let deck = Deck { labels: story.labels.clone(), is_ring: self.is_ring, ..Deck::new(self.translate) };
+        let mut run =
+            RunSlides { deck, walk, link, has_texts, records: Vec::new(), answer: String::new(), violation: None };
+        run.play_until(Time(u64::MAX));
+        // After the end of an author's story, only a violation is worth a slide.
+        if has_texts {
+            run.add_end();
+        }
+        run.walk = run.walk.endless();
+        run.play_until(until);
+        if !has_texts {
+            run.add_end();
+        }
+        self.is_cut |= run.deck.is_cut;
+        self.slides.append(&mut run.deck.slides);
+    }
+}
+
+/// The slides of one run so far.
+struct RunSlides<'a> {
+    deck: Deck,
+    walk: Walk,
+    link: &'a str,
+    /// True if the author has chosen the moments.
+    has_texts: bool,
+    /// The records since the last slide.
     records: Vec<Record>,
-    /// The number of records up to the last slide.
-    shown: usize,
     /// The answer to the question of the last slide.
     answer: String,
-    link: &'a str,
-    /// The message that the last move has delivered.
-    card: Option<MessageFacts>,
+    /// The sentence about the first violation, until a slide says it.
+    violation: Option<Text>,
 }
 
-impl SlideWalk<'_> {
-    /// Executes the next event. A card stays until the world changes again.
-    fn step(&mut self, trace: &mut Trace) -> bool {
-        let (card, done, now) = (next_delivery(&self.run), self.run.steps_done(), self.run.world().now());
-        let has_moved = self.run.step(trace);
-        let is_remark = |step: &Step| step.actions.iter().all(Action::is_remark);
-        let is_same = self.run.steps_done() > done
-            && is_remark(&self.run.scenario().steps[done])
-            && self.run.world().now() == now;
-        if !is_same {
-            self.card = card;
-        }
-        has_moved
-    }
-}
-
-impl Deck {
-    /// Adds the slides of a run, up to its last step and at least up to a time. `link` opens the run at its start.
-    pub fn add_run(&mut self, scenario: Arc<Scenario>, until: Time, link: &str) {
-        let is_text = |it: &Action| matches!(it, Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_));
-        let has_texts = scenario.steps.iter().flat_map(|step| &step.actions).any(is_text);
-        let is_shown = if has_texts { is_authors } else { is_turn };
-        // A drawn story has exactly its stills.
-        let (mut trace, first, mut has_violation) =
-            (Trace::new(), self.slides.len(), self.style.labels.is_drawn(&scenario));
-        let run = Run::new(scenario, &mut trace);
-        let mut walk = SlideWalk { run, records: Vec::new(), shown: 0, answer: String::new(), link, card: None };
-        for left in (0..MOST_EVENTS).rev() {
-            let new = walk.records.len();
-            walk.records.extend(trace.drain());
-            let has = |is: fn(&What) -> bool| walk.records[new..].iter().any(|record| is(&record.what));
-            let is_first_violation = !has_violation && has(|what| matches!(what, What::Violates(_)));
-            has_violation |= is_first_violation;
-            let is_due = is_first_violation || has(is_shown);
-            if left == 0 || is_due && self.slides.len() - first == MOST_SLIDES {
-                self.is_cut = true;
-                break;
+impl RunSlides<'_> {
+    fn play_until(&mut self, until: Time) {
+        let mut is_due = false;
+        while !self.deck.is_cut && self.walk.next_due().is_some_and(|due| due <= until) {
+            let was_safe = self.walk.world().checker().violations().is_empty();
+            let Some(step) = self.walk.next() else {
+                self.deck.is_cut = self.walk.ending() == Some(Ending::TooLong);
+                return;
+            };
+            for record in &step.records {
+                is_due |= match record.what {
+                    What::Marks(_) => true,
+                    What::Violates(_) if was_safe => {
+                        self.violation.get_or_insert_with(|| line(record).text);
+                        // A drawn story shows it at its next stop.
+                        !self.walk.story().is_drawn()
+                    }
+                    _ => !self.has_texts && is_turn(&record.what),
+                };
             }
-            if is_due {
-                self.add_moment(&mut walk, new);
+            self.records.extend(step.records);
+            // A moment without a text shares the slide of the next stop in its step, or else shows the end of its event.
+            match step.stop.map(|index| self.walk.stops()[index].clone()) {
+                Some(stop) => self.add_slide(stop.caption(), Some(&stop)),
+                None if is_due && self.walk.event().is_some() => self.add_event(),
+                None => continue,
             }
-            if walk.run.is_over() && walk.run.has_reached(Some(until)) || !walk.step(&mut trace) {
-                break;
-            }
-        }
-        // The end shows the answer to the last question.
-        let has_news = !has_texts && story(&walk.records[walk.shown..]).next().is_some();
-        if self.slides.len() == first || !self.is_cut && (has_news || !walk.answer.is_empty()) {
-            let new = walk.shown;
-            self.add_moment(&mut walk, new);
+            is_due = false;
         }
     }
 
-    /// Adds the slide of the present moment, whose sentences come from the records from `new` on.
-    fn add_moment(&mut self, walk: &mut SlideWalk<'_>, new: usize) {
-        let (scenario, world, own) = (walk.run.scenario(), walk.run.world(), &walk.records[new..]);
-        let (mut names, mut texts, mut question) = (Vec::new(), Vec::new(), None);
-        for record in own {
-            match &record.what {
-                What::Marks(name) => names.push(self.say(name.clone())),
-                // A text that starts with a line break is the reason for an answer.
-                What::Says(text) | What::Stops(text) if !text.starts_with('\n') => texts.push(text.clone().into()),
-                What::Poses(quiz) => question = Some(&**quiz),
-                _ => {}
-            }
+    /// Adds the end of an event with a mark, a turn or the first violation.
+    fn add_event(&mut self) {
+        let is_shown = !self.has_news() && self.deck.slides.last().is_some_and(|last| last.link() == self.link());
+        if is_shown && let Some(mut last) = self.deck.slides.pop() {
+            // A second slide of this step would only repeat its stop.
+            last.label = self.with_marks(last.label);
+            self.deck.slides.push(last);
+            self.records.clear();
+        } else {
+            self.add_slide(self.violation.clone().unwrap_or_default(), None);
         }
+    }
+
+    fn has_news(&self) -> bool {
+        story(&self.records).any(|(index, _)| !is_routine(&self.records[index].what))
+    }
+
+    fn link(&self) -> String {
+        format!("{}&event={}", self.link, self.walk.world().events())
+    }
+
+    /// Adds the end, unless the last slide leaves nothing to tell.
+    fn add_end(&mut self) {
+        let has_news = self.has_news() || !self.answer.is_empty() || self.violation.is_some();
+        if self.deck.slides.is_empty() || has_news && !self.deck.is_cut {
+            let news = headlines(story(&self.records).map(|(index, _)| &self.records[index]), 2);
+            let sentences = news.into_iter().map(|record| headline(record, self.walk.world().protocol()));
+            self.add_slide(Text::sentences(sentences), None);
+        }
+    }
+
+    /// Adds the slide of the present moment. Without a caption or a question, it tells the latest event.
+    fn add_slide(&mut self, caption: Text, stop: Option<&StopText>) {
+        if self.deck.slides.len() == MOST_SLIDES {
+            self.deck.is_cut = true;
+            return;
+        }
+        let question = stop.and_then(|stop| stop.question.as_ref());
+        let is_asked = question.is_some();
+        let said = self.deck.say(if caption.is_empty() && !is_asked { self.latest_news() } else { caption });
         // A title can give the answer away.
-        if question.is_none() && !scenario.title.is_empty() {
-            names.insert(0, self.say(scenario.title.clone()));
-        }
-        let mut said = self.say(Text::sentences(texts));
-        if said.is_empty() && question.is_none() {
-            said = self.say(latest_news(&walk.records[walk.shown..], new - walk.shown, world.now()));
-        }
-        let link = format!("{}&event={}", walk.link, world.events());
-        let mut slide = self.slide(names.join(" · "), &said, question, link);
-        let mut moment = Moment::of(world, &walk.records);
-        moment.read_labelled(scenario, &self.style.labels);
-        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
-        let has_requests = actions.any(|action| matches!(action, Action::Request { .. }));
-        moment.clients.retain(|client| has_requests || client.operation.is_some());
-        if !has_requests {
-            moment.hide_values();
-        }
-        let mut style = self.style.clone();
-        (style.is_whiteboard, style.card) = (style.labels.is_drawn(scenario), walk.card.clone());
-        style.is_ring &= !style.is_whiteboard;
-        style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
-        slide.picture = Some(SlidePicture::styled(moment, &said, question.is_some(), self.translate, &style));
-        let answer = question.map(|quiz| self.answer_of_run(quiz, &walk.run)).unwrap_or_default();
+        let title = if is_asked { String::new() } else { self.deck.say(self.walk.story().scenario.title.clone()) };
+        let mut slide = self.deck.slide(self.with_marks(title), &said, question, self.link());
+
+        let answer = stop.and_then(|stop| self.answer_of(stop)).unwrap_or_default();
         slide.notes.extend((!answer.is_empty()).then(|| answer.clone()));
-        slide.notes.extend(self.reasons(&walk.records[walk.shown..]));
-        slide.add_answer(core::mem::replace(&mut walk.answer, answer));
-        walk.shown = walk.records.len();
-        self.slides.push(slide);
+        slide.add_answer(core::mem::replace(&mut self.answer, answer));
+        self.add_warnings(&mut slide, &said, is_asked);
+        slide.notes.extend(self.deck.reasons(&self.records));
+
+        let mut style = self.walk.style();
+        style.is_ring = self.deck.is_ring && !style.is_whiteboard;
+        style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
+        slide.picture = Some(self.walk.picture(&said, is_asked, self.deck.translate, &style));
+        self.deck.slides.push(slide);
+        self.records.clear();
     }
 
-    fn answer_of_run(&self, quiz: &Quiz, run: &Run) -> String {
-        let outcome = match &quiz.answers {
-            Answers::Run(condition) => predict(run, condition, MOST_EVENTS).map(|prediction| prediction.yes),
+    /// Appends the names of the marks since the last slide to a label.
+    fn with_marks(&self, label: String) -> String {
+        let marks = self.records.iter().filter_map(|record| match &record.what {
+            What::Marks(name) => Some(self.deck.say(name.clone())),
             _ => None,
-        };
-        self.answer(quiz, outcome, run.scenario().reason(quiz).unwrap_or_default())
+        });
+        [label].into_iter().chain(marks).filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" · ")
     }
-}
 
-/// Returns the sentences of a moment without a text: the story of its own event, which starts at the record `new`, or
-/// else the last line before it.
-fn latest_news(records: &[Record], new: usize, now: Time) -> Text {
-    let lines: Vec<_> = story(records).collect();
-    let last_event = lines.last().map(|(place, _)| records[*place].event);
-    let is_latest = |place: usize| Some(records[place].event) == last_event;
-    let latest = lines.into_iter().filter(|(place, _)| is_latest(*place)).collect::<Vec<_>>();
-    // The picture shows a later moment than such a line.
-    let is_past = latest.last().is_none_or(|(place, _)| *place < new && records[*place].at < now);
-    match is_past {
-        true => text!("The cluster at {time}.", time = Text::verbatim(now)),
-        false => Text::sentences(latest.into_iter().map(|(_, line)| line.text)),
+    fn answer_of(&self, stop: &StopText) -> Option<String> {
+        let outcome = stop.condition().and_then(|condition| self.walk.comes_true(condition));
+        Some(self.deck.answer(stop.question.as_ref()?, outcome, &stop.reason))
+    }
+
+    /// Names the broken rules and the violated property. The first slide with each of them also explains it.
+    fn add_warnings(&mut self, slide: &mut Slide, said: &str, is_asked: bool) {
+        let (rules, explanations): (Vec<Text>, Vec<Text>) = self.walk.broken_rules().into_iter().unzip();
+        if self.deck.slides.is_empty() {
+            slide
+                .notes
+                .extend(explanations.into_iter().filter(|text| !text.is_empty()).map(|text| self.deck.say(text)));
+        }
+        // A violation can give the answer away, too.
+        let violation = self.walk.world().checker().violations().first().filter(|_| !is_asked);
+        let violated = violation.map(|first| text!("{property} is violated.", property = first.property().title()));
+        slide.warning = self.deck.say(Text::sentences(violated.into_iter().chain(rules)));
+        let facts = self.violation.take_if(|_| !is_asked).map(|facts| self.deck.say(facts));
+        slide.add(facts.filter(|facts| !said.contains(facts)).unwrap_or_default(), true);
+    }
+
+    /// Returns the story of the last event that has one, unless the picture shows a later time.
+    fn latest_news(&self) -> Text {
+        let now = self.walk.world().now();
+        let lines: Vec<_> = story(&self.records).map(|(index, line)| (&self.records[index], line.text)).collect();
+        match lines.last().filter(|(record, _)| record.at == now).map(|(record, _)| record.event) {
+            Some(event) => {
+                Text::sentences(lines.into_iter().filter(|(record, _)| record.event == event).map(|(_, text)| text))
+            }
+            None => text!("The cluster at {time}.", time = Text::verbatim(now)),
+        }
     }
 }
 

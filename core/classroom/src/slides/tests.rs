@@ -4,14 +4,15 @@ use alloc::format;
 use alloc::string::ToString;
 
 use raft_core::Time;
+use raft_sim_scenario::document::Document;
 
 use super::*;
 use crate::lesson::LessonScript;
 
 fn slides(text: &str) -> Deck {
     let mut deck = Deck::new(String::from);
-    let scenario = raft_sim_scenario::parse(&["raft 1\nservers 3\n", text].concat()).expect("a scenario").scenario;
-    deck.add_run(scenario.into(), Time::ZERO, "#run");
+    let document = Document::parse(&["raft 1\nservers 3\n", text].concat()).expect("a scenario");
+    deck.add_story(&document.first_run().labelled(), Time::ZERO, "#run");
     deck
 }
 
@@ -29,8 +30,9 @@ fn each_text_and_mark_has_a_slide_whose_notes_give_the_reasons() {
         "title Mine\nat 0ms timeout S1\nwhen leader\nnote S1 leads. It has a majority.\nat 100ms crash S1\nmark a\n\
          at 110ms mark b\n",
     );
-    assert_eq!(headings(&deck), ["S1 leads.", "S1 crashes.", "The cluster at 110ms."]);
-    let [first, second, _] = deck.slides() else { panic!("three slides") };
+    assert_eq!(headings(&deck)[..3], ["S1 leads.", "S1 crashes.", "The cluster at 110ms."]);
+    let [first, second, _, end] = deck.slides() else { panic!("four slides") };
+    assert!(end.heading().contains("term 2") && end.svg().contains(">leader<"), "{}", end.heading());
     assert_eq!((body(first), &*first.label, &*second.label), (["It has a majority."].into(), "Mine", "Mine · a"));
     assert!(first.notes().iter().any(|note| note.contains("leader of term 1") && note.ends_with("(§5.2)")));
     assert!(second.notes().iter().all(|note| !first.notes().contains(note)));
@@ -57,7 +59,7 @@ fn a_run_without_texts_has_a_slide_for_each_turn_and_a_long_one_says_that_it_is_
     let deck = slides("at 0ms timeout S1\nat 100ms crash S2\nat 120ms restart S2\n");
     assert_eq!(headings(&deck).len(), 3, "{:?}", headings(&deck));
     assert!(headings(&deck)[0].contains("leader") && headings(&deck)[1] == "S2 crashes." && !deck.is_cut());
-    assert_eq!(headings(&slides("")), ["The cluster at 0ms."]);
+    assert_eq!(headings(&slides("set network manual\n")), ["The cluster at 0ms."]);
     let long = slides(&(1..=101).map(|n| format!("at {n}ms mark m{n}\n")).collect::<String>());
     assert_eq!((long.slides().len(), long.is_cut()), (MOST_SLIDES, true));
 }
@@ -106,7 +108,8 @@ fn a_long_text_shrinks_and_stays_text() {
 fn a_slide_does_not_call_links_healed_that_its_picture_shows_cut() {
     let deck = slides("at 0ms isolate S1\nat 5ms heal\npartition S1 S2 | S3\nat 7ms heal\nisolate S2\nat 9ms heal\n");
     let is_healed = |slide: &Slide| slide.svg().contains("All links are healed");
-    assert_eq!(deck.slides().iter().map(is_healed).collect::<Vec<_>>(), [false, false, false, true]);
+    // The last two slides show the election that follows.
+    assert_eq!(deck.slides().iter().map(is_healed).collect::<Vec<_>>(), [false, false, false, true, false, false]);
 }
 
 #[test]
@@ -132,4 +135,41 @@ fn a_slide_does_not_grow_with_the_log() {
     let svg = |seconds: u8| slides(&format!("set load 200/s\nat {seconds}s note The end.\n")).slides()[0].svg();
     let (short, long) = (svg(1), svg(4));
     assert!(long.contains("earlier entries") && long.len() < short.len() * 3 / 2, "{} {}", short.len(), long.len());
+}
+
+#[test]
+fn a_slide_shows_the_world_at_the_line_of_its_stop() {
+    let deck = slides("set network manual\nat 0ms timeout S1\nsettle\nnote S1 leads.\ncrash S1\nnote S1 is down.\n");
+    assert_eq!(deck.slides().iter().map(|slide| slide.svg().contains(">crashed<")).collect::<Vec<_>>(), [false, true]);
+}
+
+#[test]
+fn a_drawn_story_hides_its_set_up_has_whole_cards_and_keeps_its_look_when_time_passes() {
+    let starts: String = (1..=3).map(|n| format!("start S{n} term 11 log{}\n", " 11".repeat(34))).collect();
+    let story = format!(
+        "drawn\nname S1 Ann\nset network manual\nset no-op off\n{starts}at 0ms timeout S1\nsettle\nwrite _=_ to S1\nsettle\n\
+         drop all\nat 0ms stop Start.\nat 0ms heartbeat S1\nat 0ms deliver S1->S2\nat 0ms stop A heartbeat.\n"
+    );
+    let deck = slides(&story);
+    let [start, heartbeat] = deck.slides() else { panic!("two slides: {:?}", headings(&deck)) };
+    assert!(start.notes().is_empty() && start.svg().contains(">Ann<"), "{:?}", start.notes());
+    let svg = heartbeat.svg();
+    for (field, value) in [("prevLogIndex", ">35"), ("prevLogTerm", ">12"), ("leaderCommit", ">35")] {
+        let (_, rest) = svg.split_once(&format!(">{field}</text>")).expect("the field");
+        assert!(rest.split("</text>").next().is_some_and(|next| next.ends_with(value)), "{field}");
+    }
+    assert!(slides(&(story + "at 20ms\nat 20ms stop Later.\n")).slides()[..2] == *deck.slides());
+}
+
+#[test]
+fn slides_name_a_broken_rule_and_explain_its_violation_once() {
+    let deck = slides(
+        "drawn\nname S1 Ann\nset network manual\nset no-op off\nbug double-vote\n\
+         at 0ms timeout S1\nat 0ms timeout S3\nat 0ms stop Two ask.\n\
+         at 0ms settle S1 S2\nat 0ms settle S2 S3\nat 0ms stop Both win.\nat 0ms crash S2\nat 0ms stop Later.\n",
+    );
+    let [before, harm, later] = deck.slides() else { panic!("three slides: {:?}", headings(&deck)) };
+    assert!(before.svg().contains(">Broken rule: double-vote.<") && before.notes()[0].contains("every candidate"));
+    assert!(body(harm)[0].starts_with("Election Safety is violated: ") && body(harm)[0].contains("Ann"));
+    assert!(body(later).is_empty() && later.svg().contains(">Election Safety is violated. Broken rule: double-vote.<"));
 }

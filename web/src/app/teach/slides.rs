@@ -96,8 +96,8 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         match open {
             Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &link_of_stop),
             None => {
-                deck.set_style(&page.labels(), page.arrangement() == Arrangement::Ring && browser::width() >= 600.0);
-                deck.add_run(page.scenario(), page.now(), &page.link_at(Time::ZERO, None));
+                deck.set_ring(page.arrangement() == Arrangement::Ring && browser::width() >= 600.0);
+                deck.add_story(&page.labelled(), page.now(), &page.link_at(Time::ZERO, None));
             }
         }
         (title, THIS_RUN)
