@@ -65,7 +65,7 @@ test("an observation: a moment gets a caption, also in the past", async (t) => {
   await at(page, 2_000_000);
   await at(page, 1_500_000);
   await caption.pressSequentially("S4 leads: w is text here.");
-  await button(page, "Keep this still").click();
+  await button(page, "Keep this stop").click();
   await axe(page);
   assert.match(await scenario(page), /\nat 1s write x=1\nat 1\.5s stop S4 leads: w is text here\.\n$/);
   await at(page, 2_000_000);
@@ -73,7 +73,7 @@ test("an observation: a moment gets a caption, also in the past", async (t) => {
   await at(page, 1_500_000);
   assert.equal(await caption.inputValue(), "S4 leads: w is text here.");
   await caption.fill("");
-  await button(page, "Keep this still").click();
+  await button(page, "Keep this stop").click();
   assert.doesNotMatch(await scenario(page), /S4 leads/);
 });
 

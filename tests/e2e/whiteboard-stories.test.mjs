@@ -29,7 +29,7 @@ for (const [name, { draw, ends, hand = "mouse" }] of Object.entries(STORIES)) {
     await page.goto("about:blank");
     await page.goto(link);
     for (const [number, caption] of author.captions.entries()) {
-      if (number > 0) await author.press("Next still");
+      if (number > 0) await author.press("Next stop");
       await page.locator("#kept-caption").getByText(caption, { exact: true }).waitFor();
     }
     assert.equal((await state(page)).digest, drawn.digest);

@@ -68,22 +68,22 @@ test("a move in a lesson leads back, and in Auto a crashed leader is replaced in
   await until(page, "the stop", ({ digest }) => digest === start.digest);
 });
 
-test("a move at an earlier still replaces the rest, and Undo and the way back return it", async (t) => {
+test("a move at an earlier stop replaces the rest, and Undo and the way back return it", async (t) => {
   const [page, author] = await atBoard(t, { hash: `${STORY}&in=board` });
   await caption(page, "One.");
   await page.keyboard.press("PageDown");
   await caption(page, "Two.");
-  const stills = page.getByRole("button", { name: /^Still \d/ });
+  const stops = page.getByRole("button", { name: /^Stop \d/ });
   for (const back of [button(page, "Undo"), link(page, /^Back to/)]) {
     await author.menu("S2", "Crash");
-    assert.deepEqual([await stills.count(), (await state(page)).servers[1].vote], [2, null]);
+    assert.deepEqual([await stops.count(), (await state(page)).servers[1].vote], [2, null]);
     await back.click();
-    await stills.nth(2).waitFor();
+    await stops.nth(2).waitFor();
     await caption(page, "Two.");
   }
   await author.press("Edit caption");
   await author.keep("Second.");
-  await author.press("Previous still", "Remove still");
+  await author.press("Previous stop", "Remove stop");
   assert.match(
     await scenario(page),
     /manual\nat 0ms timeout S1\nat 0ms stop Second\.\nat 0ms deliver S1->S2\nat 0ms stop Three\.\n$/,
@@ -111,7 +111,7 @@ test("a refused leader changes no term, and another start keeps the captions", a
     .getByRole("alert")
     .getByText(/^The move “heartbeat S2” is impossible now/)
     .waitFor();
-  await author.press("Remove this move", "Still 1: A heartbeat.");
+  await author.press("Remove this move", "Stop 1: A heartbeat.");
   await caption(page, "A heartbeat.");
 });
 
@@ -129,12 +129,12 @@ test("names and captions stay text in the page, the scenario and a presentation,
   assert.ok((await card(page)).includes(`candidateId ${name}`));
   const { digest } = await state(page);
   await author.control("textbox", "Caption").fill("x".repeat(5_000));
-  await author.press("Keep this still");
+  await author.press("Keep this stop");
   await page.getByText(/5,?000 characters, and \d+ are allowed/).waitFor();
   assert.equal((await state(page)).digest, digest);
   await author.control("textbox", "Caption").fill("");
   await page.keyboard.insertText(words.replace(" &", "\n&"));
-  await author.press("Keep this still");
+  await author.press("Keep this stop");
   await caption(page, words);
   assert.equal(await page.locator(".app img").count(), 0);
   const written = await scenario(page);
@@ -216,18 +216,18 @@ test("the proposed caption tells all moves since the previous still", async (t) 
   assert.equal(await eventually(proposed, expected), expected);
 });
 
-test("an embed steps through the stills and takes moves, and one in an exam shows neither checks nor rules", async (t) => {
+test("an embed steps through the stops and takes moves, and one in an exam shows neither checks nor rules", async (t) => {
   const figure = { hash: `${STORY}&in=board`, viewport: { width: 800, height: 520 } };
   const [page, reader] = await atBoard(t, { ...figure, query: "?embed=1" });
   await page.locator(".poster").waitFor({ state: "detached" });
-  await reader.press("Next still", "Next still");
+  await reader.press("Next stop", "Next stop");
   await caption(page, "Three.");
   await reader.press("Deliver the reply");
   assert.match(await card(page), /S1 is the leader of term 1/);
   await axe(page);
 
   const [exam, student] = await atBoard(t, { ...figure, query: "?embed=1&exam=1" });
-  await student.press("Next still", "Next still");
+  await student.press("Next stop", "Next stop");
   await caption(exam, "Three.");
   assert.equal((await exam.locator(".check").count()) + (await exam.getByText(/Correct Raft|Broken rules/).count()), 0);
 });

@@ -2,7 +2,7 @@
 //!
 //! - [`lesson`]: a scenario with stops, buttons, and replays with another rule; [`slides`]: a lesson or a run for a lecture.
 //! - [`level`]: a scenario without a clock, for the game; [`game`]: the moves of a player, and their comparison with Raft.
-//! - `whiteboard`: a story that is drawn by hand, with its start, its waiting messages and its stills.
+//! - `whiteboard`: a story that is drawn by hand, with its start, its waiting messages and its stops.
 //! - [`exercise`]: a scenario with a goal, and the verdict on a solution; [`prediction`]: the answers to its questions.
 //! - [`possible_logs`]: "Could these logs exist?", and exam questions about logs; [`exam_files`]: their sheet and key.
 //! - `class_list`: the solutions of a class, as spreadsheets, forms and mails list them (feature `class-lists`).

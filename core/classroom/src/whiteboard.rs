@@ -3,18 +3,18 @@
 //!
 //! - [`Setup`]: the start that an author draws. `prelude` elects its leader, because a `start` line cannot name one.
 //! - [`WaitingPile`]: the messages that wait at a server. The game shows the same piles.
-//! - [`Storyboard`]: the stills of a story. [`proposed_caption`]: the changes since the previous one.
+//! - [`Strip`]: the stops of a story. [`proposed_caption`]: the changes since the previous one.
 //! - [`Wait`]: the things that no move can do, because they need time.
 
 mod as_scenario;
 mod prelude;
 mod proposal;
 mod setup;
-mod stills;
+mod strip;
 mod waiting;
 
 pub use as_scenario::TEMPLATES;
 pub use proposal::{caption_of_last_move, proposed_caption};
 pub use setup::{Setup, SetupRole, SetupRow};
-pub use stills::{Still, Storyboard, Thumbnail, ThumbnailRow, caption_of, with_caption};
+pub use strip::{Strip, StripStop, Thumbnail, ThumbnailRow, caption_of, with_caption};
 pub use waiting::{Wait, WaitingMessage, WaitingPile};

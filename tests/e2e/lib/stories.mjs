@@ -1,5 +1,5 @@
 // Eight stories that people have drawn elsewhere, as the presses that draw them on an empty whiteboard. `ends` checks
-// the state at the last still.
+// the state at the last stop.
 
 import assert from "node:assert/strict";
 

@@ -1,13 +1,12 @@
-//! Drawn starts, and the stills of stories.
-
-use std::sync::Arc;
+//! Drawn starts, and the stops of stories.
 
 use raft_core::{Index, Term};
 use raft_sim::explore::Chance;
 use raft_sim::possible_logs::LogTable;
+use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Scenario, format, parse};
 use raft_sim::world::run::Run;
-use raft_sim_classroom::whiteboard::{Setup, SetupRole, Storyboard, TEMPLATES};
+use raft_sim_classroom::whiteboard::{Setup, SetupRole, Strip, TEMPLATES};
 
 fn empty() -> Scenario {
     Setup::template("").expect("the empty board").1
@@ -97,12 +96,12 @@ fn another_start_keeps_all_captions_and_names_the_first_impossible_move() {
     let moves = "at 0ms stop One.\nat 0ms heartbeat S1\nat 0ms deliver S1->S2\nat 0ms stop Two.\n";
     let start = drawn("S1: 1 leader; S2: 1; S3: 1").applied_to(&empty()).expect("a start");
     let story = parse(&(format(&start) + moves)).expect("a story").scenario;
-    let board = Storyboard::of(&Arc::new(story.clone()));
-    assert!(board.impossible.is_none() && board.stills.iter().all(|still| still.moment.is_some()));
+    let board = Strip::of(&Labelled::plain(story.clone()));
+    assert!(board.impossible.is_none() && board.stops.iter().all(|stop| stop.event.is_some()));
 
-    let board = Storyboard::of(&Arc::new(drawn("S1: 1; S2: 1; S3: 1").applied_to(&story).expect("a start")));
-    let stills: Vec<_> = board.stills.iter().map(|still| (still.caption.as_str(), still.moment.is_some())).collect();
-    assert_eq!(stills, [("One.", true), ("Two.", false)]);
+    let board = Strip::of(&Labelled::plain(drawn("S1: 1; S2: 1; S3: 1").applied_to(&story).expect("a start")));
+    let stops: Vec<_> = board.stops.iter().map(|stop| (stop.caption.as_str(), stop.event.is_some())).collect();
+    assert_eq!(stops, [("One.", true), ("Two.", false)]);
     let (_, says) = board.impossible.expect("S1 does not lead");
     assert!(says.to_string().starts_with("The move “heartbeat S1” is impossible now"), "{says}");
 }

@@ -86,12 +86,12 @@ pub fn MomentCaption() -> impl IntoView {
     let saved =
         Memo::new(move |_| page.watch(|playback| Some(playback.caption_here()?.1.to_owned())).unwrap_or_default());
     let save = move |text: &str| match text.trim() {
-        "" => page.change(Playback::remove_still),
-        text => page.change(|playback| playback.keep_still(text)).unwrap_or_else(|why| page.refuse(why)),
+        "" => page.change(Playback::remove_stop),
+        text => page.change(|playback| playback.keep_stop(text)).unwrap_or_else(|why| page.refuse(why)),
     };
     view! {
         <div class="moment" on:focusin=move |_| page.pause()>
-            <WritingField name="Caption" placeholder=words::ASKS words="Keep this still" saved save />
+            <WritingField name="Caption" placeholder=words::ASKS words="Keep this stop" saved save />
         </div>
     }
 }

@@ -34,7 +34,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     let is_story = page.layout.get_untracked() == Layout::Board && page.story_route().view.at.is_none();
     let says = match is_story {
         true => text!(
-            "This link opens the story at its first still. The link contains the whole story: nothing is stored on a server."
+            "This link opens the story at its first stop. The link contains the whole story: nothing is stored on a server."
         ),
         false => says,
     };

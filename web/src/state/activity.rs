@@ -71,7 +71,7 @@ pub enum Layout {
     Answer,
     /// A presentation: the same, large.
     Present,
-    /// The whiteboard: the picture with waiting messages, a caption, and the stills.
+    /// The whiteboard: the picture with waiting messages, a caption, and the stops.
     Board,
     /// All tools at once.
     Tools,

@@ -47,13 +47,13 @@ impl Page {
         if plays { self.play() } else { self.refresh(true) }
     }
 
-    /// Returns the route that shares the whiteboard: it opens at the first still. A solution, and a story without
-    /// stills, open at the present moment.
+    /// Returns the route that shares the whiteboard: it opens at the first stop. A solution, and a story without
+    /// stops, open at the present moment.
     pub fn story_route(&self) -> Route {
         let scenario = self.scenario();
-        let has_stills = scenario.goals.is_empty() && scenario.steps.iter().any(|step| caption_of(step).is_some());
+        let has_stops = scenario.goals.is_empty() && scenario.steps.iter().any(|step| caption_of(step).is_some());
         let route = self.route_to_board();
-        Route { view: if has_stills { View::default() } else { route.view }, ..route }
+        Route { view: if has_stops { View::default() } else { route.view }, ..route }
     }
 
     fn route_to_board(&self) -> Route {

@@ -1,7 +1,7 @@
-//! The state of the whiteboard beside its run: the stills, and the open card.
+//! The state of the whiteboard beside its run: the stops, and the open card.
 
 use leptos::prelude::*;
-use raft_sim_classroom::whiteboard::{Still, Storyboard};
+use raft_sim_classroom::whiteboard::{Strip, StripStop};
 use raft_sim_scenario::{Action, Scenario};
 
 use super::{draft, undo};
@@ -28,7 +28,7 @@ pub(super) enum OpenCard {
 #[derive(Default)]
 pub(super) struct StoryState {
     pub card: RwSignal<OpenCard>,
-    pub storyboard: RwSignal<Storyboard>,
+    pub strip: RwSignal<Strip>,
 }
 
 pub(super) fn story(page: Page) -> &'static StoryState {
@@ -51,22 +51,21 @@ pub(super) fn steps_done(page: Page) -> usize {
     page.watch(|playback| playback.run().steps_done())
 }
 
-/// Returns the next still that the run reaches, or the one before.
-pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<Still> {
+/// Returns the next stop that the run reaches, or the one before.
+pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<StripStop> {
     let events = page.watch(|playback| playback.world().events());
-    story(page).storyboard.with(|board| {
-        let mut stills = board.stills.iter();
-        let event = |still: &Still| still.moment.map(|(_, event)| event);
+    story(page).strip.with(|strip| {
+        let mut stops = strip.stops.iter();
         match is_forward {
-            true => stills.find(|still| event(still) > Some(events)).cloned(),
-            false => stills.rfind(|still| event(still).is_some_and(|event| event < events)).cloned(),
+            true => stops.find(|stop| stop.event > Some(events)).cloned(),
+            false => stops.rfind(|stop| stop.event.is_some_and(|event| event < events)).cloned(),
         }
     })
 }
 
-/// Goes to a still.
-pub(super) fn show_still(page: Page, still: &Still) {
-    if let Some((_, event)) = still.moment {
+/// Goes to a stop.
+pub(super) fn show_stop(page: Page, stop: &StripStop) {
+    if let Some(event) = stop.event {
         draft::close(page);
         page.menu.set_if_new(false);
         page.seek_event(event);
@@ -93,7 +92,7 @@ pub(super) fn remove_move(page: Page, step: usize) {
 /// Executes the command of a key. Returns `None` if it has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     let open = story(page).card.get_untracked();
-    let turn = |is_forward| untrack(|| neighbour(page, is_forward)).map(|still| show_still(page, &still)).is_some();
+    let turn = |is_forward| untrack(|| neighbour(page, is_forward)).map(|stop| show_stop(page, &stop)).is_some();
     match (command, open) {
         (Command::Play | Command::StepForward | Command::NextSection | Command::NextInStory, _) => {
             return Some(turn(true));
@@ -114,10 +113,10 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
 
 /// Keeps the state of the whiteboard in step with the run, while the current owner exists.
 pub(super) fn follow(page: Page) {
-    let StoryState { card, storyboard } = story(page);
+    let StoryState { card, strip } = story(page);
     react(move || {
         page.version.track();
-        storyboard.set_if_new(Storyboard::of(&page.scenario()));
+        strip.set_if_new(Strip::of(&page.labelled()));
     });
     // The number of a message means something else at another moment.
     let position = Memo::new(move |_| page.watch(|playback| (playback.version(), playback.world().events())));

@@ -1,11 +1,11 @@
-//! The caption of the present moment, and the strip with the stills of the story.
+//! The caption of the present moment, and the strip with the stops of the story.
 
 use leptos::prelude::*;
-use raft_sim_classroom::whiteboard::{Still, Thumbnail, ThumbnailRow, caption_of_last_move, proposed_caption};
+use raft_sim_classroom::whiteboard::{StripStop, Thumbnail, ThumbnailRow, caption_of_last_move, proposed_caption};
 use raft_sim_picture::marks::hue;
 use raft_sim_scenario::{Action, Step, Trigger};
 
-use super::story::{self, neighbour, show_still, steps_done, story};
+use super::story::{self, neighbour, show_stop, steps_done, story};
 use super::{draft, text as words, undo};
 use crate::dom::events::{on_enter, select_all};
 use crate::dom::flow::{Anew, Each, When};
@@ -21,7 +21,7 @@ use crate::text::language::{authored, t};
 #[component]
 pub fn StoryStrip() -> impl IntoView {
     let page = use_page();
-    let impossible = Memo::new(move |_| story(page).storyboard.with(|board| board.impossible.clone()));
+    let impossible = Memo::new(move |_| story(page).strip.with(|strip| strip.impossible.clone()));
     let warning = move || {
         let (step, says) = impossible.get()?;
         Some(view! {
@@ -34,12 +34,12 @@ pub fn StoryStrip() -> impl IntoView {
         })
     };
     view! {
-        <section class="story-strip" aria-label=t("Captions and stills")>
+        <section class="story-strip" aria-label=t("Captions and stops")>
             <Anew view=warning />
             <CaptionRow />
-            <div class="stills-row">
-                <Stills />
-                {(!page.embed).then(|| view! { <UsesOfStills /> })}
+            <div class="stops-row">
+                <Stops />
+                {(!page.embed).then(|| view! { <UsesOfStops /> })}
             </div>
         </section>
     }
@@ -47,12 +47,12 @@ pub fn StoryStrip() -> impl IntoView {
 
 /// Returns true sentences about the way to the present moment.
 fn proposal(playback: &Playback, is_embedded: bool) -> String {
-    // The reader of an embed keeps no stills, and needs the result of each single move.
+    // The reader of an embed keeps no stops, and needs the result of each single move.
     let caption = if is_embedded { caption_of_last_move } else { proposed_caption };
     t(caption(playback.scenario(), playback.records()))
 }
 
-/// The caption of a still, or the field for that of the present moment, with the buttons that go through the story.
+/// The caption of a stop, or the field for that of the present moment, with the buttons that go through the story.
 #[component]
 fn CaptionRow() -> impl IntoView {
     let (page, is_edited) = (use_page(), RwSignal::new(false));
@@ -80,7 +80,7 @@ fn CaptionRow() -> impl IntoView {
         }
         Some(caption) if !is_edited.get() => view! { <KeptCaption caption is_edited /> }.into_any(),
         Some(caption) => view! { <CaptionField caption words="Save caption" /> }.into_any(),
-        None => view! { <CaptionField caption=proposed.get() words="Keep this still" /> }.into_any(),
+        None => view! { <CaptionField caption=proposed.get() words="Keep this stop" /> }.into_any(),
     };
     view! {
         <div class="caption-row">
@@ -115,8 +115,8 @@ fn KeptCaption(caption: String, is_edited: RwSignal<bool>) -> impl IntoView {
         <button class="quiet" hidden=is_given on:click=edit>
             {t("Edit caption")}
         </button>
-        <button class="quiet" hidden=is_given on:click=move |_| page.change(Playback::remove_still)>
-            {t("Remove still")}
+        <button class="quiet" hidden=is_given on:click=move |_| page.change(Playback::remove_stop)>
+            {t("Remove stop")}
         </button>
     }
 }
@@ -130,7 +130,7 @@ fn CaptionField(caption: String, words: &'static str) -> impl IntoView {
     };
     let keep = move || {
         if !untrack(is_blocked) {
-            match page.change(|playback| playback.keep_still(&typed.get_untracked())) {
+            match page.change(|playback| playback.keep_stop(&typed.get_untracked())) {
                 Ok(()) => browser::focus_soon("kept-caption"),
                 Err(why) => page.refuse(why),
             }
@@ -155,16 +155,16 @@ fn CaptionField(caption: String, words: &'static str) -> impl IntoView {
 #[component]
 fn TurnButton(is_forward: bool) -> impl IntoView {
     let page = use_page();
-    let still = Memo::new(move |_| neighbour(page, is_forward));
-    let is_at_still = move || page.embed || page.watch(|playback| playback.caption_here().is_some());
+    let stop = Memo::new(move |_| neighbour(page, is_forward));
+    let is_at_stop = move || page.embed || page.watch(|playback| playback.caption_here().is_some());
     view! {
         <button
             class="turn"
             class:icon=!is_forward
-            class:primary=move || is_forward && still.with(Option::is_some) && is_at_still()
-            aria-label=t(if is_forward { "Next still" } else { "Previous still" })
-            aria-disabled=move || still.with(Option::is_none).to_string()
-            on:click=move |_| still.get_untracked().iter().for_each(|still| show_still(page, still))
+            class:primary=move || is_forward && stop.with(Option::is_some) && is_at_stop()
+            aria-label=t(if is_forward { "Next stop" } else { "Previous stop" })
+            aria-disabled=move || stop.with(Option::is_none).to_string()
+            on:click=move |_| stop.get_untracked().iter().for_each(|stop| show_stop(page, stop))
         >
             {if is_forward { t("Next").into_any() } else { view! { <BackIcon /> }.into_any() }}
         </button>
@@ -174,19 +174,18 @@ fn TurnButton(is_forward: bool) -> impl IntoView {
 /// An item of the strip.
 #[derive(Clone, PartialEq)]
 enum Tile {
-    /// A still with its number.
-    Still(usize, Still),
+    /// A stop with its number.
+    Stop(usize, StripStop),
     /// The present moment, which has no caption.
     Now(Thumbnail),
-    /// The moves after the last still.
+    /// The moves after the last stop.
     End,
 }
 
 fn tiles(page: Page) -> Vec<Tile> {
-    let (done, stills) = (steps_done(page), story(page).storyboard.with(|board| board.stills.clone()));
-    let (position, last) =
-        (stills.partition_point(|still| still.step < done), stills.last().map_or(0, |it| it.step + 1));
-    let mut tiles: Vec<Tile> = (1..).zip(stills).map(|(number, still)| Tile::Still(number, still)).collect();
+    let (done, stops) = (steps_done(page), story(page).strip.with(|strip| strip.stops.clone()));
+    let (position, last) = (stops.partition_point(|stop| stop.step < done), stops.last().map_or(0, |it| it.step + 1));
+    let mut tiles: Vec<Tile> = (1..).zip(stops).map(|(number, stop)| Tile::Stop(number, stop)).collect();
     page.read(|playback| {
         if playback.caption_here().is_none() {
             tiles.insert(position, Tile::Now(Thumbnail::of(playback.world())));
@@ -200,13 +199,13 @@ fn tiles(page: Page) -> Vec<Tile> {
 }
 
 #[component]
-fn Stills() -> impl IntoView {
+fn Stops() -> impl IntoView {
     let page = use_page();
     let here = Memo::new(move |_| page.watch(|playback| Some(playback.caption_here()?.0)));
     react(move || {
         page.moment.track();
         scheduler::soon(|| {
-            let (list, tile) = (browser::find(".stills"), browser::find(".stills :is([aria-current], .now)"));
+            let (list, tile) = (browser::find(".stops"), browser::find(".stops :is([aria-current], .now)"));
             if let Some((list, tile)) = list.zip(tile) {
                 let middle =
                     js::number(&tile, "offsetLeft") - f64::from(list.client_width() - tile.client_width()) / 2.0;
@@ -215,14 +214,14 @@ fn Stills() -> impl IntoView {
         });
     });
     let tile = move |tile: Tile| match tile {
-        Tile::Still(number, still) => {
-            let (step, caption, thumbnail) = (still.step, still.caption.clone(), still.thumbnail.clone());
+        Tile::Stop(number, stop) => {
+            let (step, caption, thumbnail) = (stop.step, stop.caption.clone(), stop.thumbnail.clone());
             view! {
                 <button
-                    aria-label=t(words::still(number, &caption))
+                    aria-label=t(words::stop(number, &caption))
                     aria-current=move || (here.get() == Some(step)).then_some("step")
-                    aria-disabled=still.moment.is_none().to_string()
-                    on:click=move |_| show_still(page, &still)
+                    aria-disabled=stop.event.is_none().to_string()
+                    on:click=move |_| show_stop(page, &stop)
                 >
                     <ThumbnailPicture thumbnail />
                     <b>{number}</b>
@@ -247,7 +246,7 @@ fn Stills() -> impl IntoView {
         .into_any(),
     };
     view! {
-        <div class="stills" role="group" aria-label=t("Stills")>
+        <div class="stops" role="group" aria-label=t("Stops")>
             <Each items=move || tiles(page) children=tile />
         </div>
     }
@@ -272,11 +271,11 @@ fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
     }
 }
 
-/// The buttons that turn the stills into a link, an embed or slides.
+/// The buttons that turn the stops into a link, an embed or slides.
 #[component]
-fn UsesOfStills() -> impl IntoView {
+fn UsesOfStops() -> impl IntoView {
     let page = use_page();
-    let count = Memo::new(move |_| story(page).storyboard.with(|board| board.stills.len()));
+    let count = Memo::new(move |_| story(page).strip.with(|strip| strip.stops.len()));
     let button = move |words: &'static str, form: Option<Form>| {
         let open = move |_| form.map_or_else(|| page.dialog.set(Some(Dialog::Share)), |form| page.share_as(form));
         view! {
@@ -286,9 +285,9 @@ fn UsesOfStills() -> impl IntoView {
         }
     };
     view! {
-        <When holds=move || count.get() != 0 fallback=|| view! { <p class="no-stills">{t(words::NO_STILLS)}</p> }>
-            <div class="uses-of-stills" role="group" aria-labelledby="uses-of-stills">
-                <span id="uses-of-stills">{move || t(words::use_stills(count.get()))}</span>
+        <When holds=move || count.get() != 0 fallback=|| view! { <p class="no-stops">{t(words::NO_STOPS)}</p> }>
+            <div class="uses-of-stops" role="group" aria-labelledby="uses-of-stops">
+                <span id="uses-of-stops">{move || t(words::use_stops(count.get()))}</span>
                 {button("Link", None)}
                 {button("Embed", Some(Form::Frame))}
                 {button("Slides", Some(Form::Slides))}

@@ -12,10 +12,10 @@ pub const UNTITLED: &str = "Untitled story";
 pub const HOW: &str = "The clock is paused. Time a server out, or write to the leader. Then open a waiting message.";
 /// The second advice.
 pub const HOW_MORE: &str = "Press a server to crash it, cut its links or take a snapshot.";
-/// The heading and the advice before the last still.
+/// The heading and the advice before the last stop.
 pub const HOW_TO_READ: [&str; 3] = [
-    "A story in stills",
-    "Step through its stills with “Next”, or with the arrow keys.",
+    "A story in stops",
+    "Step through its stops with “Next”, or with the arrow keys.",
     "Or ask “What if?”: a move here replaces the rest of the story, and Undo brings it back.",
 ];
 /// The advice while the only messages are lost ones.
@@ -26,19 +26,19 @@ pub const NOT_SENT: &str = "The leader still waits for a reply from some followe
 pub const DELIVER_ROUND: &str = "Deliver one round";
 /// The button that also delivers all replies.
 pub const DELIVER_ALL: &str = "Deliver until quiet";
-/// The advice before the first still.
-pub const NO_STILLS: &str = "The stills that you keep become a link, an embed and slides.";
+/// The advice before the first stop.
+pub const NO_STOPS: &str = "The stops that you keep become a link, an embed and slides.";
 /// The advice of the start.
 pub const HOW_TO_DRAW: &str = "Type the term of each entry, with a space between two terms. Then make the first move.";
 
-/// Returns the name of a still.
-pub fn still(number: usize, caption: &str) -> Text {
-    text!("Still {number}: {caption}", number, caption = caption.to_owned())
+/// Returns the name of a stop.
+pub fn stop(number: usize, caption: &str) -> Text {
+    text!("Stop {number}: {caption}", number, caption = caption.to_owned())
 }
 
 /// Returns the label of the buttons that share the story.
-pub fn use_stills(count: usize) -> Text {
-    if count == 1 { text!("Use this still as") } else { text!("Use these {count} stills as", count) }
+pub fn use_stops(count: usize) -> Text {
+    if count == 1 { text!("Use this stop as") } else { text!("Use these {count} stops as", count) }
 }
 
 /// Returns the name of the field of an entry.

@@ -67,7 +67,7 @@ pub(super) fn follow(page: Page) {
     });
 }
 
-/// Returns true if the story ends at the present moment with a move or a still, and subscribes to this.
+/// Returns true if the story ends at the present moment with a move or a stop, and subscribes to this.
 fn can_remove_last_step(page: Page) -> bool {
     page.watch(|playback| {
         let (scenario, done) = (playback.scenario(), playback.run().steps_done());

@@ -243,7 +243,7 @@ impl Timeline {
     }
 
     /// Executes actions as one step, right after the present step. Unlike [`Timeline::act`], it also removes the later
-    /// steps of the same time: all stills of a drawn story have one time.
+    /// steps of the same time: all stops of a drawn story have one time.
     #[doc(hidden)]
     pub fn act_here(&mut self, actions: Vec<Action>) -> Result<(), Refused> {
         self.finish_instant();

@@ -312,7 +312,7 @@ impl<'a> Moment<'a> {
             // Without time, no timer runs and a lost message never disappears.
             self.messages.retain(|message| !message.is_lost);
             self.servers.iter_mut().for_each(|server| server.timer = None);
-            // A later write must not change the earlier stills.
+            // A later write must not change the earlier stops.
             self.clients.retain(|client| client.operation.is_some_and(|it| !is_filler(it)));
             if self.clients.is_empty() && self.servers.iter().all(|server| server.store.is_none_or(has_no_keys)) {
                 self.hide_values();

@@ -115,7 +115,7 @@ fn go_to_event(page: Page, view: &View, is_drawn: bool) {
     let is_by_hand = page.layout.get_untracked() == Layout::Board;
     // The steps before the first stop only set a drawn story up.
     if !has_moment(view) && (is_by_hand || is_drawn && page.embed) {
-        page.change(Playback::show_first_still);
+        page.change(Playback::show_first_stop);
         if !is_by_hand {
             // The poster would cover the first stop, and its button would skip it.
             page.poster.set(false);

@@ -100,15 +100,15 @@ impl Playback {
         self.forget_stop();
     }
 
-    /// Goes to the first still, or without one to the end of the start.
-    pub fn show_first_still(&mut self) {
+    /// Goes to the first stop, or without one to the end of the start.
+    pub fn show_first_stop(&mut self) {
         let scenario = Scenario::clone(self.scenario());
         let first = scenario.steps.iter().position(|step| caption_of(step).is_some());
         let steps = first.map_or(scenario.steps.len().min(1), |step| step + 1);
         self.show_steps(scenario, steps);
     }
 
-    /// Returns the step and the caption of the still at the present moment.
+    /// Returns the step and the caption of the stop at the present moment.
     pub fn caption_here(&self) -> Option<(usize, &str)> {
         let step = self.run().steps_done().checked_sub(1)?;
         let is_now = self

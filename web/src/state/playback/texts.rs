@@ -33,7 +33,7 @@ impl Playback {
     }
 
     /// Gives the present moment a caption, or another one. A caption that is too long changes nothing.
-    pub fn keep_still(&mut self, typed: &str) -> Result<(), Text> {
+    pub fn keep_stop(&mut self, typed: &str) -> Result<(), Text> {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
         self.playing = false;
         if let Some((step, _)) = self.caption_here() {
@@ -52,7 +52,7 @@ impl Playback {
     }
 
     /// Removes the caption of the present moment.
-    pub fn remove_still(&mut self) {
+    pub fn remove_stop(&mut self) {
         let Some((step, _)) = self.caption_here() else { return };
         let (scenario, now) = (with_caption(self.scenario(), step, None), self.now());
         let removed_steps = self.scenario().steps.len() - scenario.steps.len();
@@ -128,9 +128,9 @@ mod tests {
         let (story, steps) = (playback.history.story.len(), playback.scenario().steps.len());
         playback.seek(Time::millis(80));
         assert_eq!(playback.caption_here(), None);
-        playback.keep_still("S1 leads.").expect("there is room");
-        playback.keep_still("S1 leads\nnow.").expect("there is room");
-        assert!(playback.keep_still(&"x".repeat(MAX_TEXT + 1)).is_err());
+        playback.keep_stop("S1 leads.").expect("there is room");
+        playback.keep_stop("S1 leads\nnow.").expect("there is room");
+        assert!(playback.keep_stop(&"x".repeat(MAX_TEXT + 1)).is_err());
         assert_eq!(playback.caption_here().map(|(_, caption)| caption), Some("S1 leads now."));
         assert_eq!(
             (playback.now(), playback.end(), playback.branches().len()),
@@ -138,7 +138,7 @@ mod tests {
         );
         assert_eq!(playback.history.story.len(), story + 1, "the later part is still there");
         assert!(format(playback.scenario()).contains("at 80ms stop S1 leads now.\n"));
-        playback.remove_still();
+        playback.remove_stop();
         assert_eq!((playback.caption_here(), playback.now()), (None, Time::millis(80)));
         assert!(!format(playback.scenario()).contains("stop"));
         playback.seek(Time::seconds(1));

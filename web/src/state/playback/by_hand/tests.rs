@@ -63,7 +63,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
             let before = (Scenario::clone(playback.scenario()), world.now(), world.events(), world.digest());
             let flight = world.flights().get(chance.below(4) as usize).and_then(|flight| world.select(flight.id));
             let done = match (chance.below(8), flight) {
-                (0, _) => playback.keep_still("Look."),
+                (0, _) => playback.keep_stop("Look."),
                 (1, _) => playback.act(step_of(chance.pick::<&str>(&["settle", "deliver all", "drop all"]))),
                 (2..6, Some(select)) => playback.act(Action::Deliver(select)),
                 _ => playback.act(step_of(&any_fault(chance))),
@@ -86,7 +86,7 @@ fn undo_restores_the_digest_and_the_text_replays_each_move() {
 }
 
 #[test]
-fn a_move_at_the_second_of_four_stills_lands_there() {
+fn a_move_at_the_second_of_four_stops_lands_there() {
     let story = "raft 1\nservers 3\nset network manual\nat 0ms stop A\nat 0ms timeout S1\nat 0ms stop B\n";
     let mut playback = Playback { drive: Drive::ByHand, ..Playback::default() };
     playback.show_steps(

@@ -1,28 +1,26 @@
-//! The stills of a story: its steps with a caption. On a time axis they all coincide, so events address them.
+//! The strip under the whiteboard: a tile for each step with a `stop`. On a time axis they all coincide, so events
+//! address them.
 
 use alloc::string::String;
-use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::Trace;
-use raft_sim_engine::world::run::Run;
+use raft_sim_engine::world::event_log::Failure;
+use raft_sim_explain::storyboard::{Ending, Walk};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger, format_action};
-
-/// The highest event of a still. A link opens no later one.
-const MAX_EVENTS: u64 = 100_000;
 
 /// The number of indexes in a thumbnail.
 const THUMBNAIL_COLUMNS: u64 = 12;
 
-/// The stills of a scenario, and the step at which it fails.
+/// The stops of a scenario, and the step at which it fails.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
-pub struct Storyboard {
-    /// The stills in their order, also those that the run does not reach.
-    pub stills: Vec<Still>,
+pub struct Strip {
+    /// The stops in their order, including those that the run does not reach.
+    pub stops: Vec<StripStop>,
     /// The first impossible step, and the sentence about it.
     pub impossible: Option<(usize, Text)>,
 }
@@ -30,13 +28,13 @@ pub struct Storyboard {
 /// A moment with a caption.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
-pub struct Still {
+pub struct StripStop {
     /// The index of its step.
     pub step: usize,
     /// Its caption.
     pub caption: String,
-    /// The time and the number of events after its step; `None` if the run does not get there.
-    pub moment: Option<(Time, u64)>,
+    /// The number of events after its step; `None` if the run does not get there.
+    pub event: Option<u64>,
     /// Its small picture.
     pub thumbnail: Thumbnail,
 }
@@ -77,40 +75,43 @@ impl Thumbnail {
     }
 }
 
-impl Storyboard {
-    /// Plays a scenario up to its last step.
-    pub fn of(scenario: &Arc<Scenario>) -> Storyboard {
-        let (mut trace, mut board) = (Trace::silent(), Storyboard::default());
-        let mut run = Run::new(scenario.clone(), &mut trace);
-        // A long recording without captions needs no replay.
-        let is_instant = scenario.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO));
-        let steps =
-            scenario.steps.iter().rposition(|step| is_instant || caption_of(step).is_some()).map_or(0, |it| it + 1);
-        for (step, written) in scenario.steps.iter().enumerate().take(steps) {
-            while run.steps_done() <= step
-                && !run.is_halted()
-                && run.world().events() < MAX_EVENTS
-                && run.step(&mut trace)
-            {}
-            let Some(caption) = caption_of(written) else { continue };
-            let world = Some(run.world()).filter(|_| run.steps_done() > step);
-            let (moment, thumbnail) =
-                (world.map(|it| (it.now(), it.events())), world.map(Thumbnail::of).unwrap_or_default());
-            board.stills.push(Still { step, caption: caption.into(), moment, thumbnail });
+impl Strip {
+    /// Plays a drawn story up to its last step, and any other run up to its last caption.
+    pub fn of(story: &Labelled) -> Strip {
+        let mut walk = Walk::new(story);
+        let mut stops = Vec::new();
+        let steps = &story.scenario.steps;
+        // A long recording needs no replay after its captions, but each drawn move must be possible.
+        let checks_all = story.is_drawn() || steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO));
+        for (step, caption) in
+            steps.iter().map(caption_of).enumerate().filter(|(_, caption)| checks_all || caption.is_some())
+        {
+            while walk.steps_done() <= step && walk.next().is_some() {}
+            let world = Some(walk.world()).filter(|_| walk.steps_done() > step);
+            stops.extend(caption.map(|caption| StripStop {
+                step,
+                caption: caption.into(),
+                event: world.map(World::events),
+                thumbnail: world.map(Thumbnail::of).unwrap_or_default(),
+            }));
         }
-        board.impossible = run.failures().last().filter(|_| run.is_halted()).map(|failure| {
-            let action = failure.action.and_then(|action| scenario.steps[failure.step].actions.get(action));
-            let says = match action.map(format_action) {
-                Some(action) => text!(
-                    "The move “{action}” is impossible now: {reason}.",
-                    action = Text::verbatim(action),
-                    reason = &failure.found
-                ),
-                None => text!("The scenario fails: {reason}.", reason = &failure.text),
-            };
-            (failure.step, says)
-        });
-        board
+        let is_fatal = |failure: &&Failure| walk.ending() == Some(Ending::Halted) && failure.step == walk.steps_done();
+        let failure = walk.failures().last().filter(is_fatal);
+        Strip {
+            stops,
+            impossible: failure.map(|failure| (failure.step, why_impossible(&steps[failure.step], failure))),
+        }
+    }
+}
+
+fn why_impossible(step: &Step, failure: &Failure) -> Text {
+    match failure.action.map(|index| format_action(&step.actions[index])) {
+        Some(action) => text!(
+            "The move “{action}” is impossible now: {reason}.",
+            action = Text::verbatim(action),
+            reason = &failure.found
+        ),
+        None => text!("The scenario fails: {reason}.", reason = &failure.text),
     }
 }
 
