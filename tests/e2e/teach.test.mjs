@@ -135,8 +135,9 @@ test("the share dialog has the slides of the reader's own run, and they print on
   await button(page, "Print as PDF").click();
   await page.locator("body[data-printed]").waitFor();
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
-  assert.deepEqual(pdf.match(/\/MediaBox \[.*?\]/g), Array(3).fill("/MediaBox [0 0 960 540]"));
-  assert.equal(pdf.match(/\/URI \(http.*?event=\d+\)/g).length, 3);
+  // The story ends after the election that the crash causes.
+  assert.deepEqual(pdf.match(/\/MediaBox \[.*?\]/g), Array(5).fill("/MediaBox [0 0 960 540]"));
+  assert.equal(pdf.match(/\/URI \(http.*?event=\d+\)/g).length, 5);
   await page.keyboard.press("Escape");
   await page.locator(".printed-slides").waitFor({ state: "detached" });
   assert.equal((await state(page)).t, 150_000);

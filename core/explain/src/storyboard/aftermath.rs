@@ -21,14 +21,14 @@ pub(super) fn last_event(world: &World, asked: Option<&Predicate>) -> u64 {
     if world.settings().network() == Network::Manual || !world.checker().violations().is_empty() {
         return world.events();
     }
-    let pending =
-        |world: &World| pending_work(world) + usize::from(asked.is_some_and(|condition| !world.holds(condition)));
+    // The answer comes first in this order, because the way to it can create work.
+    let pending = |world: &World| (asked.is_some_and(|condition| !world.holds(condition)), pending_work(world));
     let deadline = world.now() + MAX_TIME;
     let mut ahead = world.clone();
     let mut trace = Trace::silent();
     let (mut least, mut last) = (pending(world), world.events());
     for _ in 0..MAX_EVENTS {
-        if least == 0 || ahead.question().is_some() || ahead.next_due().is_none_or(|due| due > deadline) {
+        if least == (false, 0) || ahead.question().is_some() || ahead.next_due().is_none_or(|due| due > deadline) {
             break;
         }
         ahead.step(&mut trace);
