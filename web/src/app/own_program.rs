@@ -77,6 +77,7 @@ pub fn start(page: Page) {
     let Some(key) = editor::key() else { return };
     own(page).key.replace(key);
     own(page).has_program.set(true);
+    scheduler::wake();
     // A link in the address has priority, also after a reload.
     if browser::fragment().is_empty() {
         open_first(page);

@@ -93,8 +93,7 @@ impl Page {
         }
     }
 
-    /// Handles a frame. Returns true if another frame is needed: the page itself always needs one, and a figure only
-    /// while something moves and is visible.
+    /// Handles a frame. Returns true if another frame is needed, because something moves and is visible.
     pub fn frame(&self, real: u64) -> bool {
         if self.embed && self.with(|model| model.is_away) {
             return false;
@@ -117,8 +116,10 @@ impl Page {
         }
         if self.read(Playback::needs_program) {
             self.dispatch(Task::AskProgram);
+            // A program that is busy or has failed is asked again.
+            return true;
         }
-        !self.embed || self.with(|model| model.playback.playing || model.under_way() || model.is_unsettled())
+        self.with(|model| model.playback.playing || model.under_way() || model.is_unsettled())
     }
 
     /// Starts to play.
