@@ -156,7 +156,7 @@ describe("a figure that pauses shows why", () => {
   });
 
   test("a component grows by its question, so that its picture stays whole", async (t) => {
-    const { page } = await openSite(t, `${script()}<raft-playground scenario="figure-8" at="300ms" caption="0" style="width: 360px"></raft-playground>`);
+    const { page } = await openSite(t, `${script()}<raft-playground scenario="figure-8" at="300ms" view="ring,legend" poster="0" caption="0" style="width: 360px"></raft-playground>`);
     const [figure, frame] = [page.locator("raft-playground"), frameOf(page.locator("raft-playground"))];
     await stateOf(figure);
     const height = async () => (await frame.getByRole("main").boundingBox()).height;

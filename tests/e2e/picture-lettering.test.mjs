@@ -35,7 +35,7 @@ const MARKS = new Map(SCENARIOS.map((name) => [name, marks(name)]));
 const PLACES = {
   "rows on a desktop": { viewport: { width: 1280, height: 800 }, query: "?", smallest: 13 },
   "rows on a phone": { viewport: { width: 390, height: 844 }, query: "?", smallest: 12 },
-  "a figure with a ring": { viewport: { width: 640, height: 420 }, query: "?embed=1&poster=0&", smallest: 13 },
+  "a figure with a ring": { viewport: { width: 640, height: 420 }, query: "?embed=1&view=ring,legend&poster=0&", smallest: 13 },
 };
 
 /** Returns true if the browser has a font with Chinese letters, which are one em wide. */

@@ -18,7 +18,6 @@ use crate::text::common;
 /// Sends the preferred height to the embedding page, and watches whether the figure is visible.
 pub fn begin(page: Page) {
     let root = browser::root();
-    browser::set(&root, "data-view", &page.figure.view());
     if page.figure.readonly {
         browser::set(&root, "data-readonly", "");
     }
@@ -28,6 +27,7 @@ pub fn begin(page: Page) {
     }
     react(move || {
         page.layout.track();
+        browser::set(&root, "data-view", &page.fitted_figure().view());
         scheduler::later(0, move || tell_height(page));
     });
     on_window("resize", move |_| tell_height(page));
@@ -57,7 +57,7 @@ pub fn tell_height(page: Page) {
         let is_staged = page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Board;
         let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
         let strip = if page.figure.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
-        let height = if is_staged { STAGED_HEIGHT as i32 } else { page.figure.height(width as i32) + strip };
+        let height = if is_staged { STAGED_HEIGHT as i32 } else { untrack(|| page.fitted_figure()).height(width as i32) + strip };
         post_message::resize(page, height);
     }
 }

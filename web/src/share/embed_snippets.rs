@@ -1,8 +1,8 @@
 //! The code that puts a run into another page: as a frame, a component, a code block or a picture.
 
-use raft_sim_scenario::{Action, Scenario};
+use raft_sim_scenario::Scenario;
 
-use crate::state::embed_options::Figure;
+use crate::state::embed_options::{Figure, is_about_logs};
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -30,18 +30,6 @@ const ROOM_FOR_TEXT: i32 = 100;
 
 /// The permissions of a frame: scripts, and the link to the full page.
 const SANDBOX: &str = "sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"";
-
-/// Returns true if a scenario starts with entries, or has a step that adds or removes some.
-pub fn is_about_logs(scenario: &Scenario) -> bool {
-    let changes_logs = |action: &Action| {
-        matches!(
-            action,
-            Action::Request { .. } | Action::Reconfigure { .. } | Action::Snapshot(_) | Action::Lose { .. }
-        )
-    };
-    scenario.starts.iter().any(|start| !start.log.is_empty())
-        || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
-}
 
 impl Run {
     /// Returns a scenario of the library at its start, on the page of this address.

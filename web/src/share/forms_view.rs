@@ -5,7 +5,7 @@ use raft_core::Time;
 use raft_sim_explain::export::Until;
 use raft_sim_scenario::labels::Labelled;
 
-use super::embed_snippets::{Run, is_about_logs};
+use super::embed_snippets::Run;
 use super::export::cluster_picture;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
@@ -17,7 +17,7 @@ use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
-use crate::state::embed_options::STAGED_HEIGHT;
+use crate::state::embed_options::{STAGED_HEIGHT, is_about_logs};
 use crate::state::share_form::{ChosenForm, Form};
 use crate::text::common;
 use crate::text::language::t;

@@ -96,7 +96,7 @@ fn is_predicting(page: Page, playback: &Playback) -> bool {
 fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
     // A figure with rows is as calm as a lesson.
-    let has_tools = layout == Layout::Tools && !(page.embed && page.figure.shows(Part::Rows));
+    let has_tools = layout == Layout::Tools && !(page.embed && untrack(|| page.arrangement()) == Arrangement::Rows);
     let knower = page.lens.with_untracked(|lens| match lens {
         Some(Lens::Knowledge(id)) => Some(*id),
         _ => None,

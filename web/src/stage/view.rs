@@ -21,6 +21,7 @@ use crate::scene::painter::{fact_of, point_in};
 use crate::scene::screen::Screen;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target, use_page};
+use crate::state::embed_options::Part;
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -219,7 +220,7 @@ fn MessageTargets() -> impl IntoView {
     }
 }
 
-/// The button over a figure that has not started yet.
+/// The title above a figure that has not started yet. A click on it or on the picture plays.
 #[component]
 pub fn Poster() -> impl IntoView {
     let page = use_page();
@@ -233,7 +234,7 @@ pub fn Poster() -> impl IntoView {
             <span class="disc">
                 <PlayIcon />
             </span>
-            <b>{move || authored(title())}</b>
+            <b>{move || if page.figure.shows(Part::Title) { t("Play") } else { authored(title()) }}</b>
         </button>
     }
 }

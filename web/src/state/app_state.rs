@@ -23,7 +23,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
-use super::embed_options::{Figure, Part};
+use super::embed_options::{Figure, Part, is_about_logs};
 use super::fixed_times::is_arranged;
 use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
 use super::lens::Lens;
@@ -349,6 +349,8 @@ pub struct PageState {
     pub embed: bool,
     /// Its visible parts and allowed actions.
     pub figure: Figure,
+    /// True if the run was drawn or about logs when it opened. The reader's actions do not rearrange a figure.
+    pub(super) needs_rows: RwSignal<bool>,
     /// True while the figure waits behind its poster.
     pub poster: RwSignal<bool>,
 }
@@ -412,6 +414,7 @@ impl Page {
             tried: RwSignal::default(),
             embed,
             figure,
+            needs_rows: RwSignal::new(false),
             poster: RwSignal::new(figure.poster),
         };
         Page(Box::leak(Box::new(state)))
@@ -491,6 +494,7 @@ impl Page {
     /// Shows a run at a time, in the same activity.
     pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
         self.forget_choices();
+        self.needs_rows.set_if_new(run.is_drawn() || is_about_logs(&run.scenario));
         self.update(|model| {
             model.untouched = false;
             model.stay();

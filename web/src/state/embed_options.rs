@@ -4,6 +4,7 @@
 //! [`table`] describes both, also for `docs/embed.md`.
 
 use raft_sim_engine::share_link::route::Frame;
+use raft_sim_scenario::{Action, Scenario};
 
 use super::keymap::Command;
 
@@ -92,6 +93,8 @@ pub struct Figure {
     /// The visible controls, with one bit for each [`Control`].
     controls: u8,
     choice: Choice,
+    /// True if the run decides between the ring and the rows.
+    follows_run: bool,
     /// True if the figure links to the full page.
     pub links: bool,
     /// True if the reader can move in time and change nothing.
@@ -112,6 +115,7 @@ impl Figure {
         parts: u8::MAX,
         controls: u8::MAX,
         choice: Choice::Nothing,
+        follows_run: false,
         links: true,
         readonly: false,
         exam: false,
@@ -138,6 +142,7 @@ impl Figure {
                 (Some("rows,legend"), None) => Choice::Rows,
                 _ => Choice::Own,
             },
+            follows_run: value("view").is_none() && !exam && !raftscope,
             links: !exam && !off("links"),
             readonly,
             exam,
@@ -158,7 +163,7 @@ impl Figure {
         if readonly {
             figure.controls &= !(1 << Control::Faults as u8);
         }
-        // The poster covers the ring.
+        // The poster is part of the picture.
         figure.poster &= figure.shows(Part::Ring);
         figure.has_caption &= figure.shows(Part::Ring);
         figure
@@ -177,6 +182,11 @@ impl Figure {
     /// Returns true if the figure shows this part.
     pub fn shows(self, part: Part) -> bool {
         self.parts & 1 << part as u8 != 0
+    }
+
+    /// Returns the figure with the parts that its run needs, unless its options have chosen them.
+    pub fn for_run(self, needs_rows: bool) -> Figure {
+        Figure { parts: self.parts | u8::from(self.follows_run && needs_rows) << Part::Rows as u8, ..self }
     }
 
     /// Returns true if the bar has this control.
@@ -228,11 +238,24 @@ impl Figure {
         let side = shows(Part::Logs, 290) + shows(Part::Story, 260);
         let beside = width >= WIDE && side > 0 && self.shows(Part::Ring);
         let ring = shows(Part::Ring, (if beside { width / 2 } else { width }) * 62 / 100) + shows(Part::Legend, 30);
-        let ring = ring.max(shows(Part::Rows, 440));
+        // Without `view`, the rows fit the iframes of 640×475 that other pages have for a ring.
+        let ring = ring.max(shows(Part::Rows, if self.follows_run { 426 } else { 440 }));
         let middle = if beside { ring.max(side) } else { ring + side };
         let bar = if self.has_bar() { 48 } else { 0 };
         shows(Part::Title, 40) + middle + shows(Part::Time, 220) + bar
     }
+}
+
+/// Returns true if a scenario starts with entries, or has a step that adds or removes some.
+pub fn is_about_logs(scenario: &Scenario) -> bool {
+    let changes_logs = |action: &Action| {
+        matches!(
+            action,
+            Action::Request { .. } | Action::Reconfigure { .. } | Action::Snapshot(_) | Action::Lose { .. }
+        )
+    };
+    scenario.starts.iter().any(|start| !start.log.is_empty())
+        || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
 }
 
 /// The width from which the logs are beside the ring. `styles/embed.css` has the same value.

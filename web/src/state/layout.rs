@@ -5,7 +5,7 @@ use raft_sim_picture::Arrangement;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::embed_options::Part;
+use super::embed_options::{Figure, Part};
 use crate::dom::browser;
 
 /// The name under which the browser stores the choice of the reader; `boot.js` reads it.
@@ -53,7 +53,7 @@ impl Page {
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
         let has_rows = match self.layout.get() {
-            Layout::Tools if self.embed => self.figure.shows(Part::Rows),
+            Layout::Tools if self.embed => return self.figure_arrangement(),
             Layout::Tools => return self.chosen_arrangement.get(),
             Layout::Start => self.tried.get().write,
             Layout::Board
@@ -65,6 +65,16 @@ impl Page {
             | Layout::Missing => true,
         };
         if has_rows { Arrangement::Rows } else { Arrangement::Ring }
+    }
+
+    /// Returns the figure with the parts for its run, and subscribes to them.
+    pub fn fitted_figure(&self) -> Figure {
+        self.figure.for_run(self.needs_rows.get())
+    }
+
+    /// Returns the arrangement of an embed, and subscribes to it.
+    pub fn figure_arrangement(&self) -> Arrangement {
+        if self.fitted_figure().shows(Part::Rows) { Arrangement::Rows } else { Arrangement::Ring }
     }
 
     /// Arranges the servers in the layout with all tools, now and at the next visit.

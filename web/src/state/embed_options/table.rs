@@ -9,7 +9,7 @@ pub const OPTIONS: &[Row] = &[
         "view",
         "`ring`, `rows`, `legend`, `title`, `logs`, `story`, `time`, or `all`; several with commas",
         "visible parts. `rows` replaces `ring` and `logs`, and `logs` is `rows` without messages. \"Why?\" needs `story`",
-        "`ring,legend`",
+        "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes; otherwise, and with `exam`, `ring,legend`",
     ],
     &[
         "controls",
@@ -39,7 +39,7 @@ pub const OPTIONS: &[Row] = &[
     ],
     &["like", "`raftscope`", "autoplay, with the parts, menus, keys and speed of RaftScope", "off"],
     &["caption", "`0`", "no caption under the picture", "a caption, except with `exam` and `like`"],
-    &["poster", "`0`", "no play button over the picture", "shown until the first play"],
+    &["poster", "`0`", "no title and play button above the picture", "shown until the first play"],
     &["channel", "a name", "added to every message, to tell several figures apart", "empty"],
 ];
 

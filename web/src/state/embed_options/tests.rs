@@ -39,6 +39,17 @@ fn a_query_selects_the_visible_parts() {
 }
 
 #[test]
+fn a_run_about_logs_gets_rows_unless_the_options_choose() {
+    for (query, has_rows) in
+        [("", true), ("controls=play", true), ("view=ring,legend", false), ("exam=1", false), ("like=raftscope", false)]
+    {
+        assert_eq!(figure(query).for_run(true).shows(Part::Rows), has_rows, "{query}");
+        assert_eq!(figure(query).for_run(false), figure(query), "{query}");
+    }
+    assert_eq!(figure("").for_run(true).height(640), figure("").height(640));
+}
+
+#[test]
 fn switches_are_off_until_they_are_asked_for() {
     let plain = figure("embed=1");
     assert!(plain.links && plain.poster && !plain.readonly && !plain.exam);
