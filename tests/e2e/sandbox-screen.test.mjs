@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
+import { arrange, arrangement } from "./lib/picture.mjs";
 import { button, command, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -87,6 +88,19 @@ for (const query of ["", "?embed=1&poster=0"]) {
     await page.locator(".says", { hasText: "S1 has won term 2" }).waitFor();
   });
 }
+
+test("a phone shows each server once, under a header of one line", async (t) => {
+  const page = await openPage(t, { viewport: { width: 390, height: 844 }, hash: "#demo=figure-8&at=360ms" });
+  const pictures = page.locator(".picture-frame:visible");
+  assert.equal(await arrangement(page), "rows");
+  assert.equal(await pictures.count(), 1);
+  assert.ok((await pictures.boundingBox()).height > 844 / 2);
+  const title = await page.locator(".chooser b").boundingBox();
+  assert.ok(title.height < 20 && title.width > 90, JSON.stringify(title));
+  await button(page, "Story and tools").click();
+  await arrange(page, "Ring");
+  assert.equal(await pictures.count(), 1);
+});
 
 test("an exam and `caption=0` have no caption", async (t) => {
   for (const option of ["exam=1", "caption=0"]) {

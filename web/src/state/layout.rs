@@ -22,12 +22,9 @@ pub fn diagram_is_kept() -> bool {
 /// The name under which the browser stores the arrangement that the reader has chosen.
 const ARRANGEMENT: &str = "arrangement";
 
-/// The width below which rows have no room for messages, so that a ring shows them better.
-const NARROWEST_ROWS: f64 = 600.0;
-
-/// Returns the arrangement that the reader had chosen, or else the one that suits the window.
+/// Returns the arrangement that the reader had chosen, or else the rows.
 pub fn kept_arrangement() -> Arrangement {
-    let is_ring = browser::stored(ARRANGEMENT).map_or(browser::width() < NARROWEST_ROWS, |name| name == "ring");
+    let is_ring = browser::stored(ARRANGEMENT).as_deref() == Some("ring");
     if is_ring { Arrangement::Ring } else { Arrangement::Rows }
 }
 
