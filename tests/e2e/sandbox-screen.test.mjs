@@ -118,3 +118,16 @@ test("with reduced motion, neither a new cluster nor the replication modes play 
   for (const name of ["Cluster settings", "Compare replication modes"]) await button(page, name).click();
   await button(page, "Play all").waitFor();
 });
+
+test("a manual network pauses after its last step, and goes on automatically or by hand", async (t) => {
+  const script = "raft 1\nservers 3\nset network manual\nset speed 1\nat 7ms timeout S1\n";
+  for (const way of ["Auto", "By hand"]) {
+    const page = await openPage(t, { hash: `#text=${encodeURIComponent(script)}` });
+    assert.equal((await until(page, "the pause", (now) => now.t > 0 && !now.playing)).t, 7_000);
+    const choice = page.getByRole("group", { name: "No steps are left." });
+    await button(choice, way).click();
+    await choice.waitFor({ state: "detached" });
+    if (way === "Auto") await until(page, "S1 leads", (now) => now.servers[0].role === "leader");
+    else await page.locator("[data-layout=board]").waitFor();
+  }
+});

@@ -244,6 +244,14 @@ impl Page {
         self.refresh(true);
     }
 
+    /// Makes a manual network automatic, and plays.
+    pub fn let_flow(&self) {
+        if self.change(Playback::let_flow) {
+            self.keep_way_to_origin();
+            self.play();
+        }
+    }
+
     /// Heals all links.
     pub fn heal(&self) {
         self.act(Action::Heal(Heal::All));

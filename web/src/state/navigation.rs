@@ -143,6 +143,8 @@ impl Page {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
         self.update(|model| model.playback.adapt_to(layout, !has_own_texts && self.figure.has_caption));
+        // The command `play` of an embed plays on.
+        self.update(|model| model.playback.pause_at_script_end(layout == Layout::Tools && !self.embed));
     }
 
     /// Returns true if a lesson is open, and does not subscribe to that.

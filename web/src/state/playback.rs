@@ -6,6 +6,7 @@ mod guide;
 mod lesson;
 mod level;
 mod reading;
+mod script_end;
 mod texts;
 
 use std::collections::VecDeque;
@@ -36,6 +37,7 @@ use guide::Guide;
 use lesson::NextStop;
 use level::ShownLevel;
 use reading::{Limit, Reading};
+use script_end::AtScriptEnd;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
 /// scenario.
@@ -188,6 +190,7 @@ pub struct Playback {
     /// The remainder of the last frame in fractions of a microsecond.
     carry: u64,
     guide: Guide,
+    at_script_end: AtScriptEnd,
     reading: Option<Reading>,
     /// The reason why the run waits for the reader.
     pub waits: Option<Halt>,
@@ -238,6 +241,7 @@ impl Playback {
             playing: false,
             carry: 0,
             guide: Guide::default(),
+            at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
             waits: None,
             answered: None,
@@ -322,10 +326,15 @@ impl Playback {
         }
         let Limit { step, last_event } = self.limit_of_frame(real.min(LONGEST_FRAME));
         let (before, to) = (self.place(), self.now() + step);
+        let awaits_end = self.awaits_script_end();
         // A lesson waits at an event, whatever the frame rate.
-        let look = if self.is_lesson() { 1 } else { EVENTS_A_LOOK };
+        let look = if self.is_lesson() || awaits_end { 1 } else { EVENTS_A_LOOK };
         // The number of iterations is limited, in case the clock does not advance.
         for _ in 0..EVENTS_A_FRAME / EVENTS_A_LOOK {
+            if awaits_end && self.is_stranded() {
+                self.playing = false;
+                break;
+            }
             let allowed = last_event.saturating_sub(self.timeline.events());
             if allowed == 0 && self.run().next_due().is_some_and(|due| due <= to) {
                 break;
@@ -498,6 +507,7 @@ impl Playback {
     /// Starts to play.
     pub fn play(&mut self) {
         self.count_note_as_read();
+        self.decline_choice();
         self.waits = self.next.pop_front();
         self.playing = self.waits.is_none() && !self.is_by_hand();
         self.carry = 0;
