@@ -103,6 +103,14 @@ test("a comparison shows drawn entries without the writes that made them", async
   assert.doesNotMatch(await differences.textContent(), /_/);
 });
 
+test("a comparison names no event of the hidden set-up", async (t) => {
+  const start = "at 0ms timeout S1\nsettle\nwrite _=_ to S1\ndrop all\n";
+  const hash = `${text(`set network manual\ndrawn\n${start}`)}&at=0ms&compare=pre-vote.off.on`;
+  const said = (await openPage(t, { hash })).getByRole("status").filter({ hasText: "set up the drawn start" });
+  await said.waitFor();
+  assert.equal(await said.getByRole("listitem").count(), 0);
+});
+
 test("the clusters of the replication modes do not take the names of the open run", async (t) => {
   const page = await openPage(t, { hash: `${TIMED}&at=1s&dialog=modes`, reducedMotion: "reduce" });
   await page.locator("dialog").getByRole("img", { name: /^S1: / }).first().waitFor();

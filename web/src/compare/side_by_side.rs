@@ -8,6 +8,7 @@ use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_explain::narration::line;
 use raft_sim_picture::moment::sides;
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
 use super::desk::{Compared, Desk};
@@ -37,13 +38,16 @@ const MOST_FOUND: usize = 3;
 #[component]
 pub fn FirstDivergence(desk: Desk) -> impl IntoView {
     let said = Memo::new(move |_| {
-        desk.read(|Compared { names, pair, states, .. }| {
+        desk.read(|Compared { names, pair, states, labels, .. }| {
             if let Some(states) = states {
                 return of_states(names, states);
             }
             let Some(divergence) = pair.divergence() else {
                 return (says::same(pair.same(), common::moment(pair.now())), Vec::new());
             };
+            if run_difference::is_in_setup(divergence, &Labelled::new(pair.runs()[0].scenario().clone(), labels.clone())) {
+                return (says::IN_SETUP.into(), Vec::new());
+            }
             let first = names.iter().zip(&divergence.first).map(|(name, record)| {
                 let words = record.as_ref().map_or_else(|| says::SILENT.into(), |record| line(record).text);
                 (name.clone(), words)

@@ -10,6 +10,8 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::text as words;
+use crate::compare::run_difference::is_in_setup;
+use crate::compare::text::IN_SETUP;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
@@ -55,7 +57,7 @@ pub fn compare(page: Page, before: Arc<Scenario>) {
     let mut slice = move || {
         let there = scheduler::work(|| pair.divergence().is_some() || pair.approach(end, EVENTS), |there| !there);
         if there {
-            page.state::<LastChange>().0.set(Some(change(&pair, before.clone(), after.clone(), end)));
+            page.state::<LastChange>().0.set(Some(change(page, &pair, before.clone(), after.clone(), end)));
         }
         there
     };
@@ -70,10 +72,13 @@ pub fn forget(page: Page) {
     page.state::<LastChange>().0.set_if_new(None);
 }
 
-fn change(pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -> Change {
+fn change(page: Page, pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -> Change {
     let Some(divergence) = pair.divergence() else {
         return Change { says: words::no_difference(moment(end)), first: None, before, after };
     };
+    if is_in_setup(divergence, &page.labelled()) {
+        return Change { says: IN_SETUP.into(), first: None, before, after };
+    }
     let [old, new] = &divergence.first;
     let said =
         |record: &Option<_>| record.as_ref().map_or_else(|| words::NOTHING_HAPPENS.into(), |record| line(record).text);
