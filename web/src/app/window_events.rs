@@ -9,6 +9,7 @@ use crate::dom::signal::SetIfNew as _;
 use crate::saved::offer_view;
 use crate::state::app_state::Page;
 use crate::state::keymap;
+use crate::state::popover::Popover;
 
 /// Handles a key that is pressed anywhere.
 pub fn key(page: Page, event: &KeyboardEvent) {
@@ -47,7 +48,8 @@ pub fn close_outside(page: Page, target: Option<Element>) {
     offer_view::follow(page);
     let Some(element) = target else { return };
     let inside = |selector: &str| browser::closest(&element, selector).is_some();
-    if page.popover.get_untracked().is_some() && !inside(".pops, #open-goto, #open-cluster") {
+    // The author of captions moves through the run and acts on it between them.
+    if page.popover.get_untracked().is_some_and(|open| open != Popover::Captions) && !inside(".pops, #open-goto, #open-cluster") {
         page.popover.set(None);
     }
 }

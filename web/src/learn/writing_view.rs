@@ -15,7 +15,7 @@ use crate::text::language::t;
 
 /// A text field with its button, which is active while the text differs from the saved one.
 #[component]
-fn WritingField(
+pub fn WritingField(
     /// Its name for screen readers.
     #[prop(into)]
     name: Text,

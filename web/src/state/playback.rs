@@ -1,6 +1,7 @@
 //! The playback of a run: the current moment, the speed, and the pauses for the reader.
 
 mod by_hand;
+mod captions;
 mod changes;
 mod guide;
 mod lesson;

@@ -32,6 +32,8 @@ pub enum Popover {
     Branches,
     /// The search for an event.
     GoTo,
+    /// The captions of the run.
+    Captions,
 }
 
 impl Popover {
@@ -47,13 +49,14 @@ impl Popover {
             Popover::Rules => "open-rules",
             Popover::Branches => "open-branches",
             Popover::GoTo => "open-goto",
+            Popover::Captions => "open-captions",
         }
     }
 
     /// Returns the card whose button stays on the screen while this one is open.
     fn entrance(self) -> Popover {
         match self {
-            Popover::Partition | Popover::Rules | Popover::Branches | Popover::GoTo => self,
+            Popover::Partition | Popover::Rules | Popover::Branches | Popover::GoTo | Popover::Captions => self,
             _ => Popover::Cluster,
         }
     }

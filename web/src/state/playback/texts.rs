@@ -72,14 +72,16 @@ impl Playback {
 
     /// Simulates the part of the run after a changed step again, up to the latest time that was shown. A long part is
     /// left out until the reader goes there.
-    fn simulate_again(&mut self, end: Time) {
+    pub(super) fn simulate_again(&mut self, end: Time) {
         let (event, now) = (self.timeline.events(), self.now());
         let before = self.records().partition_point(|record| record.at < now);
         self.history.cut(self.timeline.first_record() + before, now);
         self.timeline.approach(end, EVENTS_A_SEEK);
         self.look();
+        // The number of an event alone does not take the clock back if no other event has followed.
+        self.timeline.approach(now, 0);
         self.timeline.seek_event(event);
-        self.look();
+        self.pass_time(now);
     }
 }
 

@@ -1,0 +1,119 @@
+//! The captions of a whole run, which the sandbox lists. A change keeps all other steps and the present moment.
+
+use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
+use raft_sim_explain::storyboard::Line;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, MAX_TEXT, Scenario, Step, Trigger, whole_clean_text};
+
+use super::Playback;
+
+impl Playback {
+    /// Returns the text of each `note` and `stop`, in the order of the script.
+    pub fn captions(&self) -> Vec<(Line, String)> {
+        let mut captions = Vec::new();
+        for (step, Step { actions, .. }) in self.scenario().steps.iter().enumerate() {
+            for (index, action) in actions.iter().enumerate() {
+                if let (Action::Note(text) | Action::Stop(text), None) = (action, action.reason()) {
+                    captions.push((Line::new(step, index), text.clone()));
+                }
+            }
+        }
+        captions
+    }
+
+    /// Replaces one of [`Playback::captions`], or removes it for an empty text. A very long run returns only part of
+    /// the way to the present moment, and the caller seeks the rest.
+    pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
+        let edited = with_text(self.scenario(), line, whole_clean_text(typed, MAX_TEXT)?);
+        // Each step is an event.
+        let loses_event = edited.steps.len() < self.scenario().steps.len() && line.step < self.run().steps_done();
+        let event = self.timeline.events() - u64::from(loses_event);
+        let end = self.end();
+        let name = self.name().to_owned();
+        let was_waiting = self.waits.is_some();
+        self.playing = false;
+        self.labels = self.labelled().with_scenario(edited.clone()).labels;
+        self.show_moment(edited, self.now(), event.min(MAX_LINKED_EVENT));
+        self.rename(None, &name);
+        self.simulate_again(end);
+        // The text of an earlier event would take the clock back.
+        if was_waiting && self.records().last().is_some_and(|record| record.at == self.now()) {
+            self.halt_at_event();
+        }
+        Ok(())
+    }
+}
+
+/// Returns the scenario with another text at a line, or without the line for an empty text.
+fn with_text(scenario: &Scenario, line: Line, text: String) -> Scenario {
+    let mut edited = scenario.clone();
+    let Some(Step { trigger, actions }) = edited.steps.get_mut(line.step) else { return edited };
+    match actions.get_mut(line.action) {
+        Some(Action::Note(_) | Action::Stop(_)) if text.is_empty() => _ = actions.remove(line.action),
+        Some(Action::Note(old) | Action::Stop(old)) => *old = text,
+        _ => {}
+    }
+    // An empty step stays if its wait can decide when the next one happens.
+    let delays_next = scenario.steps.get(line.step + 1).is_some_and(
+        |next| !matches!((&*trigger, &next.trigger), (Trigger::At(own), Trigger::At(later)) if own <= later),
+    );
+    if actions.is_empty() && !delays_next {
+        edited.steps.remove(line.step);
+    }
+    edited
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_core::Time;
+    use raft_sim_scenario::{format, parse};
+
+    use super::*;
+
+    const STORY: &str = "raft 1\nservers 3\nat 0ms stop One.\nat 0ms timeout S1\nnote Two.\nwhen leader note Three.\n\
+                         after 200ms crash S1\nask \"Who?\" (\"S1\") \"S2\"\nbecause It led.\nat 400ms stop Four.\n";
+
+    /// Returns a run that has been at 1 s, and is now at 80 ms.
+    fn rewound(text: &str) -> Playback {
+        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        playback.seek(Time::seconds(1));
+        playback.seek(Time::millis(80));
+        playback
+    }
+
+    fn texts(playback: &Playback) -> Vec<String> {
+        playback.captions().into_iter().map(|(_, text)| text).collect()
+    }
+
+    fn last_digest(mut playback: Playback) -> u64 {
+        playback.seek(Time::seconds(1));
+        playback.world().digest()
+    }
+
+    #[test]
+    fn each_caption_changes_or_goes_and_the_run_stays() {
+        for (index, typed) in (0..4).flat_map(|index| [(index, "New."), (index, "")]) {
+            let mut playback = rewound(STORY);
+            let place = |it: &Playback| (it.now(), it.end(), it.world().digest(), it.branches().len());
+            let before = place(&playback);
+            playback.edit_caption(playback.captions()[index].0, typed).expect("a short text");
+            let mut expected = vec!["One.", "Two.", "Three.", "Four."];
+            expected[index] = typed;
+            expected.retain(|text| !text.is_empty());
+            assert_eq!(texts(&playback), expected);
+            assert_eq!(place(&playback), before, "{expected:?}");
+            let linked = rewound(&format(playback.scenario()));
+            assert_eq!(playback.history.story, linked.history.story, "{expected:?}");
+            assert_eq!(last_digest(linked), last_digest(rewound(STORY)), "{expected:?}");
+        }
+    }
+
+    #[test]
+    fn a_caption_keeps_the_clock_although_no_event_follows() {
+        let mut playback = rewound("raft 1\nservers 3\nset election-timeout 5s..6s\n");
+        playback.keep_stop("Quiet.").expect("a short text");
+        assert_eq!((playback.now(), playback.end()), (Time::millis(80), Time::seconds(1)));
+        assert!(playback.edit_caption(playback.captions()[0].0, &"x".repeat(MAX_TEXT + 1)).is_err());
+        assert_eq!(texts(&playback), ["Quiet."]);
+    }
+}
