@@ -36,7 +36,7 @@ test("the frame and the component show the run with its logs, as their preview d
   const preview = await page.getByRole("link", { name: /Try the figure/ }).getAttribute("href");
   assert.ok((await embedCode(page, "Iframe")).includes(`src="${preview}"`));
   await page.getByRole("checkbox", { name: "With the logs" }).uncheck();
-  assert.doesNotMatch(await embedCode(page, "Iframe"), /view=/);
+  assert.match(await embedCode(page, "Iframe"), /view=ring,legend#/);
   assert.doesNotMatch(await shownPicture(page), /its logs/);
 });
 

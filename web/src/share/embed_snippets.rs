@@ -15,6 +15,8 @@ pub struct Run {
     pub title: String,
     /// True if the figure shows the logs.
     pub has_logs: bool,
+    /// True if the snippet has the option `view`, and does not leave the logs to the default.
+    pub names_view: bool,
     /// True if the figure is dark, whatever the system of the reader prefers.
     pub is_dark: bool,
 }
@@ -39,6 +41,7 @@ impl Run {
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
             has_logs: is_about_logs(scenario),
+ names_view: is_about_logs(scenario),
             is_dark: false,
         }
     }
@@ -46,7 +49,7 @@ impl Run {
     /// Returns the run of a link, without logs, on the page of this address.
     pub fn of_link(page: String, link: &str, title: String) -> Run {
         let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
-        Run { page, fragment, title, has_logs: false, is_dark: false }
+        Run { page, fragment, title, has_logs: false, names_view: false, is_dark: false }
     }
 
     /// Returns the address of the run as a figure.
@@ -94,7 +97,8 @@ impl Run {
 
     /// Returns the option `view` between two texts, or nothing for the usual parts.
     fn view(&self, before: &str, after: &str) -> String {
-        if self.has_logs { [before, WITH_LOGS, after].concat() } else { String::new() }
+        let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
+        if self.names_view { [before, parts, after].concat() } else { String::new() }
     }
 
     fn script(&self, attributes: &str) -> String {

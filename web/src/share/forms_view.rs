@@ -9,7 +9,7 @@ use super::embed_snippets::Run;
 use super::export::cluster_picture;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
-use super::text as says;
+use super::{subject_view, text as says};
 use crate::dom::flow::Anew;
 use crate::dom::icons::PlayIcon;
 use crate::dom::take_away::{CopyField, address_of};
@@ -32,11 +32,11 @@ const FORMS: [(Form, &str, &str); 4] = [
 
 /// The buttons of the forms, and the chosen form. `slides` creates the form with the slides.
 #[component]
-pub fn Forms(slides: ViewFn) -> impl IntoView {
+pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let ChosenForm(chosen) = *page.state::<ChosenForm>();
     on_cleanup(move || chosen.set(None));
-    let has_logs = RwSignal::new(is_about_logs(&page.scenario()));
+    let has_logs = RwSignal::new(page.labelled().is_drawn() || is_about_logs(&page.scenario()));
     let button = move |(form, name, used)| {
         view! {
             <button
@@ -56,7 +56,7 @@ pub fn Forms(slides: ViewFn) -> impl IntoView {
         Some(match form {
             Form::Slides => slides.run(),
             Form::Picture => view! { <PictureForm has_logs /> }.into_any(),
-            _ => view! { <EmbedForm form has_logs /> }.into_any(),
+            _ => view! { <EmbedForm form has_logs is_story /> }.into_any(),
         })
     };
     view! {
@@ -70,28 +70,34 @@ pub fn Forms(slides: ViewFn) -> impl IntoView {
 
 /// A form that embeds the run, with the choice of its first moment and of the logs.
 #[component]
-fn EmbedForm(form: Form, has_logs: RwSignal<bool>) -> impl IntoView {
+fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let moments = moments(page);
     let choices: Vec<_> = moments.iter().map(|moment| moment.name.clone()).collect();
-    // A drawn story opens at its first stop, and always has its logs.
-    let is_story = page.layout.get_untracked() == Layout::Board;
+    // The whiteboard always has its logs.
+    let is_board = page.layout.get_untracked() == Layout::Board;
     let chosen = RwSignal::new(0);
     let is_block = RwSignal::new(false);
     let result = move || {
         let &Moment { at, until, digest, .. } = moments.get(chosen.get())?;
-        let (link, until) = match is_story {
-            true if page.story_route().view.at.is_none() => (page.link(), Until::FirstStop),
-            true => (page.link(), until),
-            false => (page.link_at(at, digest), Until::Time(at)),
+        let is_story = is_story.get();
+        let is_drawn = page.labelled().is_drawn();
+        let link = if is_story || is_board { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
+        let until = match (is_story, is_board) {
+            (true, _) if is_drawn => Until::FirstStop,
+            (true, _) => Until::Event(0),
+            (false, true) => until,
+            (false, false) => Until::Time(at),
         };
         let title = untrack(|| page.title_or(common::NAME));
-        let run = Run { has_logs: has_logs.get() || is_story, ..Run::of_link(browser::published(), &link, title) };
+        let has_logs = has_logs.get() || is_board;
+        let names_view = has_logs != (is_drawn || is_about_logs(&page.scenario()));
+        let run = Run { has_logs, names_view, ..Run::of_link(browser::published(), &link, title) };
         let is_block = is_block.get();
         let code = match form {
-            Form::Component if is_block => run.code_block(&page.text(), (at > Time::ZERO).then(|| at.to_string())),
+            Form::Component if is_block => run.code_block(&page.text(), (!is_story && at > Time::ZERO).then(|| at.to_string())),
             Form::Component => run.component(),
-            _ => run.frame(if is_story { STAGED_HEIGHT as i32 } else { run.height() }),
+            _ => run.frame(if is_board { STAGED_HEIGHT as i32 } else { run.height() }),
         };
         let is_local = run.is_local();
         let notes = move || is_local.then(|| view! { <small>{t(says::LOCAL)}</small> });
@@ -103,8 +109,8 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>) -> impl IntoView {
     };
     view! {
         <div class="with">
-            <span class="with" hidden=is_story>
-                <MomentField name=says::STARTS choices chosen />
+            <span class="with" hidden=is_board>
+                <span hidden=move || is_story.get()><MomentField name=says::STARTS choices chosen /></span>
                 <TickBox name=says::WITH_LOGS is_on=has_logs />
             </span>
             {(form == Form::Component).then(|| view! { <TickBox name=says::AS_BLOCK is_on=is_block /> })}
@@ -130,7 +136,7 @@ pub fn FigurePreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
 
 /// Returns the field with the embed code of a level.
 pub fn level_embed_code(fragment: String, title: String) -> AnyView {
-    let code = Run { page: browser::published(), fragment, title, has_logs: false, is_dark: false }
+    let code = Run { page: browser::published(), fragment, title, has_logs: false, names_view: false, is_dark: false }
         .frame(STAGED_HEIGHT as i32);
     view! { <CopyField id="share-embed" name=says::CODE rows=2 text=move || code.clone() /> }.into_any()
 }

@@ -15,5 +15,7 @@ mod picture_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod raster_export;
 #[cfg(target_arch = "wasm32")]
+mod subject_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;

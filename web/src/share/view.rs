@@ -8,12 +8,13 @@ use super::export::ExportForm;
 use super::forms_view::Forms;
 use super::one_file_view::OneFileField;
 use super::qr_code;
-use crate::dom::flow::When;
+use super::subject_view::{self, LinkPreview, SubjectChoice};
+use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
 use crate::dom::widgets::Expander;
-use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::modal::{DialogButton, Modal};
+use crate::state::popover::Popover;
 use crate::state::scenarios;
 use crate::text::common;
 use crate::text::language::t;
@@ -24,55 +25,54 @@ use crate::text::language::t;
 pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) -> impl IntoView {
     let page = use_page();
     page.pause();
-    let (link, exercise) = (page.link(), page.exercise_link());
+    let is_story = RwSignal::new(subject_view::begins_with_story(page));
+    let link = Memo::new(move |_| subject_view::link(page, is_story.get()));
+    let exercise = page.exercise_link();
     let text = page.text();
-    let now = common::moment(page.now());
-    let says = text!(
-        "This link opens the same run at {now}, with the same events. The link contains the whole run: nothing is stored on a server.",
-        now
-    );
-    let is_story = page.layout.get_untracked() == Layout::Board && page.story_route().view.at.is_none();
-    let says = match is_story {
-        true => text!(
-            "This link opens the story at its first stop. The link contains the whole story: nothing is stored on a server."
+    let says = move || match is_story.get() {
+        true => text!("This link opens the story at its beginning. The link contains the whole story: nothing is stored on a server."),
+        false => text!(
+            "This link opens the same run at {now}, with the same events. The link contains the whole run: nothing is stored on a server.",
+            now = common::moment(page.now())
         ),
-        false => says,
     };
-    let is_too_long = link.len() > MAX_LINK;
+    let is_too_long = move || link.with(String::len) > MAX_LINK;
     // With steps of the reader, the link is a solution.
     let is_solution = exercise.is_some() && page.read(|playback| scenarios::of(playback.scenario()).is_none());
     let name = if is_solution { super::text::SOLUTION } else { "Link" };
     let exercise = exercise.filter(|_| !is_solution);
     // The sandbox of a figure refuses downloads.
-    let in_file = (!page.embed && !is_too_long).then(|| exercise.clone().unwrap_or_else(|| link.clone()));
+    let in_file = {
+        let exercise = exercise.clone();
+        move || (!page.embed && !is_too_long()).then(|| exercise.clone().unwrap_or_else(|| link.get()))
+    };
     let for_students = exercise.map(|exercise| {
         view! { <CopyField id="students-link" name=super::text::STUDENTS text=move || exercise.clone() /> }
     });
     let notes = move || {
         view! {
-            {is_too_long
-                .then(|| {
-                    view! {
-                        <p class="warm" role="alert">
-                            {t(super::text::TOO_LONG_LINK)}
-                        </p>
-                    }
-                })}
+<When holds=is_too_long><p class="warm" role="alert">{t(super::text::TOO_LONG_LINK)}</p></When>
             {lacks.map(|words| view! { <small>{t(words)}</small> })}
         }
     };
-    let copied = link.clone();
+    // The link to a lesson's or a level's run opens the sandbox, which has another picture.
+    let has_preview = move || !is_too_long() && !page.has_lesson() && !page.has_level();
+    let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
+    let write_captions = move |_| page.leave_dialog(move || page.popover.set(Some(Popover::Captions)));
     view! {
         <Modal title="Share this run" has_fields=true>
-            <p>{t(says)}</p>
+            <SubjectChoice is_story />
+            <p>{move || t(says())}</p>
             {for_students}
             <div class="with">
                 <DialogButton dialog=Dialog::SavedRuns words=super::text::KEEP />
+                <When holds=move || page.takes_captions()><button aria-haspopup="dialog" on:click=write_captions>{t("Captions …")}</button></When>
             </div>
-            <CopyField id="share-link" name text=move || copied.clone() notes />
+            <CopyField id="share-link" name text=move || link.get() notes />
+<Anew view=preview />
             <QrCodeField link />
-            <Forms slides />
-            {in_file.map(|link| view! { <OneFileField link /> })}
+            <Forms slides is_story />
+            <Anew view=move || in_file().map(|link| view! { <OneFileField link /> }) />
             <CopyField id="share-text" name="The same as text" rows=7 text=move || text.clone() />
             <ExportForm />
         </Modal>
@@ -81,7 +81,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
 
 /// The button that shows the link as a QR code.
 #[component]
-fn QrCodeField(link: String) -> impl IntoView {
+fn QrCodeField(link: Memo<String>) -> impl IntoView {
     let open = RwSignal::new(false);
     view! {
         <div class="field">
@@ -89,7 +89,7 @@ fn QrCodeField(link: String) -> impl IntoView {
                 <Expander name="QR code" open />
             </div>
             <When holds=move || open.get()>
-                <QrCodePicture link=link.clone() />
+                <Anew view=move || view! { <QrCodePicture link=link.get() /> } />
             </When>
         </div>
     }

@@ -56,7 +56,8 @@ impl Page {
         Route { view: if has_stops { View::default() } else { route.view }, ..route }
     }
 
-    fn route_to_board(&self) -> Route {
+    /// Returns the route to the present moment on the whiteboard.
+    pub fn route_to_board(&self) -> Route {
         let (scenario, event) = (self.scenario(), self.world(|world| world.events()));
         let view = View { at: Some(self.now()), event: Some(event), ..View::default() };
         let needs_program = scenario.programs.are_needed();

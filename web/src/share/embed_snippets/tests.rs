@@ -11,6 +11,7 @@ fn run(title: &str, has_logs: bool) -> Run {
         fragment: "s1.Kys&at=1.2s".into(),
         title: title.into(),
         has_logs,
+        names_view: has_logs,
         is_dark: false,
     }
 }
