@@ -38,7 +38,11 @@ test("a paused sandbox rests, and goes on for play and for a long jump", async (
 
 test("a lesson, a level and the whiteboard rest while they wait", async (t) => {
   const page = await openPage(t, { prepare: countWork });
-  for (const [link, layout] of [["#lesson=one-server", "lesson"], ["#level=1", "level"], ["#board", "board"]]) {
+  for (const [link, layout] of [
+    ["#lesson=one-server", "lesson"],
+    ["#level=1", "level"],
+    ["#board", "board"],
+  ]) {
     await openLink(page, link);
     await page.locator(`[data-layout=${layout}]`).waitFor();
     await rests(page, link);

@@ -11,7 +11,10 @@ const openPage = pages({ before, after });
 
 const RUN = "raft 1\nservers 3\nat 0ms timeout S1\nafter 500ms crash S1\n";
 
-for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+for (const viewport of [
+  { width: 1280, height: 800 },
+  { width: 390, height: 844 },
+]) {
   test(`captions are added, edited and removed at ${viewport.width} px, and the later run stays`, async (t) => {
     const page = await openPage(t, { viewport, hash: `#text=${encodeURIComponent(RUN)}&at=1s` });
     const { digest } = await state(page);
@@ -19,7 +22,10 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await button(page, "Captions …").click();
     const card = page.getByRole("dialog", { name: "Captions" });
     const row = (words) => card.getByRole("listitem").filter({ hasText: words });
-    for (const [time, words] of [[100_000, "Elected."], [300_000, "Calm."]]) {
+    for (const [time, words] of [
+      [100_000, "Elected."],
+      [300_000, "Calm."],
+    ]) {
       await command(page, "seek", { t: time });
       await card.getByRole("textbox").fill(words);
       await button(card, "Save caption").click();
@@ -48,7 +54,10 @@ test("the link, its preview and the embed follow the choice between the story an
   await axe(page);
   await button(page, /^Share$/).click();
   const preview = page.getByRole("group", { name: "What the recipient gets" });
-  for (const [choice, isMoment] of [[/^The story/, false], [/^This moment/, true]]) {
+  for (const [choice, isMoment] of [
+    [/^The story/, false],
+    [/^This moment/, true],
+  ]) {
     await button(page, choice).click();
     const shared = await page.locator("#share-link").inputValue();
     assert.match(shared, isMoment ? /&at=300ms/ : /#s2\.[^&]+$/);

@@ -49,7 +49,9 @@ pub fn close_outside(page: Page, target: Option<Element>) {
     let Some(element) = target else { return };
     let inside = |selector: &str| browser::closest(&element, selector).is_some();
     // The author of captions moves through the run and acts on it between them.
-    if page.popover.get_untracked().is_some_and(|open| open != Popover::Captions) && !inside(".pops, #open-goto, #open-cluster") {
+    if page.popover.get_untracked().is_some_and(|open| open != Popover::Captions)
+        && !inside(".pops, #open-goto, #open-cluster")
+    {
         page.popover.set(None);
     }
 }

@@ -2,10 +2,10 @@
 
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::{Divergence, Unit};
-use raft_sim_explain::storyboard::hidden_steps;
-use raft_sim_scenario::labels::Labelled;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
+use raft_sim_explain::storyboard::hidden_steps;
+use raft_sim_scenario::labels::Labelled;
 
 use crate::text::common;
 

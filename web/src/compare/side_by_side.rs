@@ -45,7 +45,10 @@ pub fn FirstDivergence(desk: Desk) -> impl IntoView {
             let Some(divergence) = pair.divergence() else {
                 return (says::same(pair.same(), common::moment(pair.now())), Vec::new());
             };
-            if run_difference::is_in_setup(divergence, &Labelled::new(pair.runs()[0].scenario().clone(), labels.clone())) {
+            if run_difference::is_in_setup(
+                divergence,
+                &Labelled::new(pair.runs()[0].scenario().clone(), labels.clone()),
+            ) {
                 return (says::IN_SETUP.into(), Vec::new());
             }
             let first = names.iter().zip(&divergence.first).map(|(name, record)| {

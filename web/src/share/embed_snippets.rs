@@ -41,7 +41,7 @@ impl Run {
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
             has_logs: is_about_logs(scenario),
- names_view: is_about_logs(scenario),
+            names_view: is_about_logs(scenario),
             is_dark: false,
         }
     }

@@ -95,7 +95,9 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
         let run = Run { has_logs, names_view, ..Run::of_link(browser::published(), &link, title) };
         let is_block = is_block.get();
         let code = match form {
-            Form::Component if is_block => run.code_block(&page.text(), (!is_story && at > Time::ZERO).then(|| at.to_string())),
+            Form::Component if is_block => {
+                run.code_block(&page.text(), (!is_story && at > Time::ZERO).then(|| at.to_string()))
+            }
             Form::Component => run.component(),
             _ => run.frame(if is_board { STAGED_HEIGHT as i32 } else { run.height() }),
         };
@@ -110,7 +112,9 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
     view! {
         <div class="with">
             <span class="with" hidden=is_board>
-                <span hidden=move || is_story.get()><MomentField name=says::STARTS choices chosen /></span>
+                <span hidden=move || is_story.get()>
+                    <MomentField name=says::STARTS choices chosen />
+                </span>
                 <TickBox name=says::WITH_LOGS is_on=has_logs />
             </span>
             {(form == Form::Component).then(|| view! { <TickBox name=says::AS_BLOCK is_on=is_block /> })}

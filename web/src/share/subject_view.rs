@@ -64,10 +64,18 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
             </button>
         }
     };
-    let length = if count == 1 { text!("1 stop, from the start") } else { text!("{count} stops, from the start", count) };
+    let length =
+        if count == 1 { text!("1 stop, from the start") } else { text!("{count} stops, from the start", count) };
     let story = button(true, text!("The story"), length);
     let moment = button(false, text!("This moment"), Text::verbatim(common::moment(page.now())));
-    (count > 0).then(|| view! { <div class="doors subjects" role="group" aria-label=t("What to share")>{story} {moment}</div> })
+    (count > 0).then(|| {
+        view! {
+            <div class="doors subjects" role="group" aria-label=t("What to share")>
+                {story}
+                {moment}
+            </div>
+        }
+    })
 }
 
 /// The first picture and words that the recipient gets, with a way to try the link.

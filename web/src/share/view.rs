@@ -30,7 +30,9 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     let exercise = page.exercise_link();
     let text = page.text();
     let says = move || match is_story.get() {
-        true => text!("This link opens the story at its beginning. The link contains the whole story: nothing is stored on a server."),
+        true => text!(
+            "This link opens the story at its beginning. The link contains the whole story: nothing is stored on a server."
+        ),
         false => text!(
             "This link opens the same run at {now}, with the same events. The link contains the whole run: nothing is stored on a server.",
             now = common::moment(page.now())
@@ -51,7 +53,11 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     });
     let notes = move || {
         view! {
-<When holds=is_too_long><p class="warm" role="alert">{t(super::text::TOO_LONG_LINK)}</p></When>
+            <When holds=is_too_long>
+                <p class="warm" role="alert">
+                    {t(super::text::TOO_LONG_LINK)}
+                </p>
+            </When>
             {lacks.map(|words| view! { <small>{t(words)}</small> })}
         }
     };
@@ -66,10 +72,14 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             {for_students}
             <div class="with">
                 <DialogButton dialog=Dialog::SavedRuns words=super::text::KEEP />
-                <When holds=move || page.takes_captions()><button aria-haspopup="dialog" on:click=write_captions>{t("Captions …")}</button></When>
+                <When holds=move || page.takes_captions()>
+                    <button aria-haspopup="dialog" on:click=write_captions>
+                        {t("Captions …")}
+                    </button>
+                </When>
             </div>
             <CopyField id="share-link" name text=move || link.get() notes />
-<Anew view=preview />
+            <Anew view=preview />
             <QrCodeField link />
             <Forms slides is_story />
             <Anew view=move || in_file().map(|link| view! { <OneFileField link /> }) />

@@ -62,7 +62,8 @@ fn PresentCaption() -> impl IntoView {
         }
         focus_in_card("h3 button");
     };
-    let says = move || text!("A caption makes the story stop here, at {now}.", now = common::moment(page.moment.get().1));
+    let says =
+        move || text!("A caption makes the story stop here, at {now}.", now = common::moment(page.moment.get().1));
     view! {
         <div class="new-caption" on:focusin=move |_| page.pause()>
             <p>{move || t(says())}</p>
@@ -85,8 +86,16 @@ fn CaptionRow(line: Line, caption: String) -> impl IntoView {
     view! {
         <li>
             <div id=id()>
-                <When holds=move || is_edited.get() fallback=move || view! { <span>{move || verbatim(saved.get())}</span> }>
-                    <WritingField name="Edit caption" words="Save caption" saved save=move |typed: &str| edit(page, line, typed) />
+                <When
+                    holds=move || is_edited.get()
+                    fallback=move || view! { <span>{move || verbatim(saved.get())}</span> }
+                >
+                    <WritingField
+                        name="Edit caption"
+                        words="Save caption"
+                        saved
+                        save=move |typed: &str| edit(page, line, typed)
+                    />
                 </When>
             </div>
             <button class="small quiet" aria-describedby=id() on:click=toggle>

@@ -42,7 +42,8 @@ impl Playback {
         if self.at_script_end == AtScriptEnd::Declined && !self.is_stranded() {
             self.at_script_end = AtScriptEnd::Pauses;
         }
-        let turns_manual = |action: &Action| matches!(action, Action::Set(Set { change: Change::Network(Network::Manual), .. }));
+        let turns_manual =
+            |action: &Action| matches!(action, Action::Set(Set { change: Change::Network(Network::Manual), .. }));
         let mut later = self.scenario().steps.iter().skip(self.run().steps_done()).flat_map(|step| &step.actions);
         let may_strand = self.world().settings().network() == Network::Manual || later.any(turns_manual);
         self.at_script_end == AtScriptEnd::Pauses && (self.is_stranded() || may_strand && !self.run().is_over())
