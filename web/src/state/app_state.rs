@@ -23,7 +23,7 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
-use super::embed_options::{Figure, Part, is_about_logs};
+use super::embed_options::{Figure, Part, is_about_logs, rows_fit};
 use super::fixed_times::is_arranged;
 use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
 use super::lens::Lens;
@@ -38,7 +38,7 @@ use super::side_panel;
 use super::side_panel::PanelId;
 use super::tasks::{Hooks, Task};
 use crate::dom::signal::{SetIfNew as _, assert_unsealed};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, js, scheduler};
 use crate::scene::ClusterState;
 use crate::scene::highlight::{Focus, Highlight};
 use crate::scene::painter::Painter;
@@ -494,7 +494,10 @@ impl Page {
     /// Shows a run at a time, in the same activity.
     pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
         self.forget_choices();
-        self.needs_rows.set_if_new(run.is_drawn() || is_about_logs(&run.scenario));
+        if self.embed {
+            let has_room = rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
+            self.needs_rows.set_if_new(has_room && (run.is_drawn() || is_about_logs(&run.scenario)));
+        }
         self.update(|model| {
             model.untouched = false;
             model.stay();

@@ -258,6 +258,11 @@ pub fn is_about_logs(scenario: &Scenario) -> bool {
         || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
 }
 
+/// Returns false if an iframe of this height would hide some rows of a large cluster, whose ring needs less room.
+pub fn rows_fit(servers: usize, height: f64) -> bool {
+    servers <= 7 || height >= 240.0 + 24.0 * servers as f64
+}
+
 /// The width from which the logs are beside the ring. `styles/embed.css` has the same value.
 const WIDE: i32 = 700;
 
