@@ -30,7 +30,7 @@ pub struct Route {
     pub view: View,
     /// The wrong rule of a lesson that is being tried: `&try=deputy`. The stop is then one of its detour.
     pub detour: Option<String>,
-    /// The stop of a lesson, from 1: `&stop=3`. The lesson checks it, because its error names the number of stops.
+    /// The stop of a lesson or a story, from 1: `&stop=3`. The page checks it, because it depends on the text.
     pub stop: Option<String>,
     /// The moves in a level: `&moves=t1s12`.
     pub moves: Option<String>,
@@ -69,7 +69,7 @@ pub enum Place {
     Text(String),
     /// `#demo=NAME`: a scenario of the library.
     Demo(String),
-    /// `#src=URL`: a file. Its URL can have any parameters, so only a [`View`] can follow.
+    /// `#src=URL`: a file. Its URL can have any parameters, so only a [`View`] and a stop can follow.
     Src(String),
     /// `#lesson=NAME`: a lesson of the course, by its name or an earlier number.
     Lesson(String),
@@ -253,7 +253,10 @@ impl Route {
                 ((Place::of_unpacked(&text)?, view), rest)
             }
             LinkForm::Demo => (of_link(super::demo(rest)?), rest),
-            LinkForm::Src => (of_link(super::src(rest)?), ""),
+            LinkForm::Src => {
+                let (file, stop) = rest.split_at(end_of_src(rest));
+                (of_link(super::src(file)?), stop)
+            }
             LinkForm::Deflated => {
                 let (text, view) = super::packed(rest, super::inflate)?;
                 ((Place::Text(text), view), rest)
@@ -340,7 +343,10 @@ impl fmt::Display for Route {
         let overlay = name_in(OVERLAYS, self.overlay.as_ref());
         match &self.place {
             Place::Start => return overlay.map_or(Ok(()), |name| write!(f, "#{name}")),
-            Place::Src(url) => return write!(f, "#src={}{}", super::percent_encode(url), self.view),
+            Place::Src(url) => {
+                write!(f, "#src={}{}", super::percent_encode(url), self.view)?;
+                return self.stop.iter().try_for_each(|stop| write!(f, "&stop={stop}"));
+            }
             Place::Home => f.write_str("#home"),
             Place::FreePlay => f.write_str("#tools"),
             Place::Board(name) if name.is_empty() => f.write_str("#board"),
@@ -388,6 +394,12 @@ fn name_in<T: PartialEq>(table: &[(&'static str, T)], value: Option<&T>) -> Opti
 /// Returns the word at the start of a text.
 fn word(text: &str) -> &str {
     &text[..text.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(text.len())]
+}
+
+/// Returns the length of `src=` with its view. After a `?`, a `&stop=` is a parameter of the file's own URL.
+fn end_of_src(rest: &str) -> usize {
+    let parts = rest.rsplit_once("&stop=").filter(|(file, stop)| !file.contains('?') && word(stop) == *stop);
+    parts.map_or(rest.len(), |(file, _)| file.len())
 }
 
 /// Returns the length of `text=` with its view. The text can contain `&`, so the other parts are found from the end.
