@@ -276,7 +276,7 @@ impl Seating {
         self.buttons = self.buttons_width(view);
         let (left, right) = (column.max(8.0), self.width - self.buttons - if is_tight { 6.0 } else { 20.0 });
         if view.has_wide_lane && self.arrangement == Arrangement::Rows && !view.is_board {
-            let spare = right - left - servers - self.width_for_logs(moment.last_index());
+            let spare = right - left - servers - self.width_for_logs(moment.last_index().max(view.final_index));
             self.lane = self.lane.max(spare.min(WIDEST_LANE));
         }
         let x = left + self.lane + self.half.x;

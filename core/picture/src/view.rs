@@ -57,6 +57,9 @@ pub struct View<'a> {
     /// True if the lane of messages takes the width that the logs do not need. The servers then move when the logs get
     /// long, so a series of stills does without it.
     pub has_wide_lane: bool,
+    /// The index that the logs will reach. A wide lane leaves room for it, so that the servers of a story stay in place.
+    #[doc(hidden)]
+    pub final_index: u64,
     /// True while time runs. Each message then keeps one form for its whole flight, even where it passes another one.
     /// In a still, a message shrinks until it covers nothing.
     pub is_moving: bool,
@@ -102,6 +105,7 @@ impl View<'_> {
             labels: &NO_LABELS,
             deciding: None,
             has_wide_lane: false,
+            final_index: 0,
             is_moving: false,
             first_column: None,
             mentions: &[],

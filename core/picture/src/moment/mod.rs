@@ -220,6 +220,9 @@ pub struct MessageState<'a> {
     pub is_held: bool,
     /// True if it will be lost.
     pub is_lost: bool,
+    /// True if it plays no part in the story, so that it is only a sign without words.
+    #[doc(hidden)]
+    pub is_aside: bool,
 }
 
 impl MessageState<'_> {
@@ -238,6 +241,7 @@ impl MessageState<'_> {
             is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
             is_held: false,
             is_lost: false,
+            is_aside: false,
         }
     }
 

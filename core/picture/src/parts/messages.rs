@@ -100,7 +100,7 @@ impl Traffic {
         if self.is_crowd {
             return Some(self.add_token(sheet, message, &mut way, colour));
         }
-        let capsule = self.add_capsule(sheet, message, &mut way, is_lit);
+        let capsule = if message.is_aside { None } else { self.add_capsule(sheet, message, &mut way, is_lit) };
         let area = capsule.unwrap_or_else(|| self.add_token(sheet, message, &mut way, colour));
         self.add_trail(way, (colour, message.is_routine || !is_lit), !message.is_lost);
         let end = Rect::around(way.curve.at(1.0), 18.0, 18.0);
