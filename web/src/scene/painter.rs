@@ -101,7 +101,10 @@ impl Place {
     pub fn of(element: &Element) -> Place {
         let rect = element.get_bounding_client_rect();
         let larger = rect.width() / f64::from(element.client_width()).max(1.0);
-        Place { left: rect.left(), top: rect.top(), larger: if larger > 1.05 { larger } else { 1.0 } }
+        // A picture that has shrunk to fit names its units in a thousand pixels.
+        let units = element.get_attribute("data-scale").and_then(|units| units.parse().ok()).unwrap_or(1_000_u32);
+        let larger = if larger > 1.05 { larger } else { 1.0 } * 1e3 / f64::from(units);
+        Place { left: rect.left(), top: rect.top(), larger }
     }
 
     /// Converts a point of the window to the units of the element.

@@ -17,6 +17,9 @@ const SLIDE: u64 = 450_000;
 /// The width below which a window is that of a phone.
 const PHONE: f64 = 480.0;
 
+/// The number of steps by which a picture can shrink, and the factor of each.
+const SHRINKING: (i32, f64) = (20, 1.04);
+
 /// A place for the picture.
 #[derive(Default)]
 pub struct Screen {
@@ -27,6 +30,8 @@ pub struct Screen {
     /// True if it is as narrow as a phone, and so is the window.
     pub is_phone: bool,
     canvas: Option<Canvas>,
+    /// The number of steps by which the picture has shrunk.
+    shrunk: i32,
     /// The places at which the servers come to rest.
     rest: Seating,
     /// The places at the start of a slide, and the real time of this start.
@@ -74,13 +79,32 @@ impl Screen {
             self.settle();
         }
         self.size = (width, height);
+        self.shrunk = 0;
         self.is_phone = width < PHONE && browser::width() < PHONE;
         self.picture.seating.height = 0.0;
+    }
+
+    /// Returns the units of the picture in one pixel.
+    pub fn scale(&self) -> f64 {
+        SHRINKING.1.powi(self.shrunk)
+    }
+
+    /// Enlarges a view until all rows fit, so that the picture is smaller instead of scrolling. It does not grow back
+    /// when a wall goes, because that would move everything again.
+    pub fn shrink_to_fit(&mut self, moment: &Moment<'_>, view: &mut View<'_>) {
+        loop {
+            (view.width, view.height) = (self.size.0 * self.scale(), self.size.1 * self.scale());
+            if self.shrunk == SHRINKING.0 || Seating::of(moment, view).height <= view.height {
+                return;
+            }
+            self.shrunk += 1;
+        }
     }
 
     /// Shows a moment.
     pub fn show(&mut self, moment: &Moment<'_>, view: &View<'_>, mut pass: Pass) {
         let was_sliding = self.slide.is_some();
+        let scale = self.scale();
         if !(was_sliding || pass.has_logs || pass.has_servers)
             && let Some(canvas) = &mut self.canvas
             && let Some(before) = raft_sim_picture::move_crowd(moment, view, &mut self.picture)
@@ -112,8 +136,13 @@ impl Screen {
         if let Some(svg) = canvas.element().parent_element().filter(|_| has_moved) {
             let Seating { width, height, .. } = picture.seating;
             browser::set(&svg, "viewBox", &path(&[("0 0 ", width), (" ", height)], ""));
+            browser::set_or_remove(
+                &svg,
+                "data-scale",
+                (self.shrunk > 0).then(|| ((scale * 1e3) as u32).to_string()).as_deref(),
+            );
             // Only a picture that is higher than its box has a height of its own.
-            browser::set(&svg, "height", &if height > view.height { tenths(height) } else { "100%".into() });
+            browser::set(&svg, "height", &if height > view.height { tenths(height / scale) } else { "100%".into() });
             if let Ok(Some(logs)) = svg.query_selector(".matrix") {
                 // The logs are one control, and a ring has none.
                 let has_logs = view.arrangement != Arrangement::Ring;

@@ -90,8 +90,11 @@ fn follow_corner(page: Page, chosen: Chosen, menu: NodeRef<html::Div>) -> RwSign
             let below = top_of_bar.zip(bottom_of(".picture-box")).map_or(height, |(bar, picture)| bar - picture);
             let free = |model: &Model| {
                 let (size, below) = (model.stage.size, if page.embed { 0.0 } else { below });
-                let room = Rect::new(0.0, scrolled, size.0, scrolled + size.1 + below);
-                menu_place::nearest_free(&model.stage.picture.seating, target, room, width + 2.0, height + 2.0)
+                let scale = model.stage.scale();
+                let room = Rect::new(0.0, scrolled * scale, size.0 * scale, (scrolled + size.1 + below) * scale);
+                let (width, height) = ((width + 2.0) * scale, (height + 2.0) * scale);
+                let at = menu_place::nearest_free(&model.stage.picture.seating, target, room, width, height);
+                Point { x: at.x / scale, y: at.y / scale }
             };
             corner.set(page.with(free).plus(0.0, -scrolled));
         }
