@@ -12,6 +12,7 @@ import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
 const LATER = /split_(course|game|board|details|tools)\.wasm$|\/([\w-]+)\.json$/;
+const SANDBOX = `${SHARE_LINK}&in=tools`;
 const SMALL_FILES = ["course", "game", "board", "details"];
 // The limit only ends a test that hangs.
 const LONG = { timeout: 1_500_000 };
@@ -75,7 +76,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
     const note = (request) => fetched.push(...(LATER.exec(request.url())?.slice(1).filter(Boolean) ?? []));
     const page = await openPage(t, { url: site.url(), wait: null, prepare: (fresh) => fresh.on("request", note) });
     const figure = page.locator("raft-playground");
-    await figure.locator("iframe").contentFrame().getByRole("button", { name: "Play: Leader crash" }).click();
+    await figure.locator("iframe").contentFrame().getByRole("button", { name: "Next →" }).click();
     await figure.evaluate((figure) => figure.seek(2_000_000).then(() => figure.step(5)));
     assert.deepEqual(fetched.sort(), ["leader-crash"]);
   });
@@ -92,6 +93,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
     const plain = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text));
     for (const [name, text] of plain.filter((_, index) => index % Number(process.env.EVERY ?? 10) === 0)) {
       assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
+      await hurried(page, "read");
       await hurried(page, "playTo", endOf(text), 4);
       assert.deepEqual(ofCode(fetched), [], name);
     }
@@ -141,7 +143,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
   };
   for (const [name, [file, open, shown]] of Object.entries(needs)) {
     test(`needs one small file for ${name}, and shows the wait`, async (t) => {
-      const { page, fetched, bring } = await openCounting(t, { hash: SHARE_LINK, held: [file], counted: SMALL_FILES });
+      const { page, fetched, bring } = await openCounting(t, { hash: SANDBOX, held: [file], counted: SMALL_FILES });
       await open(page);
       await loading(page).waitFor();
       bring(file);
@@ -197,7 +199,7 @@ describe("the tools", { skip: DRAFT }, () => {
   };
   for (const [name, [open, shown]] of Object.entries(doors)) {
     test(`come for ${name}, and the page answers meanwhile`, async (t) => {
-      const { page, fetched, bring } = await openCounting(t, { hash: SHARE_LINK, held: ["tools"] });
+      const { page, fetched, bring } = await openCounting(t, { hash: SANDBOX, held: ["tools"] });
       await open(page);
       await loading(page).waitFor();
       assert.equal((await state(page)).servers.length, 5);

@@ -81,7 +81,7 @@ test("Present is large, fills the screen and shows no hand; once more, and all i
 test("a presentation shows servers, logs and one text, readable from the last row, with the answers of a question", async (t) => {
   const ask = 'at 300ms ask "Who can win?" (S1) S2';
   const text = ["raft 1", "servers 3", "at 0ms timeout S1", ask, "because S1 asked first.", "at 400ms note Now S1 leads.", ""];
-  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text.join("\n"))}` });
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text.join("\n"))}&in=tools` });
   await until(page, "it asks", (now) => now.t === 300_000 && !now.playing);
   await page.keyboard.press(";");
   const speech = page.getByRole("region", { name: "What happens" });
@@ -93,9 +93,9 @@ test("a presentation shows servers, logs and one text, readable from the last ro
   assert.ok(strip.y + strip.height <= (await page.evaluate(() => innerHeight)) + 1, "the text is in the window");
   await speech.getByRole("button", { name: "S1" }).click();
   await speech.getByText("S1 asked first.").waitFor();
-  await speech.getByRole("button", { name: "Continue" }).click();
+  await button(page, "Next →").click();
   await speech.getByText("Now S1 leads.").waitFor();
-  await speech.getByRole("button", { name: "End the presentation" }).click();
+  await button(page, "End the presentation").click();
   await page.getByRole("tab", { name: "Story" }).last().waitFor();
 });
 

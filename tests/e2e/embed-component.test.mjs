@@ -69,7 +69,7 @@ test("a plain page with five figures: each shows what its attributes say, and an
     await figureOf(page, `#${id}`);
   }
   const a = await figureOf(page, "#a");
-  await a.getByRole("button", { name: "Play: Leader crash" }).waitFor();
+  await a.getByRole("heading", { name: "Leader crash" }).waitFor();
   const b = await call(page, "#b", "state");
   assert.deepEqual([b.t, b.servers.length, b.playing], [900_000, 3, false]);
   assert.equal((await call(page, "#c", "state")).t, 300_000);
@@ -90,7 +90,7 @@ test("a plain page with five figures: each shows what its attributes say, and an
   assert.equal((await call(page, "#a", "play")).playing, true);
   assert.equal((await call(page, "#a", "pause")).playing, false);
   assert.equal((await call(page, "#a", "load", "raft 1\nservers 7\n")).servers.length, 7);
-  assert.equal((await call(page, "#a", "load", "#demo=figure-8")).servers.length, 5);
+  assert.equal((await call(page, "#a", "load", "#demo=figure-8&at=0ms")).servers.length, 5);
 
   // The layout of the figure does not depend on its run.
   const figure = await figureOf(page, "#a");
@@ -128,7 +128,7 @@ test("attributes that change show another figure", async (t) => {
   await figureOf(page);
   await page.evaluate(() => document.querySelector("raft-playground").setAttribute("scenario", "figure-7"));
   const frame = await figureOf(page);
-  await frame.getByRole("button", { name: /Figure 7/ }).waitFor();
+  await frame.getByRole("heading", { name: /Figure 7/ }).waitFor();
   assert.equal(await page.locator("raft-playground").locator("iframe").count(), 1);
 });
 

@@ -19,7 +19,7 @@ describe("in a sandboxed frame on another site", () => {
   };
 
   test("stands still until it is pressed, then plays", async (t) => {
-    const host = await serveHost(openPage.server.url("?embed=1#demo=first-election"));
+    const host = await serveHost(openPage.server.url("?embed=1&controls=step,play,clock,scrub#demo=first-election"));
     t.after(host.close);
     const page = await openPage(t, { url: host.url, wait: null });
     const frame = page.frameLocator("iframe");

@@ -144,7 +144,7 @@ describe("a figure that pauses shows why", () => {
 
   test("Figure 8 asks its question and says its text, with and without the ring", async (t) => {
     for (const view of ["ring,legend", "logs"]) {
-      const page = await openPage(t, { query: `?embed=1&view=${view}`, hash: "#demo=figure-8", viewport });
+      const page = await openPage(t, { query: `?embed=1&view=${view}&controls=step,play,clock,scrub`, hash: "#demo=figure-8", viewport });
       await play(page);
       await shows(page, "Is it committed?");
       await page.getByRole("button", { name: "No", exact: true }).click();

@@ -63,7 +63,7 @@ describe("the page opens, and a component and a frame play in a page of another 
       };
       for (const url of [...(sameHost ? [`${server.origin}/course.html`] : []), elsewhere.url()]) {
         await visit({ url, wait: null }, async (page) => {
-          await plays(page.locator("raft-playground").locator("iframe").contentFrame(), /^播放/, "暂停");
+          await plays(page.locator("raft-playground").locator("iframe").contentFrame(), /播放/, "暂停");
           await plays(page.getByTitle("A frame").contentFrame(), /^Play/, "Pause");
         });
       }
@@ -83,7 +83,7 @@ test("without CORS headers, a figure whose module ended in a panic says so", { s
   const { page, close } = await open(openPage.browser, server, { url: host.url, wait: null });
   t.after(close);
   const figure = page.locator("iframe").contentFrame();
-  await figure.getByRole("button", { name: "Step forward" }).click();
+  await figure.getByRole("button", { name: "Next →" }).click();
   await figure.getByRole("alert").getByText("The playground stopped").waitFor();
 });
 

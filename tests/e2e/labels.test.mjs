@@ -14,9 +14,11 @@ const STEPS = ["stop One.", "timeout S1", "stop Two.", "settle", "stop Three."].
 /** @param {string} lines */
 const text = (lines) => `#text=${encodeURIComponent(`raft 1\nservers 3\n${lines}`)}`;
 const DRAWN = text(`set network manual\ndrawn\n${NAMES}${STEPS}`);
+const BOARD = `${DRAWN}&in=board`;
 const TIMED = text(`${NAMES}at 0ms timeout S1\nat 100ms isolate S3\n`);
 
-const caption = (page, words) => page.locator(".kept-caption, .halt").getByText(words, { exact: true }).waitFor();
+const caption = (page, words) =>
+  page.locator(".kept-caption, .halt, .story-caption").getByText(words, { exact: true }).waitFor();
 const layout = (page, name) => page.locator(`[data-layout=${name}]`).waitFor();
 
 /** Opens a URL in a page that remembers nothing of the last run. */
@@ -31,7 +33,7 @@ async function shareLink(page) {
 }
 
 for (const [kind, hash, labels, opensIn] of [
-  ["drawn", DRAWN, `drawn\n${NAMES}`, "board"],
+  ["drawn", BOARD, `drawn\n${NAMES}`, "board"],
   ["timed", `${TIMED}&at=200ms`, NAMES, "tools"],
 ]) {
   test(`a ${kind} story keeps its labels in a share link, the URL, a saved run and the autosave`, async (t) => {
@@ -52,6 +54,7 @@ for (const [kind, hash, labels, opensIn] of [
     await button(page, "Save this run").click();
     await page.getByText("Saved.").waitFor();
     await reopen(page, shared);
+    if (kind === "drawn") await button(page, "Edit a copy").click();
     await check("a share link");
 
     await reopen(page, shared.split("#")[0]);
@@ -68,7 +71,7 @@ for (const [kind, hash, labels, opensIn] of [
 }
 
 test("the link after a panic has the labels", async (t) => {
-  const page = await openPage(t, { hash: DRAWN, allow: /panicked|unreachable|RuntimeError/ });
+  const page = await openPage(t, { hash: BOARD, allow: /panicked|unreachable|RuntimeError/ });
   await caption(page, "One.");
   await page.evaluate(() => {
     Document.prototype.createElementNS = () => {
@@ -118,7 +121,7 @@ test("the clusters of the replication modes do not take the names of the open ru
 });
 
 test("a new story says that it is drawn, and an older one once time passes", async (t) => {
-  const page = await openPage(t, { hash: text(`set network manual\nset fsync 5ms\n${STEPS}`) });
+  const page = await openPage(t, { hash: text(`set network manual\nset fsync 5ms\n${STEPS}`).concat("&in=board") });
   await caption(page, "One.");
   assert.doesNotMatch(await scenario(page), /^drawn$/m);
   await button(page, /^Time out/).click();
@@ -126,6 +129,7 @@ test("a new story says that it is drawn, and an older one once time passes", asy
   assert.match(await scenario(page), /^drawn$/m);
   const bare = (await shareLink(page)).split("&")[0];
   await reopen(page, bare);
+  await button(page, "Edit a copy").click();
   await layout(page, "board");
 
   await reopen(page, `${bare.split("#")[0]}#board`);
@@ -134,7 +138,7 @@ test("a new story says that it is drawn, and an older one once time passes", asy
 });
 
 test("a drawn story that runs by itself is shared as a live run", async (t) => {
-  const page = await openPage(t, { hash: DRAWN, reducedMotion: "reduce" });
+  const page = await openPage(t, { hash: BOARD, reducedMotion: "reduce" });
   await page.getByRole("switch", { name: "By hand" }).click();
   await layout(page, "tools");
   await reopen(page, await shareLink(page));
@@ -143,26 +147,26 @@ test("a drawn story that runs by itself is shared as a live run", async (t) => {
 });
 
 test("an embed of a drawn story obeys view and controls", async (t) => {
-  for (const [options, hash, hasBoard, hasScrubBar, hasStory] of [
+  for (const [options, hash, hasViewer, hasScrubBar, hasStory] of [
     ["", DRAWN, true, false, false],
     ["&view=rows,legend", `${DRAWN}&in=board`, true, false, false],
-    ["&view=rows,legend", DRAWN, false, true, false],
+    ["&view=rows,legend", DRAWN, true, false, false],
     ["&view=ring,story", `${DRAWN}&in=board`, false, true, true],
     ["&controls=play", text(`set network manual\n${NAMES}${STEPS}`), false, false, false],
   ]) {
     const page = await openPage(t, { hash, query: `?embed=1${options}` });
     await caption(page, "One.");
     await page.locator("svg text").getByText("Bob", { exact: true }).first().waitFor();
-    const parts = [page.locator(".whiteboard"), page.getByRole("slider", { name: "Time" }), page.getByRole("tablist")];
+    const parts = [page.locator(".viewer"), page.getByRole("slider", { name: "Time" }), page.getByRole("tablist")];
     assert.deepEqual(
       await Promise.all(parts.map((part) => part.isVisible())),
-      [hasBoard, hasScrubBar, hasStory],
+      [hasViewer, hasScrubBar, hasStory],
       options,
     );
   }
 });
 
-for (const options of ["", "&view=ring"]) {
+for (const options of ["", "&controls=play"]) {
   test(`play leads an embed${options} of a drawn story from stop to stop, and then plays on`, async (t) => {
     const page = await openPage(t, { hash: DRAWN, query: `?embed=1${options}` });
     for (const words of ["One.", "Two.", "Three."]) {

@@ -90,7 +90,7 @@ test("more than an exercise allows is said at once", async (t) => {
 
 test("what a scenario says before anything happens waits for the reader", async (t) => {
   const text = "raft 1\ntitle A word first\nat 0ms stop What will happen?\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}` });
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools` });
   await page.getByRole("main").getByText("What will happen?").waitFor();
   const there = await state(page);
   assert.deepEqual([there.playing, there.t], [false, 0]);

@@ -10,7 +10,7 @@ const openPage = pages({ before, after });
 
 /** A shipped scenario plays to its first question. */
 async function asked(t, demo, question) {
-  const page = await openPage(t, { hash: `#demo=${demo}` });
+  const page = await openPage(t, { hash: `#demo=${demo}&in=tools` });
   await speed(page, "1×");
   await page.getByRole("group", { name: question }).waitFor();
   assert.equal((await state(page)).playing, false);
@@ -127,7 +127,7 @@ test("what the run said otherwise: a future in which it does not come true", asy
 
 test("an answer in the reader's own words is text, travels in the link, and can be changed", async (t) => {
   const lines = ["servers 3", "at 0ms timeout S1", 'when leader ask text "Why S1?"', "after 20ms crash leader"];
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(["raft 1", ...lines, ""].join("\n"))}` });
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(["raft 1", ...lines, ""].join("\n"))}&in=tools` });
   await speed(page, "1×");
   const field = page.getByRole("group", { name: "Why S1?" }).getByRole("textbox", { name: "Your answer" });
   const save = button(page, "Save answer");
@@ -140,7 +140,7 @@ test("an answer in the reader's own words is text, travels in the link, and can 
   await axe(page);
   const text = await scenario(page);
   assert.match(text, /when leader ask text "Why S1\?" = <img src=x> Its timer = 0\.\nafter 20ms crash leader\n/);
-  const friend = await openPage(t, { hash: `#text=${encodeURIComponent(text)}` });
+  const friend = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools` });
   await speed(friend, "1×");
   assert.equal(await friend.getByRole("textbox", { name: "Your answer" }).inputValue(), "<img src=x> Its timer = 0.");
   await button(friend, "Continue").click();
@@ -149,7 +149,7 @@ test("an answer in the reader's own words is text, travels in the link, and can 
 
 test("a text that is written from right to left keeps that to itself, in a question and in a title", async (t) => {
   const lines = ["title \u05e9\u05dc\u05d5\u05dd (1)", "at 0ms ask \"\u05de\u05d9 (S1)?\" \"\u05d0 1\" (\"b 2\")"];
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(["raft 1", ...lines, ""].join("\n"))}` });
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(["raft 1", ...lines, ""].join("\n"))}&in=tools` });
   const group = page.getByRole("group", { name: /\u05de\u05d9/ });
   await group.waitFor();
   const kept = (locator) => locator.evaluate((element) => getComputedStyle(element).unicodeBidi);

@@ -127,7 +127,7 @@ test("an answer leads to the lesson that explains it", async (t) => {
   const answer = page.getByRole("region", { name: "Answer" });
   await answer.getByRole("button", { name: "Show why not" }).click();
   await answer.getByText(/^Here a leader counts the copies/).waitFor();
-  await answer.getByRole("button", { name: "Open chapter 12" }).click();
+  await button(page, "Open chapter 12").click();
   await page.getByRole("region", { name: /^Chapter 12 of 12/ }).waitFor();
 });
 

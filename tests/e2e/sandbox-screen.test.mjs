@@ -67,12 +67,12 @@ for (const [width, height] of [
 }
 
 test("the speed is automatic unless a link or its scenario names one", async (t) => {
-  const page = await openPage(t, { hash: "#demo=figure-8" });
+  const page = await openPage(t, { hash: "#demo=figure-8&in=tools" });
   const chosen = page.getByRole("combobox", { name: /speed/i });
   for (const [link, value] of [
     ["#demo=figure-8&speed=1/20", "1/20"],
     ["#text=raft%201%0Aset%20speed%201/2", "1/2"],
-    ["#demo=leader-crash", "auto"],
+    ["#demo=leader-crash&in=tools", "auto"],
   ]) {
     await command(page, "load", { link });
     await frames(page);

@@ -87,7 +87,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       const [stop, ask, note] = query
         ? ["S2和S3都有x=1。", "S4有条目2吗？", "S5也有。"]
         : ["S2 and S3 have x=1.", "Does S4 have entry 2?", "So does S5."];
-      const page = await openPage(t, { query, hash: run(`at 300ms stop ${stop}`, `at 310ms ask "${ask}" (Yes) No`, `at 320ms note ${note}`) });
+      const page = await openPage(t, { query, hash: run(`at 300ms stop ${stop}`, `at 310ms ask "${ask}" (Yes) No`, `at 320ms note ${note}`).concat("&in=tools") });
       const sentence = page.locator("#stop-says");
       await command(page, "speed", { value: 1 });
       await points(page, sentence, ["S2", "S3"]);
@@ -95,7 +95,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       await command(page, "play");
       await points(page, sentence, ["S4"]);
       await page.keyboard.press(";");
-      await points(page, page.locator(".speech"), ["S4"]);
+      await points(page, page.locator(".viewer"), ["S4"]);
       await command(page, "seek", { t: 330_000 });
       await points(page, page.locator(".speech"), ["S5"]);
     });

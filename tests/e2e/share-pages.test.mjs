@@ -51,7 +51,7 @@ test("where the address is known, a page is found by oEmbed and its answer shows
   const site = await serveSite({ "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>A chat</title>${frame}` });
   t.after(site.close);
   const page = await openPage(t, { url: site.url(), wait: null });
-  await page.locator("iframe").contentFrame().getByRole("button", { name: `Play: ${scenario.title}` }).waitFor();
+  await page.locator("iframe").contentFrame().getByRole("heading", { name: scenario.title }).waitFor();
   // The frames in the docs can be pasted as they are.
   const { html: frames } = references(files, address).find(({ name }) => name === "embed");
   assert.ok(frames.includes(`&lt;iframe src=&quot;${address}?embed=1&amp;amp;like=raftscope&quot;`));

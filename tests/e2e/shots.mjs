@@ -228,6 +228,8 @@ const STATES = {
     act: (page) => page.getByRole("region", { name: "Multi-Paxos" }).waitFor(),
   },
   "paxos-lesson": { screens: BOTH, hash: "#lesson=raft-or-paxos&stop=5", act: answered },
+  viewer: { screens: BOTH, hash: "#demo=figure-8&stop=4" },
+  "viewer-end": { screens: BOTH, hash: "#demo=double-vote&stop=end" },
   whiteboard: { screens: BOTH, hash: "#board=figure-7", wait: ".setup-row" },
   "whiteboard-card": {
     screens: BOTH,
@@ -251,7 +253,7 @@ const STATES = {
   rules: { screens: BOTH, hash: CRASH, act: (page) => page.keyboard.press("!") },
   violation: {
     screens: BOTH,
-    hash: "#demo=commit-old-term",
+    hash: "#demo=commit-old-term&in=tools",
     act: async (page) => {
       const fall = page.getByRole("region", { name: "Violated safety property" });
       for (let stops = 0; stops < 8 && !(await fall.count()); stops += 1) {
@@ -265,7 +267,7 @@ const STATES = {
   },
   question: {
     screens: BOTH,
-    hash: "#demo=first-election",
+    hash: "#demo=first-election&in=tools",
     act: async (page) => {
       await command(page, "speed", { value: 10 });
       await until(page, "it asks", ({ playing }) => !playing);
@@ -312,7 +314,7 @@ const STATES = {
   },
   "written-answer": {
     screens: BOTH,
-    hash: text("title Why?", "servers 3", 'at 1ms ask text "Why can two servers not both win this election?"'),
+    hash: text("title Why?", "servers 3", 'at 1ms ask text "Why can two servers not both win this election?"').concat("&in=tools"),
     act: async (page) => {
       await command(page, "speed", { value: 10 });
       await page.getByRole("textbox", { name: "Your answer" }).fill("Each server votes once in a term.");

@@ -12,7 +12,7 @@ import { course, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 const texts = shippedScenarios();
 const longest = (all) => [...all].reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
 const [demo, lesson] = [longest(texts), longest(course().map(({ name, texts: own }) => [name, [...own.values()].join("")]))];
-const play = (name) => (page) => hurried(page, "playTo", endOf(texts.get(name)), 0.4);
+const play = (name) => (page) => hurried(page, "read").then(() => hurried(page, "playTo", endOf(texts.get(name)), 0.4));
 async function inspect(page) {
   await page.locator("#server-1").click();
   await page.getByRole("button", { name: "Show details" }).click();

@@ -41,7 +41,7 @@ test("the same state whatever the frame rate", async (t) => {
   // Slow frames come in other places than fast ones; the run must not notice.
   const digests = [];
   for (const rate of [1, 6]) {
-    const page = await openPage(t, { stored: ["panel"], hash: "#demo=minority-leader-and-heal" });
+    const page = await openPage(t, { stored: ["panel"], hash: "#demo=minority-leader-and-heal&in=tools" });
     const client = await page.context().newCDPSession(page);
     await client.send("Emulation.setCPUThrottlingRate", { rate });
     await speed(page, "1/20");

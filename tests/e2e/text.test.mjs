@@ -130,6 +130,7 @@ test("the main screens in Chinese show no English sentence", async (t) => {
   await until(page, "a leader", leader);
   await look("home", ".picture");
   await open("#lesson=one-vote&stop=2", ".picture");
+  for (const stop of ["0", "2", "end"]) await open(`#demo=double-vote&stop=${stop}`, ".viewer");
   await open("#level=half", "#level-goal");
   await open("#demo=two-leaders&in=exercise", ".picture");
   for (const hash of ["#play", "#library", "#problems", "#teach", "#grade"]) await open(hash, "h2:visible");

@@ -38,7 +38,7 @@ test("a trace of 100,000 events is read while the page lives, and the planted do
 });
 
 test("this page's own run is a trace without a finding", async (t) => {
-  const page = await openPage(t, { hash: "#demo=figure-7" });
+  const page = await openPage(t, { hash: "#demo=figure-7&in=tools" });
   const dialog = await openTraces(page);
   await dialog.getByRole("button", { name: "Use this page's run" }).click();
   await dialog.getByText("No violations of Raft's safety properties.").waitFor();

@@ -53,7 +53,7 @@ describe("the page of trunk", { skip: !DRAFT && "needs a build of trunk: cargo x
   test("the search finds a violation", async (t) => search(await openPage(t, { hash: BROKEN })));
 
   test("no link and no embed code leads to a missing file", async (t) => {
-    const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash" });
+    const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&in=tools" });
     const addresses = new Set();
     const collect = async () => {
       const links = await page.locator("a[href]").evaluateAll((links) => links.map((link) => link.href));

@@ -46,7 +46,7 @@ test("an action replaces the URL, survives a reload, and leaves a way back to th
 
 test("a run that waits at a question waits there again after a reload", async (t) => {
   const text = 'raft 1\nservers 3\nat 10ms ask "Who wins?" (S1) S2\n';
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}` });
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools` });
   await until(page, "it asks", (now) => now.t === 10_000 && !now.playing);
   assert.match(await fragment(page), /&at=10ms/);
   await page.reload();

@@ -2,6 +2,7 @@
 // from `#home` on, on that of 0.1.4.
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
+// The bare link to a run with stops opens the viewer.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

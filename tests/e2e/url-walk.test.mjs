@@ -10,13 +10,15 @@ import { command, openLink } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
-const STEPS = Number(process.env.STEPS ?? 44);
+const STEPS = Number(process.env.STEPS ?? 52);
 const SEED = Number(process.env.SEED ?? 1);
 
 const LINKS = [
   "#home",
+  "#demo=double-vote&stop=2",
   "#demo=leader-crash&at=300ms",
   "#demo=figure-8&event=40",
+  "#demo=figure-8",
   "#demo=even-votes",
   "#demo=majority",
   "#lesson=who-may-lead&stop=3",
@@ -29,7 +31,7 @@ const LINKS = [
 /** The groups of controls. A step chooses a group that is on the screen, and then one of its controls. */
 const CONTROLS = [
   ".way-on",
-  ".way-home, .talk-head > .icon, #answer .icon:last-child",
+  ".way-home, .talk-head > .icon",
   ".way-back",
   ".chooser",
   ".with-tools, button:text-is('All tools'), button:text-is('Fewer tools')",
@@ -37,6 +39,8 @@ const CONTROLS = [
   ".deed-button, button.fault",
   "[id^=board-row] button, .level-buttons button",
   ".lesson-head button",
+  ".story-back, #story-next, .stop-list button",
+  ".experiment, .read-story, .ways-onward > :not(h2)",
 ];
 const IN_DIALOG = [".dialog-head button", ".doors button", ".course .primary, .course li button", "button.row"];
 
@@ -53,7 +57,7 @@ function picker(seed) {
 async function seen(page) {
   const { layout, name, dialog, t, digest } = await place(page);
   const texts = await page.evaluate(() => {
-    const parts = document.querySelectorAll("#stop-says, #level-count b, .way-back, #rule-answer");
+    const parts = document.querySelectorAll("#stop-says, #story-count, #level-count b, .way-back, #rule-answer");
     return [document.title, ...[...parts].map((part) => part.value ?? part.textContent)];
   });
   // These URLs name a dialog, and not the moment of the run behind it.

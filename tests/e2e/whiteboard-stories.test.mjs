@@ -9,6 +9,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { raftlab, state } from "./lib/play.mjs";
 import { STORIES } from "./lib/stories.mjs";
+import { says } from "./lib/viewer.mjs";
 import { Author } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
@@ -27,10 +28,11 @@ for (const [name, { draw, ends, hand = "mouse" }] of Object.entries(STORIES)) {
     const text = await page.getByRole("textbox", { name: "The same as text" }).inputValue();
 
     await page.goto("about:blank");
+    await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(link);
     for (const [number, caption] of author.captions.entries()) {
-      if (number > 0) await author.press("Next stop");
-      await page.locator("#kept-caption").getByText(caption, { exact: true }).waitFor();
+      if (number > 0) await author.press("Next →");
+      await says(page, caption);
     }
     assert.equal((await state(page)).digest, drawn.digest);
 

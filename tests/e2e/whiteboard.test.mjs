@@ -208,7 +208,7 @@ test("in Auto, a selected message has the same checks", async (t) => {
 });
 
 test("the proposed caption tells all moves since the previous still", async (t) => {
-  const [page, author] = await atBoard(t, { hash: text("set network manual", "at 0ms stop One.") });
+  const [page, author] = await atBoard(t, { hash: `${text("set network manual", "at 0ms stop One.")}&in=board` });
   await author.menu("S1", "Time out");
   await author.menu("S3", "Crash");
   const expected = "S1 starts an election for term 1, and asks for votes. S3 crashes.";
@@ -216,11 +216,10 @@ test("the proposed caption tells all moves since the previous still", async (t) 
   assert.equal(await eventually(proposed, expected), expected);
 });
 
-test("an embed steps through the stops and takes moves, and one in an exam shows neither checks nor rules", async (t) => {
+test("an embed of a moment takes moves, and one in an exam shows neither checks nor rules", async (t) => {
   const figure = { hash: `${STORY}&in=board`, viewport: { width: 800, height: 520 } };
-  const [page, reader] = await atBoard(t, { ...figure, query: "?embed=1" });
+  const [page, reader] = await atBoard(t, { ...figure, hash: `${STORY}&event=5&in=board`, query: "?embed=1" });
   await page.locator(".poster").waitFor({ state: "detached" });
-  await reader.press("Next stop", "Next stop");
   await caption(page, "Three.");
   await reader.press("Deliver the reply");
   assert.match(await card(page), /S1 is the leader of term 1/);
@@ -234,7 +233,7 @@ test("an embed steps through the stops and takes moves, and one in an exam shows
 
 test("a low card scrolls to the check that decided, and the line starts there", async (t) => {
   const moves = ["timeout S1", "settle", "write x=1", "deliver S1->S2", "stop Stored."].map((it) => `at 0ms ${it}`);
-  const hash = `${text("set network manual", ...moves)}&in=board`;
+  const hash = `${text("set network manual", ...moves)}&event=5&in=board`;
   const [page] = await atBoard(t, { hash, query: "?embed=1", viewport: { width: 800, height: 460 } });
   await page.waitForFunction(() => {
     const parts = [".check.decides", ".message-card footer", ".line-to-entry path"];

@@ -60,7 +60,7 @@ test("what would it take: steps, done one by one, and S2 leads", async (t) => {
 
 test("why is the entry of an old term not committed, in figure 8", async (t) => {
   // (c): S1 leads term 4, and its entry of term 2 is on a majority.
-  const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8" });
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8&in=tools" });
   for (let n = 0; n < 60; n++) {
     const now = await state(page);
     if (now.servers.filter(({ log }) => log[1]?.term === 2 || log[1] === 2).length >= 3) break;

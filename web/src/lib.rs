@@ -82,6 +82,7 @@ pub mod controls;
 pub mod timeline;
 pub mod spacetime;
 pub mod story;
+pub mod viewer;
 pub mod inspector;
 pub mod metrics;
 pub mod lenses;

@@ -96,6 +96,16 @@ function hurriedReader(start) {
     if (location.hash.includes("still-lost")) await press("ArrowRight");
   }
 
+  /** Goes through the story in the viewer with its own buttons, if one is open. */
+  async function read() {
+    await frames(2);
+    for (let turn = 0; document.querySelector(".viewer:not(:has(.ways-onward))"); turn++) {
+      if (turn > 500) throw new Error("the story does not end");
+      await answer(turn);
+      await press("ArrowRight");
+    }
+  }
+
   /** Presses so many buttons of a level that lead to no tool and no other level. */
   async function gamble(seed, count) {
     for (let n = 0; n < count; n++) {
@@ -112,5 +122,5 @@ function hurriedReader(start) {
     await frames(1);
   }
 
-  window.hurried = { frames, ask, go, playTo, learn, gamble, press };
+  window.hurried = { frames, ask, go, playTo, learn, read, gamble, press };
 }

@@ -13,7 +13,7 @@ use crate::stage::tools::DrawWallButton;
 use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
 use crate::state::mode::ModeSwitch;
-use crate::state::place_link::BackLink;
+use crate::state::place_link::{BackLink, ReadButton};
 use crate::state::popover::{Popover, PopoverButton};
 use crate::text::common;
 use crate::text::language::t;
@@ -34,7 +34,7 @@ pub fn BoardParts() -> impl IntoView {
                     view! { <h1 class="unseen">{t(common::NAME)}</h1> }.into_any()
                 } else {
                     view! { <Brand /> }.into_any()
-                }} <BackLink /> {(!page.embed).then(|| view! { <StoryTitle /> })}
+                }} <BackLink /> {(!page.embed).then(|| view! { <StoryTitle /> })} <ReadButton />
             </div>
             {(!page.figure.readonly).then(|| view! { <ModeSwitch /> })}
             <div>

@@ -25,7 +25,7 @@ split_points! {
         card: fn(Popover) -> AnyView;
         panel: fn(PanelId) -> &'static Panel;
         lens_panel: fn() -> AnyView;
-        answer_strip: fn() -> AnyView;
+        answer_parts: fn() -> AnyView;
         task: fn(Page, Task) -> bool;
         command: fn(Page, Command);
         open_overlay: fn(Page, &Overlay, bool) -> bool;

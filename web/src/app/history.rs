@@ -91,10 +91,12 @@ fn history(page: Page) -> &'static History {
 pub fn follow(page: Page) {
     // A run that plays has a new moment all the time, and its URL waits for the next action or pause.
     let paused_at = Memo::new(move |_| (!page.playing.get()).then(|| page.moment.get()));
+    let position = Memo::new(move |_| page.bookmark.with(|it| it.as_ref().map(|it| it.position)));
     react(move || {
         let title = screen_route::title(page);
         // Tracking alone would never compute the memo.
         paused_at.get();
+        position.get();
         page.version.track();
         page.pace.track();
         page.contrast.track();
@@ -211,7 +213,7 @@ fn update(page: Page) {
     let now = scheduler::clock() / 1_000;
     let is_quiet = history(page).quiet_at.replace(now + QUIET_TIME) <= now;
     // Stops and moves come one by one, and are quick to print.
-    if is_quiet || page.has_lesson() || page.has_level() {
+    if is_quiet || page.has_lesson() || page.has_level() || page.has_story() {
         write(page, route, false);
     } else {
         update_later(page, QUIET_TIME);

@@ -15,7 +15,7 @@ use super::text as says;
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::embed::post_message;
-use crate::state::activity::Layout;
+use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
 use crate::text::language::t;
@@ -28,6 +28,10 @@ const FAR: Time = Time::seconds(600);
 /// The theme to which the page returns after the presentation.
 #[derive(Default)]
 struct ThemeAfterwards(RefCell<Option<String>>);
+
+/// The sandbox whose run is presented as a story, with the visit of this story.
+#[derive(Default)]
+struct SandboxAfterwards(RefCell<Option<(Activity, u32)>>);
 
 /// Goes to the next or previous section and pauses there. Before the first section is the start.
 pub fn section(page: Page, forward: bool) {
@@ -46,9 +50,18 @@ pub fn section(page: Page, forward: bool) {
     look_for(page, goal, FAR, Find::Looks { what: what.into(), failing, back });
 }
 
-/// Starts or ends presentation mode.
+/// Starts or ends presentation mode. A run with stops is presented in the viewer, unless it is an experiment.
 pub fn toggle(page: Page) {
-    page.present(page.layout.get_untracked() != Layout::Present);
+    let starts = page.layout.get_untracked() != Layout::Present;
+    let activity = untrack(|| page.activity());
+    let afterwards = &page.state::<SandboxAfterwards>().0;
+    if starts && activity.sandbox().is_some_and(|it| !it.is_story && it.back.is_none()) && page.can_tell() {
+        page.tell_story(page.read(|playback| playback.stops_passed()));
+        afterwards.replace(Some((activity, page.visit.get_untracked())));
+    } else if let Some((sandbox, _)) = afterwards.take().filter(|(_, visit)| *visit == page.visit.get_untracked()) {
+        page.leave_story_for(sandbox, false);
+    }
+    page.present(starts);
 }
 
 /// Gives the layout of a presentation the whole screen and the theme for projectors.

@@ -5,17 +5,17 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{MAX_LINKED_EVENT, Overlay, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Overlay, Place, Route};
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Speed, format};
 
 use super::missing;
-use crate::state::activity::{Activity, Layout};
+use crate::state::activity::{Activity, Layout, asks_for_story, stop_name};
 use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::first_run;
 use crate::state::navigation::preferred_start;
-use crate::state::playback::Pace;
+use crate::state::playback::{Pace, Reader, is_story};
 use crate::text::common;
 use crate::text::language::t;
 use crate::{compare, exam, game, grade, learn, trace, whiteboard};
@@ -68,7 +68,9 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         };
         route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
         let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
-        if origin.is_none() || !(model.untouched || is_backdrop || playback.playing && !is_leaving) {
+        if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
+            route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
+        } else if origin.is_none() || !(model.untouched || is_backdrop || playback.playing && !is_leaving) {
             (route.view.at, route.view.event) = moment(model);
         }
         route.view.compare = page.contrast.get().filter(|_| overlay == Some(Overlay::CompareSettings));
@@ -80,12 +82,17 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         }
         activity.complete(route, first_run::kind_of(&run))
     });
+    if !page.has_story() && asks_for_story(&route) && is_story(&run) {
+        route.frame = Some(Frame::Tools);
+    }
     // In another browser, a URL without a fragment opens the home page.
     if route == preferred_start().into() && (overlay.is_some() || route.place == Place::Home) {
         route.place = Place::Start;
     }
     route.overlay = overlay;
-    if matches!(route.place, Place::Src(_)) && route != (Route { view: route.view, ..route.place.clone().into() }) {
+    if matches!(route.place, Place::Src(_))
+        && route != (Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() })
+    {
         route.place = Place::of_run(&run);
     }
     route
@@ -133,6 +140,7 @@ pub fn title(page: Page) -> String {
         (None, Activity::Level(game)) => game.title.clone(),
         (None, Activity::Missing(route)) => missing::words(&route).0,
         (None, Activity::Sandbox(sandbox)) if sandbox.is_by_hand => page.title_or(whiteboard::text::NAME).into(),
+        (None, Activity::Sandbox(sandbox)) if sandbox.is_story => page.title_or(common::UNTITLED_STORY).into(),
         (None, Activity::Sandbox(sandbox)) => {
             sandbox.answer.map_or_else(|| page.title_or(common::UNTITLED).into(), |answer| answer.question.into())
         }

@@ -12,7 +12,7 @@ use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::Page;
-use crate::state::embed_options::STAGED_HEIGHT;
+use crate::state::embed_options::{STAGED_HEIGHT, story_height};
 use crate::text::common;
 
 /// Sends the preferred height to the embedding page, and watches whether the figure is visible.
@@ -62,7 +62,7 @@ pub fn tell_height(page: Page) {
         } else {
             untrack(|| page.fitted_figure()).height(width as i32) + strip
         };
-        post_message::resize(page, height);
+        post_message::resize(page, if page.has_story() { height.max(story_height(width as i32)) } else { height });
     }
 }
 

@@ -114,6 +114,9 @@ fn obey(page: Page, request: Request, reply: Reply) {
 
 /// Plays up to the next stop. No time passes on the whiteboard, so the run leaves it after the last one.
 fn play(page: Page) {
+    if page.read(|playback| playback.reader().is_some_and(|reader| reader.is_at_end())) {
+        page.unfold_story();
+    }
     if page.layout.get_untracked() == Layout::Board {
         if page.dispatch(Task::Command(Command::Play)) {
             return;
@@ -155,7 +158,8 @@ pub fn tell(page: &Page, now: bool) {
     let (key, place) =
         page.read(|playback| ((playback.playing, playback.now().0, playback.version()), playback.place()));
     let Conversation { sent, due, events, .. } = page.state();
-    if sent.get() == Some(key) || (!now && real < due.get()) {
+    // The stops of a drawn story all have the same time.
+    if sent.get() == Some(key) && events.get() == place || (!now && real < due.get()) {
         return;
     }
     sent.set(Some(key));

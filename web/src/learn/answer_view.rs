@@ -4,24 +4,19 @@
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::answers::{Answer, answers};
-use raft_library::scenarios::{self, EXERCISES, Shipped};
+use raft_library::scenarios;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 
 use super::course::Course;
-use super::quiz_view::QuizCard;
 use super::{course_view, lesson_text, library_text};
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::state::activity::{Layout, ShownAnswer};
+use crate::state::activity::{ABOUT, Layout, ShownAnswer};
 use crate::state::app_state::{Page, use_page};
 use crate::state::layout::prefers_tools;
 use crate::state::sentence::PointingSentence;
-use crate::text::common;
 use crate::text::language::t;
-
-/// The name of the answer that is the description of the open scenario.
-const ABOUT: &str = "about";
 
 /// The end of the name of an answer that refutes what many people think.
 const WHY_NOT: &str = ".why-not";
@@ -51,16 +46,6 @@ pub fn open(page: Page, answer: &Answer) {
     show(page, answer.name, moment_route(answer.moment.scenario, answer.moment.at));
 }
 
-/// Opens a run of the library. Without all tools, its description stands beside it.
-pub fn open_scenario(page: Page, shipped: &'static Shipped) {
-    let place = Place::Demo(shipped.name.into());
-    if prefers_tools() || EXERCISES.iter().any(|exercise| exercise.name == shipped.name) {
-        page.go(place);
-    } else {
-        show(page, ABOUT, place.into());
-    }
-}
-
 /// Opens the run that refutes what many people think.
 fn refute(page: Page, answer: &Answer) {
     show(page, &[answer.name, WHY_NOT].concat(), moment_route(answer.refuted.scenario, answer.refuted.at));
@@ -70,48 +55,37 @@ fn show(page: Page, name: &str, run: Route) {
     page.go(Route { answer: Some(name.into()), frame: (!prefers_tools()).then_some(Frame::Answer), ..run });
 }
 
-/// The strip under the picture, with the answer or with a question of the run. Its children are the buttons for time.
+/// The parts of the viewer for an answer: its text, and the ways into the story of its run and into the course.
 #[component]
-pub fn AnswerStrip(children: Children) -> impl IntoView {
+pub fn AnswerParts() -> impl IntoView {
     let page = use_page();
-    let waits = Memo::new(move |_| page.waits.with(Option::is_some));
     let said = move || {
         let told = page.answer.get()?;
-        Some(match waits.get() {
-            true => view! { <QuizCard /> }.into_any(),
-            false => view! {
-                <div class="talk-text" tabindex="0">
-                    <h2 id="stop-says">{t(told.question)}</h2>
-                    <AnswerText words=told.text />
-                    <CommonBelief answer=told.text />
-                </div>
-            }
-            .into_any(),
+        Some(view! {
+            <div>
+                <h2 class="stop-heading" id="stop-says">
+                    {t(told.question)}
+                </h2>
+                <AnswerText words=told.text />
+                <CommonBelief answer=told.text />
+            </div>
         })
     };
     let to_lesson = move || page.answer.get().map(|told| view! { <ToLessonButton told /> });
-    let close = move || _ = page.go(Place::Start);
+    let has_no_story = move || {
+        page.version.track();
+        !page.can_tell()
+    };
     view! {
-        <section class="talk" id="answer" aria-label=t(library_text::ANSWER)>
-            <div class="talk-body">
-                <Anew view=said />
-                <div class="talk-buttons">
-                    <Anew view=to_lesson />
-                </div>
-                <div class="talk-progress">{children()} <CloseButton name=library_text::CLOSE_ANSWER close /></div>
-            </div>
+        <section class="talk-text" id="answer" tabindex="0" aria-label=t(library_text::ANSWER)>
+            <Anew view=said />
         </section>
-    }
-}
-
-/// The button that leads from the strip of an answer to the layout with all tools.
-#[component]
-pub fn AllToolsButton() -> impl IntoView {
-    let page = use_page();
-    view! {
-        <button class="quiet" on:click=move |_| page.show_tools()>
-            {t(common::ALL_TOOLS)}
-        </button>
+        <div class="talk-buttons">
+            <button class="primary" hidden=has_no_story on:click=move |_| page.tell_story(0)>
+                {t("Read from the start")}
+            </button>
+            <Anew view=to_lesson />
+        </div>
     }
 }
 
@@ -150,11 +124,7 @@ fn ToLessonButton(told: ShownAnswer) -> impl IntoView {
     let lesson = told.lesson?;
     let words = t(lesson_text::open(lesson, Course::first().chapters()));
     let go = move |_| course_view::go(page, lesson);
-    Some(view! {
-        <button class="primary" on:click=go>
-            {words}
-        </button>
-    })
+    Some(view! { <button on:click=go>{words}</button> })
 }
 
 /// The answer as a notice, in the layout with all tools.

@@ -104,11 +104,6 @@ pub fn rule(number: usize, rule: &str) -> Text {
     text!("Your rule {n}: {rule}", n = number, rule = rule.to_owned())
 }
 
-/// Returns the place in a lesson for a screen reader.
-pub fn place(stop: usize, of: usize) -> Text {
-    text!("Stop {n} of {all}", n = stop, all = of)
-}
-
 /// Returns the advice after a link to an unknown stop.
 pub fn so_many_stops(count: usize) -> Text {
     text!("This lesson has the stops 1 to {n}.", n = count)

@@ -1,7 +1,7 @@
 //! The strip of a lesson under the picture: the text of a stop, and the button or the answers that go on.
 
 use leptos::prelude::*;
-use raft_sim_classroom::lesson::{Button, Detour, LessonStop, heading_and_rest};
+use raft_sim_classroom::lesson::{Button, Detour, LessonStop};
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario::Quiz;
 use raft_sim_scenario::text::Text;
@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use super::course::Course;
 use super::course_view::{go_back, go_on, try_rule};
 use super::{lesson_text as words, library_text};
-use crate::dom::flow::{Anew, Each, Repeat, When};
+use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
@@ -18,7 +18,8 @@ use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::open_lesson::OpenLesson;
 use crate::state::place_link::PlaceLink;
-use crate::state::sentence::{Words, lead_while};
+use crate::state::sentence::lead_while;
+use crate::state::stop_view::{Dashes, LatestEvents, StopWords};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -114,8 +115,6 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
     });
     let is_still = Memo::new(move |_| !page.playing.get());
     lead_while(page, is_still, said);
-    let heading = Memo::new(move |_| said.with(|said| heading_and_rest(said).0.to_owned()));
-    let rest = Memo::new(move |_| said.with(|said| heading_and_rest(said).1.to_owned()));
     let after = move |text: fn(&OpenLesson) -> Option<Text>| {
         move || t(page.lesson.with_some(|it| text(it).filter(|_| is_still.get())).unwrap_or_default())
     };
@@ -126,19 +125,14 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
             </When>
             <p class="stop-verdict">{after(verdict)}</p>
             <div id="stop-says">
-                <p class="stop-heading">
-                    <Words said=heading />
-                </p>
-                <p>
-                    <Words said=rest />
-                </p>
+                <StopWords said />
             </div>
             <p class="stop-rule">{after(rule)}</p>
         </div>
     }
 }
 
-/// The latest events on the way to the next stop. They follow each other too fast for a screen reader, which gets the stop.
+/// The latest events on the way to the next stop.
 #[component]
 fn EventCaptions() -> impl IntoView {
     const SHOWN: usize = 4;
@@ -154,13 +148,7 @@ fn EventCaptions() -> impl IntoView {
         });
         all.split_off(all.len().saturating_sub(SHOWN))
     };
-    view! {
-        <ol id="lesson-events" aria-live="off">
-            <Each items=captions let:caption>
-                <li>{t(caption)}</li>
-            </Each>
-        </ol>
-    }
+    view! { <LatestEvents captions /> }
 }
 
 /// Returns the verdict on the answer to the question of the stop before, and the reason for the right one.
@@ -310,11 +298,7 @@ fn LessonProgress() -> impl IntoView {
             <button class="quiet" disabled=is_first on:click=move |_| go_back(page)>
                 {t(words::EARLIER)}
             </button>
-            <span class="dashes" role="img" aria-label=move || t(words::place((place() + 1).min(count()), count()))>
-                <Repeat count let:dash>
-                    <i class:shown=move || dash <= place()></i>
-                </Repeat>
-            </span>
+            <Dashes progress=Memo::new(move |_| ((place() + 1).min(count()), count())) />
         </div>
     }
 }

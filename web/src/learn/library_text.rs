@@ -22,8 +22,6 @@ pub const BUGS: &str = "Bugs to watch";
 pub const QUESTIONS: &str = "Frequent questions";
 /// The name of the strip with an answer.
 pub const ANSWER: &str = "Answer";
-/// The button that closes an answer.
-pub const CLOSE_ANSWER: &str = "Close the answer";
 /// The button that opens the run of a common mistake.
 pub const WHY_NOT: &str = "Show why not";
 /// The link to the pages of the answers.

@@ -7,12 +7,12 @@ use super::counterfactual::CounterfactualOffer;
 use super::writing_view::WrittenAnswer;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::signal::WithSome as _;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::state::quiz::{Asked, Halt, Mark};
 use crate::state::quiz_text as words;
-use crate::state::sentence::PointingSentence;
+use crate::state::sentence::{PointingSentence, Sentence};
 use crate::text::common;
 use crate::text::language::{authored, t, verbatim};
 
@@ -20,12 +20,7 @@ use crate::text::language::{authored, t, verbatim};
 #[component]
 pub fn QuizCard() -> impl IntoView {
     let page = use_page();
-    let asked = Memo::new(move |_| {
-        page.waits.with(|waits| match waits {
-            Some(Halt::Asked(asked)) => Some(asked.clone()),
-            _ => None,
-        })
-    });
+    let asked = present_question(page);
     let said = move || {
         page.waits.with(|waits| match waits {
             Some(Halt::Said(text)) => text.clone(),
@@ -72,6 +67,45 @@ pub fn QuizCard() -> impl IntoView {
                 {move || t(if open() { words::SKIP } else { common::GO_ON })}
             </button>
         </div>
+    }
+}
+
+fn present_question(page: Page) -> Memo<Option<Asked>> {
+    Memo::new(move |_| {
+        page.waits.with(|waits| match waits {
+            Some(Halt::Asked(asked)) => Some(asked.clone()),
+            _ => None,
+        })
+    })
+}
+
+/// The question of a stop in the viewer. The verdict takes the place of the answers, so that the picture keeps its room.
+#[component]
+pub fn StoryQuestion() -> impl IntoView {
+    let page = use_page();
+    let asked = present_question(page);
+    let has_answers = move || asked.with_some(|asked| !asked.given || asked.written().is_some());
+    view! {
+        <When holds=move || asked.with(Option::is_some)>
+            <div class="story-question">
+                <p id="stop-says">
+                    <PointingSentence text=move || Text::from(asked.with_some(|it| it.quiz.question.clone())) />
+                </p>
+                <When holds=has_answers>
+                    <QuizAnswers asked />
+                </When>
+                <When holds=move || has_answers() && asked.with_some(Asked::wants_all)>
+                    <GiveAnswersButton asked />
+                </When>
+                <p class="story-verdict" hidden=move || !asked.with_some(|asked| asked.given)>
+                    <b>{move || t(asked.with_some(Asked::verdict).unwrap_or_default())}</b>
+                    " "
+                    <Sentence text=move || asked.with_some(Asked::reason).unwrap_or_default() />
+                    " "
+                    {(!page.embed).then(|| view! { <CounterfactualOffer asked /> })}
+                </p>
+            </div>
+        </When>
     }
 }
 

@@ -2,7 +2,7 @@
 //! present moment, or stops at the first violation.
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_explain::narration::title;
 use raft_sim_scenario::text::Text;
@@ -18,7 +18,6 @@ use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
 use crate::state::side_panel::{Panel, PanelId, from_the_top};
-use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 
@@ -176,7 +175,8 @@ fn KnownFailure(bug: Bug) -> impl IntoView {
     let open = move |_| {
         let text =
             scenarios::BROKEN.iter().find(|shipped| shipped.name == bug.name()).map_or("", |shipped| shipped.text);
-        page.dispatch(Task::OpenText(text.to_owned(), View::default()));
+        // The list of rules stays open beside the run.
+        page.go(Route { frame: Some(Frame::Tools), ..Place::Text(text.into()).into() });
     };
     view! {
         <small hidden=row.seen.is_empty()>

@@ -1,7 +1,7 @@
 //! The subject of a link, which is the story or the present moment, and the preview of what it opens.
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::share_link::route::Place;
 use raft_sim_explain::storyboard::{StopText, Walk, stops_in};
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
 use raft_sim_scenario::text;
@@ -13,7 +13,7 @@ use crate::scene::still::StillPicture;
 use crate::scene::translated;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
-use crate::state::playback::Playback;
+use crate::state::playback::{self, Playback};
 use crate::state::share_form::AsksForStory;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -23,9 +23,7 @@ const MAX_MOVES: usize = 2_000;
 
 /// Returns the stops of the open run; none if its link cannot tell a story.
 pub fn stops(page: Page) -> Vec<StopText> {
-    let scenario = page.scenario();
-    let has_task = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
-    let is_told = !has_task && !scenario.programs.are_needed() && !page.has_lesson() && !page.has_level();
+    let is_told = playback::is_story(&page.labelled()) && !page.has_lesson() && !page.has_level();
     if is_told { stops_in(&page.labelled()) } else { Vec::new() }
 }
 
@@ -43,9 +41,8 @@ pub fn begins_with_story(page: Page) -> bool {
 /// Returns the link to the story, or to the present moment.
 pub fn link(page: Page, is_story: bool) -> String {
     let route = match (page.layout.get_untracked() == Layout::Board, is_story) {
-        (true, true) => Route { view: Default::default(), ..page.route_to_board() },
         (true, false) => page.route_to_board(),
-        (false, true) => Place::of_run(&page.labelled()).into(),
+        (_, true) => Place::of_run(&page.labelled()).into(),
         (false, false) => return page.link(),
     };
     browser::published() + &route.to_string()

@@ -19,7 +19,7 @@ use crate::state::board::BoardState;
 use crate::state::embed_options::Part;
 use crate::state::lens::{Lens, LensNotes};
 use crate::state::open_lesson::OpenLesson;
-use crate::state::playback::Playback;
+use crate::state::playback::{Playback, Reader};
 use crate::state::quiz::Halt;
 use crate::text::common;
 use crate::text::language::t;
@@ -48,12 +48,15 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     let mut view = choices(page, playback);
     (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
     view.labels = playback.labels();
-    view.has_facts &= !playback.is_by_hand() || moment.has_lost_entry();
+    view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
     (view.circled, view.links, view.message_notes) = (&highlight.messages, &links, &message_notes);
     for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
         if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
             (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
             (view.is_phone, view.is_board) = (screen.is_phone, playback.is_board(view.width));
+            if playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
+                screen.shrink_to_fit(&moment, &mut view);
+            }
             screen.show(&moment, &view, pass);
         }
     }
@@ -86,10 +89,10 @@ fn keep_forms(moment: &mut Moment<'_>, telling: &mut Vec<u64>, is_playing: bool)
     telling.extend(moment.messages.iter().filter(|it| is_playing && !it.is_routine).map(|it| it.id));
 }
 
-/// Returns true while a lesson asks a question, whose answer the picture must not give away.
+/// Returns true while a lesson or a story asks a question, whose answer the picture must not give away.
 fn is_predicting(page: Page, playback: &Playback) -> bool {
     let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|lesson| lesson.stop().question.is_some());
-    playback.is_lesson() && page.lesson.with_untracked(asks)
+    playback.is_lesson() && page.lesson.with_untracked(asks) || playback.reader().is_some_and(Reader::has_open_question)
 }
 
 /// Returns the parts of the picture that the page shows now.
@@ -113,6 +116,13 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     view.is_moving = playback.playing;
     view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
+    if let Some(reader) = playback.reader() {
+        view.has_facts = !reader.has_open_question();
+        view.has_idle_clients = reader.has_requests();
+        view.is_whiteboard = reader.walk().story().is_drawn();
+        view.is_moving &= !reader.has_arrived();
+        view.final_index = reader.longest_log();
+    }
     view
 }
 

@@ -30,7 +30,7 @@ impl Page {
         if self.figure.readonly {
             return false;
         }
-        self.experiment();
+        self.experiment_here();
         self.keep_way_to_story();
         let is_wall = matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. });
         match self.change(|playback| playback.act(action)) {

@@ -11,6 +11,9 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
 
+/// The position of the end of a story, whose number only a simulation can tell.
+pub const END: usize = usize::MAX;
+
 /// The thing that is open. The layout, the URL and the title of the tab follow from it.
 #[derive(Clone, PartialEq)]
 pub enum Activity {
@@ -33,6 +36,8 @@ pub struct Sandbox {
     pub hides_tools: bool,
     /// True if the run is on the whiteboard.
     pub is_by_hand: bool,
+    /// True if the viewer tells the run.
+    pub is_story: bool,
     /// The scenario of the library from which the run began.
     pub library_scenario: Option<&'static str>,
     /// The answer that the run shows.
@@ -67,7 +72,9 @@ pub enum Layout {
     Level,
     /// An exercise: its task, the picture, and the controls of time.
     Exercise,
-    /// An answer: like a lesson, with the answer to a question of the user.
+    /// The viewer: the picture, one caption, and the way from stop to stop.
+    Story,
+    /// An answer: the same frame, with the answer to a question of the user.
     Answer,
     /// A presentation: the same, large.
     Present,
@@ -84,7 +91,8 @@ impl Layout {
     pub fn name(self) -> &'static str {
         match self {
             Layout::Start => "start",
-            Layout::Lesson | Layout::Answer => "lesson",
+            Layout::Lesson => "lesson",
+            Layout::Story | Layout::Answer => "story",
             Layout::Level => "level",
             Layout::Exercise => "exercise",
             Layout::Present => "present",
@@ -133,6 +141,7 @@ impl Activity {
             _ if is_presenting => Layout::Present,
             Activity::Home => Layout::Start,
             Activity::Lesson(_) => Layout::Lesson,
+            Activity::Sandbox(sandbox) if sandbox.is_story => Layout::Story,
             Activity::Sandbox(sandbox) if !sandbox.hides_tools => Layout::Tools,
             Activity::Sandbox(sandbox) if sandbox.answer.is_some() => Layout::Answer,
             Activity::Sandbox(_) => Layout::Exercise,
@@ -160,8 +169,10 @@ impl Activity {
             Activity::Lesson(_) | Activity::Level(_) => {
                 self.fixed_route().map(|it| Box::new(Route { back: None, ..it }))
             }
-            // The way back to a linked moment belongs to the run of that link.
-            Activity::Sandbox(sandbox) => sandbox.back.clone().filter(|back| !has_moment(&back.view)),
+            // The way back to a linked moment or a story belongs to the run of that link.
+            Activity::Sandbox(sandbox) => {
+                sandbox.back.clone().filter(|back| !has_moment(&back.view) && !is_stop_of_story(back))
+            }
             Activity::Home | Activity::Missing(_) => None,
         }
     }
@@ -177,7 +188,7 @@ impl Activity {
     pub fn with_tools(&self) -> Activity {
         self.sandbox().map_or_else(
             || self.with_new_run(),
-            |it| Sandbox { hides_tools: false, is_by_hand: false, ..it.clone() }.into(),
+            |it| Sandbox { hides_tools: false, is_by_hand: false, is_story: false, ..it.clone() }.into(),
         )
     }
 
@@ -194,6 +205,9 @@ impl Activity {
 
     /// Returns the activity for the route of a run. The caller has looked up the names of the route for `sandbox`.
     pub fn of_run(route: &Route, sandbox: Sandbox, run: RunKind, prefers_tools: bool) -> Activity {
+        if sandbox.is_story {
+            return Sandbox { back: route.back.clone(), ..sandbox }.into();
+        }
         let is_by_hand = match route.frame {
             Some(frame) => frame == Frame::Board,
             None if matches!(route.place, Place::Board(_)) => true,
@@ -226,7 +240,7 @@ impl Activity {
             Layout::Board => Frame::Board,
             _ => Frame::Tools,
         };
-        route.frame = (implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);
+        route.frame = (!sandbox.is_story && implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);
         if library_scenario(&route) != sandbox.library_scenario {
             route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
         }
@@ -269,4 +283,33 @@ pub fn library_scenario(route: &Route) -> Option<&str> {
 /// Returns true if a link opens paused at a moment.
 pub fn has_moment(view: &View) -> bool {
     view.at.is_some() || view.event.is_some()
+}
+
+/// The name of the answer that is the description of the open scenario.
+pub const ABOUT: &str = "about";
+
+/// Returns true if a route opens the viewer, provided that its run is a story.
+pub fn asks_for_story(route: &Route) -> bool {
+    let View { select, speed, compare, .. } = route.view;
+    let has_tool = select.is_some() || speed.is_some() || compare.is_some() || route.needs_program;
+    let is_bare = match route.answer.as_deref() {
+        Some(answer) => answer == ABOUT && route.frame.is_none_or(|frame| frame == Frame::Answer),
+        None => route.frame.is_none(),
+    };
+    is_bare && !has_tool && !has_moment(&route.view) && !matches!(route.place, Place::Board(_))
+}
+
+/// Returns true if a way back leads to the viewer.
+pub fn is_stop_of_story(route: &Route) -> bool {
+    route.stop.is_some() && matches!(route.place, Place::Demo(_) | Place::Scenario(_))
+}
+
+/// Returns the value of `&stop=` for a position in a story.
+pub fn stop_name(position: usize) -> String {
+    if position == END { "end".into() } else { position.to_string() }
+}
+
+/// Returns the position for a value of `&stop=`, in a story with this many stops.
+pub fn stop_position(name: &str, stops: usize) -> Option<usize> {
+    if name == stop_name(END) { Some(END) } else { name.parse().ok().filter(|number| *number <= stops) }
 }

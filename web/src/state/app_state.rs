@@ -22,7 +22,7 @@ use raft_sim_picture::mentions::Mention;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
-use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
+use super::activity::{Activity, Layout, Sandbox, ShownAnswer, stop_name};
 use super::embed_options::{Figure, Part, is_about_logs, rows_fit};
 use super::fixed_times::is_arranged;
 use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
@@ -30,7 +30,7 @@ use super::lens::Lens;
 use super::navigation::Origin;
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
-use super::playback::{Pace, Playback};
+use super::playback::{Bookmark, Pace, Playback};
 use super::popover::Popover;
 use super::progress::Tried;
 use super::quiz::Halt;
@@ -295,6 +295,8 @@ pub struct PageState {
     pub pace: RwSignal<Option<Pace>>,
     /// The reason why the run waits for the reader.
     pub waits: RwSignal<Option<Halt>>,
+    /// The position in the story, while the viewer tells the run.
+    pub bookmark: RwSignal<Option<Bookmark>>,
     /// The scenario's title.
     pub title: RwSignal<String>,
     /// The description of the scenario.
@@ -387,6 +389,7 @@ impl Page {
             playing: RwSignal::new(false),
             pace: RwSignal::new(None),
             waits: RwSignal::new(None),
+            bookmark: RwSignal::new(None),
             title: RwSignal::default(),
             about: RwSignal::default(),
             chosen: RwSignal::new(None),
@@ -495,7 +498,9 @@ impl Page {
     pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
         self.forget_choices();
         if self.embed {
-            let has_room = rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
+            // The viewer shrinks its picture until the rows fit.
+            let has_room = self.layout.get_untracked() == Layout::Story
+                || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
             self.needs_rows.set_if_new(has_room && (run.is_drawn() || is_about_logs(&run.scenario)));
         }
         self.update(|model| {
@@ -576,6 +581,10 @@ impl Page {
 
     /// Returns the link to the current moment.
     pub fn link(&self) -> String {
+        if let Some(bookmark) = self.read(|playback| Some(playback.reader()?.bookmark())) {
+            let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
+            return browser::published() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
+        }
         if self.layout.get_untracked() == Layout::Board {
             return browser::published() + &self.story_route().to_string();
         }

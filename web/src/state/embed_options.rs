@@ -14,6 +14,11 @@ mod table;
 /// The height of a figure with a lesson or a level: its picture and its strip.
 pub const STAGED_HEIGHT: u32 = 680;
 
+/// Returns the least height of a figure in the viewer. In a narrow one, the caption has more lines.
+pub fn story_height(width: i32) -> i32 {
+    if width < 560 { 600 } else { 474 }
+}
+
 /// A visible part of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
@@ -107,6 +112,10 @@ pub struct Figure {
     pub poster: bool,
     /// True if the figure has the menus, keys and first run of RaftScope.
     pub raftscope: bool,
+    /// True if the viewer can replace the controls: the options ask for nothing that it lacks.
+    pub tells_stories: bool,
+    /// True if the viewer shows the title.
+    pub has_story_title: bool,
 }
 
 impl Figure {
@@ -122,6 +131,8 @@ impl Figure {
         has_caption: true,
         poster: false,
         raftscope: false,
+        tells_stories: true,
+        has_story_title: true,
     };
 
     /// Reads the options from a query. Ignores unknown values, which can belong to a later version.
@@ -149,6 +160,8 @@ impl Figure {
             has_caption: !exam && if raftscope { on("caption") } else { !off("caption") },
             poster: if raftscope { on("poster") } else { !off("poster") },
             raftscope,
+            tells_stories: !raftscope && value("controls").is_none(),
+            has_story_title: value("view").is_none(),
         };
         if figure.parts == u8::MAX {
             // `all` is the ring with the logs beside it.
@@ -166,6 +179,9 @@ impl Figure {
         // The poster is part of the picture.
         figure.poster &= figure.shows(Part::Ring);
         figure.has_caption &= figure.shows(Part::Ring);
+        figure.tells_stories &=
+            figure.has_caption && ![Part::Logs, Part::Story, Part::Time].into_iter().any(|part| figure.shows(part));
+        figure.has_story_title |= figure.shows(Part::Title);
         figure
     }
 

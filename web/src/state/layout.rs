@@ -50,13 +50,14 @@ impl Page {
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
         let has_rows = match self.layout.get() {
-            Layout::Tools if self.embed => return self.figure_arrangement(),
+            Layout::Tools | Layout::Story if self.embed => return self.figure_arrangement(),
             Layout::Tools => return self.chosen_arrangement.get(),
             Layout::Start => self.tried.get().write,
             Layout::Board
             | Layout::Lesson
             | Layout::Level
             | Layout::Exercise
+            | Layout::Story
             | Layout::Answer
             | Layout::Present
             | Layout::Missing => true,

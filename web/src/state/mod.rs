@@ -38,6 +38,8 @@ pub(crate) mod modal;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
+mod open_story;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod place_link;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod popover;
@@ -53,6 +55,8 @@ pub(crate) mod settings;
 pub(crate) mod share_form;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod stop_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod tasks;
 #[cfg(target_arch = "wasm32")]

@@ -26,7 +26,7 @@ impl Page {
         let (activity, was_playing) = (untrack(|| self.activity()), self.playing.get_untracked());
         let sandbox = activity.sandbox().or(activity.with_new_run().sandbox()).cloned().unwrap_or_default();
         self.poster.set(false);
-        self.enter(Sandbox { is_by_hand: true, ..sandbox }.into());
+        self.enter(Sandbox { is_by_hand: true, is_story: false, ..sandbox }.into());
         self.state::<LeftAuto>().0.replace(Some((self.scenario(), was_playing, self.visit.get_untracked())));
         self.forget_choices();
         self.change(|_| ());

@@ -12,6 +12,7 @@ use super::activity::{Activity, Layout, Sandbox, has_moment};
 use super::app_state::Page;
 use super::first_run;
 use super::layout::{prefer_tools, prefers_tools};
+use super::playback::Playback;
 use super::side_panel::STORY;
 use super::tasks::Task;
 use crate::dom::signal::SetIfNew as _;
@@ -35,6 +36,11 @@ impl Page {
 
     /// Goes to another place, which adds an entry to the browser's history. Call it before the run changes.
     pub fn enter(&self, activity: Activity) {
+        self.enter_with(activity, &Playback::end_staging);
+    }
+
+    /// Does the same. `release` makes the run an ordinary one, after the history has noted the place that it leaves.
+    pub(super) fn enter_with(&self, activity: Activity, release: &dyn Fn(&mut Playback)) {
         self.dispatch(Task::LeavePlace);
         self.visit.update(|visit| *visit += 1);
         if activity.layout(true) != Layout::Present {
@@ -45,7 +51,7 @@ impl Page {
             self.popover.set_if_new(None);
             self.lens.set_if_new(None);
         }
-        self.update(|model| model.playback.end_staging());
+        self.update(|model| release(&mut model.playback));
         self.advance(activity);
         self.choose_pace();
     }
@@ -84,16 +90,24 @@ impl Page {
     /// Shows the same run with all tools, because the user has asked for one of them.
     pub fn show_tools(&self) {
         self.present(false);
+        self.leave_story(false, true);
         if self.layout.get_untracked() != Layout::Tools {
             self.enter_tools();
         }
     }
 
-    /// Makes the run of a lesson or a level a free one. A presentation goes on.
+    /// Makes the run of a lesson, a level or a story a free one. A presentation goes on.
     pub fn experiment(&self) {
-        if self.has_lesson() || self.has_level() {
+        if self.has_story() {
+            self.experiment_with_story();
+        } else if self.has_lesson() || self.has_level() {
             self.enter_tools();
         }
+    }
+
+    /// Does the same for the run of an answer, too, whose frame has no controls for time.
+    pub fn experiment_here(&self) {
+        if self.layout.get_untracked() == Layout::Answer { self.enter_tools() } else { self.experiment() }
     }
 
     fn enter_tools(&self) {

@@ -5,9 +5,9 @@ use leptos::web_sys::MouseEvent;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::text;
 
-use super::activity::has_moment;
+use super::activity::{Layout, has_moment, is_stop_of_story};
 use super::app_state::{Page, use_page};
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
 use crate::text::language::t;
 
 /// A link to a route.
@@ -47,7 +47,7 @@ pub fn BackLink() -> impl IntoView {
     let link = move || {
         let route = *back.get()?;
         let words = match route.place {
-            _ if route.frame == Some(Frame::Board) => text!("Back to the story"),
+            _ if route.frame == Some(Frame::Board) || is_stop_of_story(&route) => text!("Back to the story"),
             _ if has_moment(&route.view) => text!("Back to the original run"),
             Place::Level(_) | Place::Text(_) if route.stop.is_none() => text!("Back to the level"),
             _ => text!("Back to the lesson"),
@@ -59,4 +59,35 @@ pub fn BackLink() -> impl IntoView {
         })
     };
     view! { <Anew view=link /> }
+}
+
+/// The way from a run with stops to the viewer, unless the run has another way back.
+#[component]
+pub fn ReadButton() -> impl IntoView {
+    let page = use_page();
+    let is_offered = move || {
+        page.version.track();
+        let has_back = page.activity.with(|activity| activity.sandbox().is_none_or(|it| it.back.is_some()));
+        !has_back && matches!(page.layout.get(), Layout::Tools | Layout::Board) && page.can_tell()
+    };
+    view! {
+        <When holds=is_offered>
+            <button class="quiet read-story" title=t("Read from the start") on:click=move |_| page.tell_story(0)>
+                <span>{t("Read from the start")}</span>
+            </button>
+        </When>
+    }
+}
+
+/// The way from an experiment in an embed to its story.
+#[component]
+pub fn BackToStoryLink() -> impl IntoView {
+    let page = use_page();
+    let has_story =
+        move || page.activity.with(|it| it.sandbox().and_then(|it| it.back.as_deref()).is_some_and(is_stop_of_story));
+    view! {
+        <When holds=has_story>
+            <BackLink />
+        </When>
+    }
 }

@@ -6,8 +6,12 @@ mod changes;
 mod guide;
 mod lesson;
 mod level;
+mod outline;
+mod reader;
 mod reading;
 mod script_end;
+mod schedule;
+mod story;
 mod texts;
 
 use std::collections::VecDeque;
@@ -37,8 +41,11 @@ use crate::scene::history::History;
 use guide::Guide;
 use lesson::NextStop;
 use level::ShownLevel;
+pub use reader::{Bookmark, Reader};
 use reading::{Limit, Reading};
 use script_end::AtScriptEnd;
+use story::Telling;
+pub use story::{Autoplay, Turn, is_story};
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
 /// scenario.
@@ -169,6 +176,8 @@ enum Drive {
     Lesson { stop: NextStop, obeys_speed: bool },
     /// A level stands at the end of the player's moves.
     Level(ShownLevel),
+    /// The viewer moves from stop to stop.
+    Story(Box<Telling>),
 }
 
 impl Drive {
@@ -260,7 +269,7 @@ impl Playback {
 
     /// Returns the current world.
     pub fn world(&self) -> &World {
-        self.timeline.run().world()
+        self.reader().map_or(self.timeline.run().world(), |reader| reader.walk().world())
     }
 
     /// Returns the current run with the remaining steps of its scenario.
@@ -379,11 +388,11 @@ impl Playback {
         }
     }
 
-    /// Lets the run move as a layout needs it. A lesson and a level stay what they are.
+    /// Lets the run move as a layout needs it. A lesson, a level and a story stay what they are.
     pub fn adapt_to(&mut self, layout: Layout, has_caption: bool) {
         match &mut self.drive {
             Drive::Lesson { obeys_speed, .. } => *obeys_speed = false,
-            Drive::Level(_) => {}
+            Drive::Level(_) | Drive::Story(_) => {}
             drive if layout == Layout::Board => {
                 *drive = Drive::ByHand;
                 self.playing = false;
@@ -478,6 +487,9 @@ impl Playback {
             return;
         }
         asked.event = events;
+        if matches!(self.drive, Drive::Story(_)) {
+            return self.answered_in_story();
+        }
         if let Answers::Run(predicate) = &asked.quiz.answers {
             asked.prediction = predict(self.timeline.run(), predicate, MAX_EVENTS_AHEAD);
             if asked.prediction.is_some_and(|prediction| prediction.event > events) {
@@ -507,6 +519,9 @@ impl Playback {
 
     /// Starts to play.
     pub fn play(&mut self) {
+        if self.reader().is_some() {
+            return self.autoplay(Autoplay::Notes);
+        }
         self.count_note_as_read();
         self.decline_choice();
         self.waits = self.next.pop_front();
@@ -523,6 +538,7 @@ impl Playback {
     /// Pauses. A lesson does that only at a stop.
     pub fn pause(&mut self) {
         self.skip_to_stop();
+        self.autoplay(Autoplay::Off);
         self.playing = false;
     }
 

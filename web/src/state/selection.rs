@@ -41,6 +41,8 @@ impl Page {
         self.chosen.set(Some(chosen));
         self.panel.set(DETAILS);
         let menu = open && !self.poster.get_untracked() && !self.figure.readonly;
+        // The viewer shows the checks of a message instead.
+        let menu = menu && !(self.has_story() && chosen.message().is_some());
         self.menu.set(menu && self.whereabouts(chosen).is_some());
         self.refresh(true);
     }

@@ -17,6 +17,9 @@ const PLAY: u64 = 1_800;
 /// The same for a frame that draws nothing.
 const PLAY_IN_A_RUSH: u64 = 4_000;
 
+/// The same in the viewer, which draws only one picture, and simulates ahead of its reader.
+const PLAY_A_STORY: u64 = 8_000;
+
 /// The number of events in a frame above which fast play is a rush: messages arrive before an eye can follow them.
 const RUSH: u64 = 160;
 
@@ -40,7 +43,7 @@ impl Model {
 
     /// Returns true if the next frame shows another picture although the run may be the same.
     fn is_unsettled(&self) -> bool {
-        self.is_stale || self.stage.is_sliding() || self.logs.is_sliding()
+        self.is_stale || self.stage.is_sliding() || self.logs.is_sliding() || self.playback.is_preparing()
     }
 
     /// Continues a jump or a search. Returns the result of a search that has ended.
@@ -105,6 +108,11 @@ impl Page {
                 has_arrived = !model.under_way();
                 return true;
             }
+            if model.playback.reader().is_some() {
+                let moved = model.playback.tick_story(real, &mut scheduler::time(PLAY_A_STORY));
+                has_arrived = moved && !model.playback.playing;
+                return moved || model.is_stale || model.stage.is_sliding();
+            }
             model.run_on(real) | model.is_unsettled()
         });
         if moved == Some(true) {
@@ -149,6 +157,7 @@ impl Page {
 
     /// Goes to a time.
     pub fn seek(&self, to: Time) {
+        self.unfold_story();
         self.experiment();
         let there = self.change(|playback| playback.seek(to));
         if !there {
@@ -186,11 +195,13 @@ impl Page {
 
     /// Goes to the moment after an event.
     pub fn seek_event(&self, event: u64) {
+        self.unfold_story();
         self.change(|playback| playback.seek_event(event));
     }
 
     /// Goes this many events forward, or back if negative.
     pub fn step(&self, events: i64) -> u64 {
+        self.unfold_story();
         self.experiment();
         self.poster.set(false);
         if events < 0 {
@@ -215,6 +226,7 @@ impl Page {
 
     /// Sets the speed; `None` is the automatic pace.
     pub fn set_pace(&self, pace: Option<Pace>) {
+        self.unfold_story();
         self.pace.set(pace);
         self.change(|playback| playback.set_pace(pace));
     }

@@ -59,10 +59,11 @@ pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
         model.announce_due = real + 1_500_000;
         let since = std::mem::replace(&mut model.announced, current);
-        // In an exam, a lesson and a level, the description of the picture has to do.
+        // In an exam, a lesson, a level and the viewer, the description of the picture has to do.
         if since != usize::MAX
             && !page.figure.exam
             && !playback.is_staged()
+            && playback.reader().is_none()
             && let Some(news) = news(playback, since)
         {
             page.live.set_if_new(news);

@@ -31,6 +31,8 @@ pub const SAMPLE_LOGS: &str = "#logs=1.1.2_1.1.3_1";
 pub const POSSIBLE_LOGS: &str = "Could these logs exist?";
 /// The title of a run without a scenario.
 pub const UNTITLED: &str = "Free play";
+/// The name of a story without a title.
+pub const UNTITLED_STORY: &str = "A story about Raft";
 
 /// The explanation of the scenarios with a bug.
 pub const ONE_RULE_OFF: &str = "In each of these scenarios, one rule of Raft is off. Most of them violate a safety property. In the others, the cluster stops making progress.";
@@ -198,9 +200,6 @@ pub fn kind(kind: MessageKind) -> &'static str {
 pub fn message(flight: &Flight) -> Text {
     text!("{kind}, {from} → {to}", kind = kind(flight.kind()), from = flight.from, to = flight.to)
 }
-
-/// The button that shows all tools.
-pub const ALL_TOOLS: &str = "All tools";
 
 /// The button that scrolls the logs back.
 pub const EARLIER_ENTRIES: &str = "Earlier entries";

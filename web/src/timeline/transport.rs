@@ -10,6 +10,7 @@ use crate::dom::icons::{BackIcon, ForwardIcon, PauseIcon, PlayIcon};
 use crate::state::app_state::use_page;
 use crate::state::embed_options::{Control, Part};
 use crate::state::mode::ModeSwitch;
+use crate::state::place_link::BackToStoryLink;
 use crate::state::playback::Pace;
 use crate::text::language::t;
 
@@ -31,6 +32,7 @@ pub fn ControlBar(children: Children) -> impl IntoView {
             {(page.embed && has(Control::Next)).then(|| view! { <NextInStoryButton /> })}
             {(!slim).then(|| view! { <span class="space" /> })}
             {has(Control::Faults).then(children)}
+            {page.embed.then(|| view! { <BackToStoryLink /> })}
             {(page.embed && page.figure.has_switch()).then(|| view! { <ModeSwitch /> })}
             {(page.embed && page.figure.links).then(|| view! { <PlaygroundLink /> })}
         </section>

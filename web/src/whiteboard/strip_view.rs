@@ -37,10 +37,12 @@ pub fn StoryStrip() -> impl IntoView {
         <section class="story-strip" aria-label=t("Captions and stops")>
             <Anew view=warning />
             <CaptionRow />
-            <div class="stops-row">
-                <Stops />
-                {(!page.embed).then(|| view! { <UsesOfStops /> })}
-            </div>
+            <When holds=move || has_stops(page)>
+                <div class="stops-row">
+                    <Stops />
+                    {(!page.embed).then(|| view! { <UsesOfStops /> })}
+                </div>
+            </When>
         </section>
     }
 }
@@ -85,8 +87,10 @@ fn CaptionRow() -> impl IntoView {
     view! {
         <div class="caption-row">
             <Anew view=content />
-            <TurnButton is_forward=false />
-            <TurnButton is_forward=true />
+            <When holds=move || has_stops(page)>
+                <TurnButton is_forward=false />
+                <TurnButton is_forward=true />
+            </When>
             <button
                 class="undo"
                 hidden=page.figure.readonly
@@ -294,4 +298,9 @@ fn UsesOfStops() -> impl IntoView {
             </div>
         </When>
     }
+}
+
+/// Returns false in an embed whose stops the viewer tells. Its whiteboard is only for experiments.
+fn has_stops(page: Page) -> bool {
+    !page.embed || !page.figure.tells_stories
 }

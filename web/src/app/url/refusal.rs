@@ -1,8 +1,8 @@
 //! The errors of a route, and their notices.
 
 use raft_sim_engine::share_link::LinkError;
-use raft_sim_scenario::ParseError;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{ParseError, text};
 
 use crate::embed::figure;
 use crate::state::app_state::Page;
@@ -14,6 +14,8 @@ pub(super) enum Refusal {
     Link(LinkError),
     /// The text of a scenario has a mistake.
     Mistake { text: String, mistake: Box<ParseError> },
+    /// A story with this many stops has no such stop.
+    Stop { found: String, stops: usize },
     /// A linked file did not arrive.
     File { url: String, reason: Text },
     /// The code of another chunk has shown its own error.
@@ -29,6 +31,10 @@ impl Refusal {
             Refusal::Mistake { text, mistake } if page.embed => figure::show_mistake(page, &text, &mistake),
             Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
             Refusal::File { url, reason } => page.tell("The file could not be opened.", reason, url),
+            Refusal::Stop { found, stops } => {
+                let advice = text!("The story has no such stop. Write a number up to {stops}, or “end”.", stops);
+                page.tell("This link could not be opened.", advice, ["stop=", &found].concat());
+            }
             Refusal::AlreadyShown => {}
         }
     }

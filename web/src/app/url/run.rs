@@ -8,18 +8,23 @@ use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::World;
+use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
+use super::refusal::Refusal;
 use super::request::{Obstacle, code, shipped};
 use crate::app::chunks::{BOARD, TOOLS};
 use crate::app::history::LeftRun;
+use crate::dom::browser;
 use crate::program;
-use crate::state::activity::{Activity, Layout, RunKind, Sandbox, has_moment, library_scenario};
+use crate::state::activity::{
+    Activity, Layout, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
+};
 use crate::state::app_state::{Chosen, Model, Page};
 use crate::state::layout::prefers_tools;
 use crate::state::navigation::Origin;
-use crate::state::playback::{Pace, Playback};
+use crate::state::playback::{Pace, Playback, is_story};
 use crate::state::{first_run, scenarios};
 use crate::text::language::authored;
 
@@ -28,6 +33,9 @@ const SEEN_OF_A_FIX: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
 pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+    if opens_viewer(page, &route, run) {
+        return show_story(page, route, run, left);
+    }
     let view = route.view;
     let sandbox = sandbox_of(page, &route)?;
     if page.embed {
@@ -50,6 +58,37 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     {
         page.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
     }
+    Ok(())
+}
+
+fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
+    // Released embeds of drawn stories name the whiteboard.
+    let frame = route.frame.filter(|frame| !page.embed || *frame != Frame::Board);
+    // Whoever runs a program opens a scenario to test it, and the captions are not about that program.
+    let has_program = program::script::key().is_some() || page.read(|playback| playback.live);
+    let is_possible = page.figure.tells_stories && !has_program;
+    is_possible && asks_for_story(&Route { frame, ..route.clone() }) && is_story(run)
+}
+
+/// Shows a story in the viewer, at the stop of its route.
+fn show_story(page: Page, route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+    let route = Route { answer: None, frame: None, ..route };
+    let sandbox = Sandbox { is_story: true, ..sandbox_of(page, &route)? };
+    let run = run.with_scenario(route.view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?);
+    let stops = stops_in(&run).len();
+    let stop = route.stop.as_deref().unwrap_or("0");
+    let position =
+        stop_position(stop, stops).ok_or_else(|| Obstacle::Refused(Refusal::Stop { found: stop.into(), stops }))?;
+    page.notice.set(None);
+    page.enter(Activity::of_run(&route, sandbox, RunKind::Other, false));
+    page.replace_run(run, Time::ZERO, false);
+    restore_branches(page, left);
+    // The beginning is a poster already, unless the options ask for one.
+    if browser::query("poster").is_none() {
+        page.poster.set(false);
+    }
+    page.change(|playback| playback.tell(position, !browser::reduced_motion()));
+    page.update(|model| model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() }));
     Ok(())
 }
 
@@ -93,10 +132,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     go_to_event(page, &view, is_drawn);
     // These changes would otherwise end a jump that takes several frames.
     let jump = page.with(|model| model.jump);
-    match left {
-        Some(left) => left.restore(page),
-        None => page.restore_branches("", fix_branch(page).into_iter()),
-    }
+    restore_branches(page, left);
     if let Some(speed) = view.speed {
         page.set_pace(Some(Pace::of_speed(speed)));
     }
@@ -129,6 +165,13 @@ fn go_to_event(page: Page, view: &View, is_drawn: bool) {
     }
     if view.at == Some(page.now()) {
         page.change(Playback::halt_at_event);
+    }
+}
+
+fn restore_branches(page: Page, left: Option<&LeftRun>) {
+    match left {
+        Some(left) => left.restore(page),
+        None => page.restore_branches("", fix_branch(page).into_iter()),
     }
 }
 

@@ -94,6 +94,7 @@ fn only_the_plain_link_to_an_exercise_follows_the_preference() {
 fn the_url_of_a_run_opens_the_same_activity_whatever_the_preference() {
     let sandboxes = (0..16).map(|bits| Sandbox {
         is_by_hand: false,
+        is_story: false,
         hides_tools: false,
         library_scenario: (bits & 1 != 0).then_some("terms"),
         answer: (bits & 2 != 0).then(|| answer("about".into())),
@@ -110,4 +111,21 @@ fn the_url_of_a_run_opens_the_same_activity_whatever_the_preference() {
             }
         }
     }
+}
+
+#[test]
+fn only_a_link_without_a_moment_a_tool_or_another_frame_asks_for_the_story() {
+    for rest in ["", "&stop=2", "&seed=3&servers=5", "&in=answer&answer=about", "&dialog=library"] {
+        assert!(asks_for_story(&route(&["#demo=terms", rest].concat())), "{rest}");
+    }
+    for rest in "at=0ms event=3 select=S1 speed=1/5 compare=pre-vote.off.on in=tools in=board answer=term".split(' ') {
+        assert!(!asks_for_story(&route(&["#demo=terms&", rest].concat())), "{rest}");
+    }
+}
+
+#[test]
+fn a_linked_file_has_a_stop_unless_its_own_url_takes_it() {
+    let stop = Route { stop: Some("2".into()), ..Place::Src("a.raft?b=1".into()).into() };
+    assert_eq!(route(&stop.to_string()), stop);
+    assert_eq!(route("#src=a.raft?b=1&stop=2"), Place::Src("a.raft?b=1&stop=2".into()).into());
 }

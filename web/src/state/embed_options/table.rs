@@ -15,7 +15,7 @@ pub const OPTIONS: &[Row] = &[
         "controls",
         "`step`, `play`, `clock`, `scrub`, `speed`, `next`, `faults`, `all`, or `0` for none; several with commas",
         "visible controls",
-        "`step,play,clock,scrub`",
+        "those of the viewer, or `step,play,clock,scrub`",
     ],
     &[
         "theme",

@@ -74,7 +74,7 @@ fn waits_for_reader(record: &Record) -> bool {
 }
 
 /// Returns a digest of everything whose change a step shows.
-fn state_of(world: &World) -> u64 {
+pub(super) fn state_of(world: &World) -> u64 {
     let mut numbers = Vec::new();
     for server in world.servers() {
         let (log, commit) = (server.log(), server.commit().0);

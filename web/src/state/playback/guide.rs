@@ -133,7 +133,7 @@ fn is_news(record: &Record) -> bool {
 }
 
 /// Returns the messages in flight whose arrival changes something.
-fn news(world: &World) -> impl Iterator<Item = &Flight> {
+pub(super) fn news(world: &World) -> impl Iterator<Item = &Flight> {
     world.arrivals().filter(|flight| carries_news(flight, world))
 }
 

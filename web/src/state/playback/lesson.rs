@@ -66,6 +66,9 @@ impl Playback {
 
     /// Returns the present moment as the picture shows it.
     pub fn moment(&self) -> Moment<'_> {
+        if let Some(reader) = self.reader() {
+            return reader.moment();
+        }
         let mut moment = match (self.next_stop(), self.level()) {
             (Some(stop), _) => stop.run.moment(self.world(), self.records()),
             (None, Some(level)) => level.moment(self.world(), self.records()),

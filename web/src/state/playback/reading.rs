@@ -12,10 +12,10 @@ use raft_sim_scenario::{MessageKind, Scenario};
 use super::Playback;
 
 /// The shortest real time of a caption, in microseconds. It has a margin, because texts are drawn ten times a second.
-const SHORTEST: u64 = 1_600_000;
+pub(super) const SHORTEST: u64 = 1_600_000;
 
 /// The real time for each letter of an author's note: about 220 words a minute.
-const PER_LETTER_OF_A_NOTE: u64 = 48_000;
+pub(super) const PER_LETTER_OF_A_NOTE: u64 = 48_000;
 
 /// The same for the other captions, which come again and again, and say what the picture shows.
 const PER_LETTER: u64 = 28_000;

@@ -14,6 +14,7 @@ use crate::state::quiz::{Asked, Halt};
 impl Playback {
     /// Writes the reader's answer to the current question into the scenario.
     pub fn write_answer(&mut self, answer: &str) {
+        self.catch_up(usize::MAX);
         let Some(Halt::Asked(Asked { quiz, .. })) = &self.waits else { return };
         let quiz = quiz.clone();
         let is_question = |record: &&Record| matches!(&record.what, What::Poses(posed) if *posed == quiz);
@@ -30,6 +31,7 @@ impl Playback {
         let answered = question.clone();
         self.revise(scenario, event);
         self.waits = Some(Halt::Asked(Asked::new(answered, self.scenario())));
+        self.retell();
     }
 
     /// Gives the present moment a caption, or another one. A caption that is too long changes nothing.

@@ -1,0 +1,104 @@
+//! The frame of the viewer, for a story or an answer: on the page, in an embed and in a presentation.
+
+use leptos::prelude::*;
+
+use super::chunks::TOOLS;
+use super::header::{Brand, HelpAndShare, ScenarioChooser};
+use super::stage::PictureArea;
+use super::{presentation, text as says};
+use crate::dom::flow::Anew;
+use crate::dom::widgets::CloseButton;
+use crate::learn::own_cluster_view::OwnClusterCard;
+use crate::learn::question_text;
+use crate::learn::question_view::SearchField;
+use crate::learn::quiz_view::StoryQuestion;
+use crate::state::activity::Layout;
+use crate::state::app_state::use_page;
+use crate::state::place_link::BackLink;
+use crate::text::common;
+use crate::text::language::{authored, t};
+use crate::timeline::transport::PlaygroundLink;
+use crate::viewer::caption_view::StoryCaption;
+use crate::viewer::card_view::ChecksCard;
+use crate::viewer::contents_view::{StopList, StoryHead, WaysOnward};
+use crate::viewer::controls_view::StoryControls;
+
+/// The header, the picture, and the parts of a story or an answer around it.
+#[component]
+pub fn ViewerParts(layout: Layout) -> impl IntoView {
+    let page = use_page();
+    let parts = match layout {
+        Layout::Answer => TOOLS.view(|tools| (tools.answer_parts)()),
+        _ => view! {
+            <StoryCaption question=StoryQuestion />
+            <StoryControls />
+            <WaysOnward />
+            <div class="story-margin">
+                <StopList />
+                <ChecksCard />
+            </div>
+        }
+        .into_any(),
+    };
+    let header = match page.embed || layout == Layout::Present {
+        true => view! { <SlimHeader /> }.into_any(),
+        false => view! { <ViewerHeader has_search=layout == Layout::Answer /> }.into_any(),
+    };
+    view! {
+        {header}
+        <main class="viewer" aria-label=t(says::CLUSTER)>
+            <StoryHead />
+            <div class="stage">
+                // The menus have headings of the next level.
+                <h2 class="unseen">{t(says::CLUSTER)}</h2>
+                {(layout != Layout::Present).then(|| view! { <OwnClusterCard /> })}
+                <PictureArea />
+            </div>
+            {parts}
+        </main>
+    }
+}
+
+#[component]
+fn ViewerHeader(has_search: bool) -> impl IntoView {
+    let page = use_page();
+    let edit = move || {
+        page.version.track();
+        (page.has_story() && page.labelled().is_drawn()).then(|| {
+            view! {
+                <button class="quiet edit-copy" on:click=move |_| page.edit_story()>
+                    {t("Edit a copy")}
+                </button>
+            }
+        })
+    };
+    view! {
+        <header class="top viewer-top">
+            <Brand />
+            <BackLink />
+            <ScenarioChooser />
+            <span class="space" />
+            {has_search.then(|| view! { <SearchField id="question" resting=question_text::ASK /> })}
+            <Anew view=edit />
+            <button class="experiment" aria-label=t("Experiment from here") on:click=move |_| page.experiment_here()>
+                <span>{t("Experiment from here")}</span>
+                <span>{t("Experiment")}</span>
+            </button>
+            <HelpAndShare />
+        </header>
+    }
+}
+
+/// The title, and the way out of an embed or a presentation.
+#[component]
+fn SlimHeader() -> impl IntoView {
+    let page = use_page();
+    let end = move || presentation::toggle(page);
+    view! {
+        <header class="viewer-title">
+            <h1 class:unseen=!page.figure.has_story_title>{move || authored(page.title_or(common::UNTITLED_STORY))}</h1>
+            {(page.embed && page.figure.links).then(|| view! { <PlaygroundLink /> })}
+            {(!page.embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
+        </header>
+    }
+}

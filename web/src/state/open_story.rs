@@ -1,0 +1,102 @@
+//! The ways into the viewer, through its story, and out of it.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_scenario::Network;
+
+use super::activity::{Activity, Sandbox, stop_name};
+use super::app_state::Page;
+use super::playback::{Playback, Turn, is_story};
+use crate::dom::browser;
+
+impl Page {
+    /// Returns true if the viewer tells the run, and does not subscribe to that.
+    pub fn has_story(&self) -> bool {
+        self.read(|playback| playback.reader().is_some())
+    }
+
+    /// Returns true if the viewer could tell the run.
+    pub fn can_tell(&self) -> bool {
+        self.figure.tells_stories && self.read(|playback| !playback.is_recording && is_story(&playback.labelled()))
+    }
+
+    /// Shows the present run in the viewer, at a position.
+    pub fn tell_story(&self, position: usize) {
+        let sandbox = untrack(|| self.activity()).sandbox().cloned().unwrap_or_default();
+        let Sandbox { library_scenario, back, .. } = sandbox;
+        self.enter(Sandbox { is_story: true, library_scenario, back, ..Sandbox::default() }.into());
+        self.poster.set(false);
+        self.forget_choices();
+        self.change(|playback| playback.tell(position, !browser::reduced_motion()));
+    }
+
+    /// Moves in the story. Returns false if it has nothing in this direction.
+    pub fn turn(&self, turn: Turn) -> bool {
+        self.poster.set(false);
+        self.menu.set(false);
+        self.chosen.set(None);
+        self.change(|playback| {
+            playback.set_animates(!browser::reduced_motion());
+            playback.turn(turn)
+        })
+    }
+
+    /// Opens the moment of the viewer in the sandbox, or on the whiteboard if its messages wait.
+    pub(super) fn experiment_with_story(&self) {
+        let is_manual = self.world(|world| world.settings().network() == Network::Manual);
+        self.leave_story(is_manual, true);
+    }
+
+    /// Gives the whole run of the viewer to the controls of time. Elsewhere, it does nothing.
+    pub fn unfold_story(&self) {
+        self.leave_story(false, false);
+    }
+
+    /// Opens the whole story on the whiteboard.
+    pub fn edit_story(&self) {
+        self.leave_story(true, false);
+    }
+
+    /// Lets time run on after the end of the story.
+    pub fn keep_running(&self) {
+        self.unfold_story();
+        if !self.figure.readonly && self.world(|world| world.settings().network() == Network::Manual) {
+            self.change(Playback::let_flow);
+        }
+        self.play();
+    }
+
+    /// Leaves the viewer with a way back. `cuts` is that of [`Playback::stop_telling`].
+    pub(super) fn leave_story(&self, is_by_hand: bool, cuts: bool) {
+        let Some(back) = self.route_to_stop() else { return };
+        let library_scenario = self.library_scenario.get_untracked();
+        let sandbox = Sandbox { is_by_hand, library_scenario, back: Some(Box::new(back)), ..Sandbox::default() };
+        self.leave_story_for(sandbox.into(), cuts);
+    }
+
+    /// Leaves the viewer for another activity with the same run.
+    pub fn leave_story_for(&self, activity: Activity, cuts: bool) {
+        self.poster.set(false);
+        self.enter_with(activity, &|playback| playback.stop_telling(cuts));
+        self.refresh(true);
+    }
+
+    /// Returns the route to the reader's position. It always names the stop, which marks it as a way back to a story.
+    fn route_to_stop(&self) -> Option<Route> {
+        self.with(|model| {
+            let stop = Some(stop_name(model.playback.reader()?.bookmark().position));
+            let run = model.playback.labelled();
+            let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
+            Some(match origin.map(|origin| &origin.route) {
+                Some(Route { place: place @ Place::Demo(_), view, .. }) => {
+                    let view = View { seed: view.seed, servers: view.servers, ..View::default() };
+                    Route { view, stop, ..place.clone().into() }
+                }
+                _ => Route { stop, ..Place::of_run(&run).into() },
+            })
+        })
+    }
+}

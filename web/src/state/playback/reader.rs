@@ -1,0 +1,283 @@
+//! The reader's position in a story, and the motion to the next one.
+//!
+//! Position 0 is the beginning, and each stop has its number. The end follows the last stop that the run reaches.
+
+use raft_sim_engine::world::event_log::Failure;
+use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_explain::narration::{brief, headlines};
+use raft_sim_explain::storyboard::{Ending, StopText, Walk};
+use raft_sim_picture::Moment;
+use raft_sim_picture::moment::ShownParts;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Quiz, text};
+
+use super::outline::Outline;
+use crate::state::activity::END;
+use crate::state::quiz::Asked;
+
+/// The number of moves that are simulated before the first picture. Most stories have fewer.
+const FIRST_SLICE: usize = 1_500;
+
+/// The number of moves between two looks at the clock.
+const SLICE: usize = 25;
+
+/// The number of sentences about the latest events.
+const NEWS: usize = 3;
+
+/// The number of waiting messages that all have room for their names.
+const FEW_MESSAGES: usize = 2;
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Phase {
+    /// The outline has not reached the position yet.
+    Pending {
+        animates: bool,
+    },
+    /// The picture is on its way, inside this cue and at this real second.
+    Moving {
+        cue: usize,
+        clock: f64,
+    },
+    Arrived,
+}
+
+/// A story with the reader's position in it.
+#[derive(Clone, Debug)]
+pub struct Reader {
+    outline: Outline,
+    /// The moment in the picture.
+    walk: Walk,
+    /// The position at which the reader waits, or to which the picture moves.
+    position: usize,
+    phase: Phase,
+    /// The position up to which the reader has answered or skipped all questions.
+    passed: usize,
+    /// The position of the latest question that the run decides, and the reader's answer.
+    guess: Option<(usize, usize)>,
+    news: Vec<Text>,
+    has_requests: bool,
+}
+
+/// The state of a reader, for the views.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Bookmark {
+    /// The position, or [`END`] after the last stop.
+    pub position: usize,
+    /// The number of stops up to the position.
+    pub stop: usize,
+    /// The number of stops whose headings give no answer away.
+    pub revealed: usize,
+    /// True if no position comes before it.
+    pub is_first: bool,
+    /// True if the picture shows the position.
+    pub has_arrived: bool,
+    /// The reason why the story ends, if the picture shows its end.
+    pub ending: Option<Ending>,
+    /// The latest events on the way.
+    pub news: Vec<Text>,
+}
+
+impl Reader {
+    pub(super) fn new(story: &Labelled, position: usize) -> Reader {
+        let mut outline = Outline::new(story);
+        outline.extend(FIRST_SLICE);
+        let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
+        let mut reader = Reader {
+            walk: outline.stations[0].walk.clone(),
+            outline,
+            position: 0,
+            phase: Phase::Arrived,
+            passed: 0,
+            guess: None,
+            news: Vec::new(),
+            has_requests: actions
+                .any(|it| matches!(it, Action::Request { operation, .. } if *operation != Operation::filler())),
+        };
+        reader.go(position, false);
+        reader
+    }
+
+    /// Returns the moment in the picture.
+    pub fn walk(&self) -> &Walk {
+        &self.walk
+    }
+
+    /// Returns the state for the views.
+    pub fn bookmark(&self) -> Bookmark {
+        let stops = self.walk.stops();
+        let reached = if self.is_outlined() { self.outline.stops } else { stops.len() };
+        let open_question = (self.passed..stops.len()).find(|index| stops[*index].question.is_some());
+        Bookmark {
+            position: if self.position > reached { END } else { self.position },
+            stop: self.position.min(reached),
+            revealed: open_question.map_or(stops.len(), |index| index + 1),
+            is_first: self.position <= self.first(),
+            has_arrived: self.has_arrived(),
+            ending: self.outline.ending.filter(|_| self.is_at_end()),
+            news: if self.is_pending() { vec![text!("Simulating the story …")] } else { self.news.clone() },
+        }
+    }
+
+    /// Returns the stop at which the reader waits, or to which the picture moves.
+    pub fn stop(&self) -> Option<&StopText> {
+        self.walk.stops()[..self.outline.stops].get(self.position.checked_sub(1)?)
+    }
+
+    /// Returns the earlier question that the run has answered on the way here, with the reader's guess.
+    pub fn outcome(&self) -> Option<Asked> {
+        let (position, prediction) = self.outline.stations.get(self.position).filter(|_| self.has_arrived())?.outcome?;
+        let mut asked = self.asked(self.walk.stops()[position - 1].question.as_ref()?);
+        asked.picked.extend(self.guess.filter(|(at, _)| *at == position).map(|(_, answer)| answer));
+        (asked.given, asked.prediction) = (true, Some(prediction));
+        Some(asked)
+    }
+
+    /// Returns the most important events between the last stop and the end.
+    pub fn epilogue(&self) -> Text {
+        let protocol = self.walk.world().protocol();
+        let records = headlines(&self.outline.last_records, NEWS);
+        Text::sentences(records.into_iter().filter_map(|record| brief(record, ShownParts::default(), protocol)))
+    }
+
+    /// Returns the step that has ended the story early.
+    pub fn failure(&self) -> Option<&Failure> {
+        self.outline.scout.failures().last()
+    }
+
+    /// Returns the highest index in the logs of the story.
+    pub fn longest_log(&self) -> u64 {
+        self.outline.longest_log
+    }
+
+    /// Returns true if clients take part. They are then visible from the beginning, so that no request moves the rows.
+    pub fn has_requests(&self) -> bool {
+        self.has_requests
+    }
+
+    /// Returns true if the picture shows the position.
+    pub fn has_arrived(&self) -> bool {
+        self.phase == Phase::Arrived
+    }
+
+    /// Returns true if the picture shows the end.
+    pub fn is_at_end(&self) -> bool {
+        self.has_arrived() && self.is_outlined() && self.position + 1 == self.outline.stations.len()
+    }
+
+    /// Returns true at a question that the reader has neither answered nor skipped, and on the way to it.
+    pub fn has_open_question(&self) -> bool {
+        self.position > self.passed && self.stop().is_some_and(|stop| stop.question.is_some())
+    }
+
+    pub(super) fn position(&self) -> usize {
+        self.position
+    }
+
+    pub(super) fn is_pending(&self) -> bool {
+        matches!(self.phase, Phase::Pending { .. })
+    }
+
+    pub(super) fn is_outlined(&self) -> bool {
+        self.outline.ending.is_some()
+    }
+
+    pub(super) fn question(&self) -> Option<Asked> {
+        Some(self.asked(self.stop().filter(|_| self.has_arrived())?.question.as_ref()?))
+    }
+
+    /// Counts the present question as done. `guess` is the answer to one that the run decides.
+    pub(super) fn pass(&mut self, guess: Option<usize>) {
+        self.passed = self.passed.max(self.position);
+        self.guess = guess.map(|answer| (self.position, answer)).or(self.guess);
+    }
+
+    pub(super) fn moment(&self) -> Moment<'_> {
+        let mut moment = self.walk.moment();
+        if !self.has_requests {
+            moment.hide_values();
+        }
+        // The messages that a script never delivers pile up, and would hide those that it is about.
+        if self.is_outlined() && moment.messages.len() > FEW_MESSAGES {
+            let left_over = &self.outline.scout.world().network().held;
+            moment.messages.iter_mut().for_each(|it| it.is_aside = left_over.iter().any(|flight| flight.id == it.id));
+        }
+        if let Phase::Moving { cue, clock } = self.phase {
+            self.outline.stations[self.position].schedule.place_messages(&mut moment, cue, clock);
+        }
+        moment
+    }
+
+    /// Goes to a position. Only the way from the position before it can be animated.
+    pub(super) fn go(&mut self, position: usize, animates: bool) {
+        self.position = position.max(self.first());
+        self.passed = self.passed.max(self.position.saturating_sub(1));
+        self.phase = Phase::Pending { animates };
+        self.news.clear();
+        self.depart();
+    }
+
+    /// Simulates more of the story, while the frame has time.
+    pub(super) fn prepare(&mut self, has_time: &mut dyn FnMut() -> bool) {
+        while !self.is_outlined() {
+            self.outline.extend(SLICE);
+            if !has_time() {
+                break;
+            }
+        }
+        self.depart();
+    }
+
+    /// Moves the picture on. If the frames have too little time for all moves, it arrives in time with a jump.
+    pub(super) fn animate(&mut self, seconds: f64, has_time: &mut dyn FnMut() -> bool) {
+        let Phase::Moving { cue, clock } = &mut self.phase else { return };
+        let schedule = &self.outline.stations[self.position].schedule;
+        *clock += seconds;
+        if *clock >= schedule.length() {
+            return self.go(self.position, false);
+        }
+        let mut records = Vec::new();
+        while schedule.cues[*cue].ends <= *clock {
+            if let Some(step) = schedule.cues[*cue].has_move.then(|| self.walk.next()).flatten() {
+                records.extend(step.records);
+            }
+            *cue += 1;
+            if cue.is_multiple_of(SLICE) && !has_time() {
+                break;
+            }
+        }
+        self.walk.pass_time(schedule.time_at(*cue, *clock));
+        let protocol = self.walk.world().protocol();
+        for sentence in headlines(&records, 1).into_iter().filter_map(|it| brief(it, ShownParts::default(), protocol)) {
+            self.news.retain(|earlier| *earlier != sentence);
+            self.news.push(sentence);
+        }
+        self.news.drain(..self.news.len().saturating_sub(NEWS));
+    }
+
+    /// Leaves for the position, as soon as the outline has it.
+    fn depart(&mut self) {
+        let Phase::Pending { mut animates } = self.phase else { return };
+        if self.is_outlined() && self.position >= self.outline.stations.len() {
+            self.position = self.outline.stations.len() - 1;
+            animates = false;
+        }
+        match self.outline.stations.get(self.position) {
+            Some(station) if animates && station.schedule.length() > 0.0 => {
+                self.phase = Phase::Moving { cue: 0, clock: 0.0 };
+            }
+            Some(station) => (self.walk, self.phase) = (station.walk.clone(), Phase::Arrived),
+            None => {}
+        }
+    }
+
+    /// Returns the first position. A drawn story begins at its first stop, unless it has an introduction.
+    fn first(&self) -> usize {
+        let story = self.walk.story();
+        usize::from(story.is_drawn() && story.scenario.about.is_empty())
+    }
+
+    fn asked(&self, quiz: &Quiz) -> Asked {
+        Asked::new(Box::new(quiz.clone()), &self.walk.story().scenario)
+    }
+}

@@ -1,0 +1,186 @@
+//! Tests that read stories as the viewer's buttons do.
+
+use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
+use raft_sim_explain::storyboard::Ending;
+use raft_sim_scenario::{Action, Scenario, parse};
+
+use super::*;
+use crate::state::activity::END;
+use crate::state::playback::changes::state_of;
+use crate::state::playback::reader::Bookmark;
+
+const FRAME: u64 = 50_000;
+
+fn told(text: &str) -> Playback {
+    let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+    playback.tell(0, true);
+    playback
+}
+
+fn reader(playback: &Playback) -> &Reader {
+    playback.reader().expect("a story")
+}
+
+fn bookmark(playback: &Playback) -> Bookmark {
+    reader(playback).bookmark()
+}
+
+/// Lets frames pass until the story needs none, and returns their real time.
+fn rest(playback: &mut Playback) -> u64 {
+    let mut real = 0;
+    while playback.playing || playback.is_preparing() {
+        playback.tick_story(FRAME, &mut || true);
+        real += FRAME;
+        assert!(real < 600_000_000, "it does not come to rest");
+    }
+    real
+}
+
+fn texts_of(scenario: &Scenario) -> Vec<String> {
+    let text = |action: &Action| match action {
+        Action::Note(text) | Action::Stop(text) if action.reason().is_none() => Some(text.clone()),
+        Action::Ask(quiz) => Some(quiz.question.clone()),
+        _ => None,
+    };
+    scenario.steps.iter().flat_map(|step| &step.actions).filter_map(text).collect()
+}
+
+#[test]
+fn every_shipped_story_is_read_to_its_end_and_back() {
+    let mut stories = 0;
+    for shipped in [SHIPPED, BROKEN, FIXES].into_iter().flatten() {
+        let (name, mut playback) = (shipped.name, told(shipped.text));
+        if !is_story(&playback.labelled()) {
+            continue;
+        }
+        stories += 1;
+        let mut sandbox = Playback::new(playback.labelled());
+        let (mut texts, mut digests) = (Vec::new(), Vec::new());
+        let mut predictions: Vec<Option<bool>> = Vec::new();
+        loop {
+            assert!(rest(&mut playback) <= 8_000_000, "{name}: a stretch takes more than eight seconds");
+            let walk = reader(&playback).walk();
+            if let Some(asked) = reader(&playback).outcome() {
+                assert_eq!(asked.prediction.map(|it| it.yes), predictions.pop().flatten(), "{name}");
+            }
+            if let Some(stop) = reader(&playback).stop() {
+                texts.extend(stop.texts.iter().chain(stop.question.iter().map(|quiz| &quiz.question)).cloned());
+                predictions.extend(stop.condition().map(|condition| walk.comes_true(condition)));
+            }
+            sandbox.seek_event(walk.world().events());
+            assert_eq!(walk.run_after_step().world().digest(), sandbox.world().digest(), "{name}");
+            digests.push(playback.world().digest());
+            if playback.reveals_answer() {
+                playback.turn(Turn::Next);
+            }
+            if !playback.turn(Turn::Next) {
+                break;
+            }
+        }
+        assert_eq!(texts, texts_of(playback.scenario()), "{name}");
+        assert_eq!((bookmark(&playback).ending, predictions), (Some(Ending::Complete), Vec::new()), "{name}");
+        while let Some(digest) = digests.pop() {
+            assert_eq!((playback.world().digest(), playback.playing), (digest, false), "{name}");
+            assert_eq!(playback.turn(Turn::Back), !digests.is_empty(), "{name}");
+        }
+    }
+    assert!(stories > 100, "{stories}");
+}
+
+const BY_HAND: &str =
+    "raft 1\nservers 3\nset network manual\nat 0ms timeout S1\nsettle\nnote S1 leads.\ncrash S1\nnote Gone.\n";
+
+#[test]
+fn each_scripted_delivery_travels_its_whole_way_in_order() {
+    let mut playback = told(BY_HAND);
+    playback.turn(Turn::Next);
+    // For each message: its shares, and the last frame that has it.
+    let mut ways = std::collections::BTreeMap::<u64, (Vec<f64>, usize)>::new();
+    for frame in 0..1_000 {
+        playback.tick_story(16_000, &mut || true);
+        for message in playback.moment().messages {
+            let (shares, last) = ways.entry(message.id).or_default();
+            shares.push(message.share);
+            *last = frame;
+        }
+    }
+    assert!(ways.len() >= 8 && ways.values().map(|(_, last)| last).is_sorted(), "{ways:?}");
+    for (shares, _) in ways.values() {
+        let mut steps = [0.0].iter().chain(shares).zip(shares.iter().chain(&[1.0]));
+        assert!(steps.all(|(from, to)| (-1e-9..0.1).contains(&(to - from))), "{shares:?}");
+    }
+}
+
+#[test]
+fn a_second_press_skips_the_motion_and_reduced_motion_has_none() {
+    let mut playback = told(BY_HAND);
+    playback.turn(Turn::Next);
+    assert!(playback.playing && playback.world().leader().is_none());
+    playback.turn(Turn::Next);
+    assert!(!playback.playing && playback.world().leader().is_some());
+    playback.set_animates(false);
+    playback.turn(Turn::Next);
+    assert_eq!((playback.playing, bookmark(&playback).position), (false, 2));
+    assert!(reader(&playback).is_at_end());
+}
+
+#[test]
+fn an_experiment_starts_in_the_world_of_its_stop() {
+    for text in [BY_HAND, find("figure-8").expect("a story").text, find("double-vote").expect("a story").text] {
+        for position in 0..=reader(&told(text)).walk().stops().len() + 1 {
+            let mut playback = told(text);
+            playback.turn(Turn::To(position));
+            rest(&mut playback);
+            let shown = |it: &Playback| (state_of(it.world()), it.now(), it.world().flights().len());
+            let before = shown(&playback);
+            playback.stop_telling(true);
+            assert!(playback.reader().is_none());
+            assert_eq!(shown(&playback), before, "position {position} of {text}");
+        }
+    }
+}
+
+#[test]
+fn play_all_waits_only_for_an_answer_and_later_headings_wait_too() {
+    let mut playback = told("raft 1\nat 1ms note A.\nat 2ms ask \"Who?\" (S1) S2\nat 3ms stop B.\nat 4ms note C.\n");
+    playback.autoplay(Autoplay::All);
+    assert!(rest(&mut playback) > SHORTEST);
+    assert_eq!((bookmark(&playback).position, bookmark(&playback).revealed), (2, 2));
+    playback.answer(1);
+    assert_eq!(bookmark(&playback).revealed, 4);
+    rest(&mut playback);
+    assert!(reader(&playback).is_at_end() && playback.world().leader().is_some());
+}
+
+#[test]
+fn the_run_answers_a_guess_even_after_its_last_step() {
+    let mut playback = told("raft 1\nat 0ms ask \"A leader?\" = leader\n");
+    playback.turn(Turn::To(1));
+    playback.answer(1);
+    rest(&mut playback);
+    let verdict = reader(&playback).outcome().and_then(|asked| asked.verdict()).expect("a verdict");
+    assert!(verdict.starts_with("Wrong. It happened at"), "{verdict}");
+}
+
+#[test]
+fn a_written_answer_stays_in_the_story() {
+    let mut playback = told("raft 1\nat 5ms ask text \"Why?\"\nat 9ms note So.\n");
+    playback.turn(Turn::To(1));
+    playback.write_answer("Terms.");
+    playback.turn(Turn::To(2));
+    playback.turn(Turn::Back);
+    assert!(matches!(&playback.waits, Some(Halt::Asked(asked)) if asked.written() == Some("Terms.")));
+}
+
+#[test]
+fn a_story_that_cannot_reach_a_stop_ends_before_it_and_in_slices() {
+    for (line, ending) in [("when S1 is down within 30s", Ending::Halted), ("at 3600s", Ending::TooLong)] {
+        let mut playback = told(&format!("raft 1\nat 1ms note First.\n{line} note Never.\n"));
+        playback.turn(Turn::To(2));
+        playback.tick_story(FRAME, &mut || false);
+        assert!(!bookmark(&playback).has_arrived, "one frame does not simulate it all");
+        rest(&mut playback);
+        let Bookmark { position, stop, ending: found, .. } = bookmark(&playback);
+        assert_eq!((position, stop, found), (END, 1, Some(ending)));
+    }
+}

@@ -1,0 +1,55 @@
+//! The parts of the frame that lessons and the viewer share: the words of a stop, the events before it, and the progress.
+
+use leptos::prelude::*;
+use raft_sim_classroom::lesson::heading_and_rest;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::sentence::Words;
+use crate::dom::flow::{Each, Repeat};
+use crate::text::language::t;
+
+/// The number of dashes beyond which each one stands for several stops.
+const MAX_DASHES: usize = 30;
+
+/// A translated caption, whose first sentence is its heading.
+#[component]
+pub fn StopWords(said: Memo<String>) -> impl IntoView {
+    let heading = Memo::new(move |_| said.with(|said| heading_and_rest(said).0.to_owned()));
+    let rest = Memo::new(move |_| said.with(|said| heading_and_rest(said).1.to_owned()));
+    view! {
+        <p class="stop-heading">
+            <Words said=heading />
+        </p>
+        <p>
+            <Words said=rest />
+        </p>
+    }
+}
+
+/// The latest events on the way to a stop. They follow each other too fast for a screen reader, which gets the stop.
+#[component]
+pub fn LatestEvents(captions: impl Fn() -> Vec<Text> + 'static) -> impl IntoView {
+    view! {
+        <ol id="lesson-events" aria-live="off">
+            <Each items=captions let:caption>
+                <li>{t(caption)}</li>
+            </Each>
+        </ol>
+    }
+}
+
+/// A dash for each stop. `progress` is the number of reached stops, and that of all.
+#[component]
+pub fn Dashes(progress: Memo<(usize, usize)>) -> impl IntoView {
+    let count = move || progress.get().1.min(MAX_DASHES);
+    let name = move || t(text!("Stop {n} of {all}", n = progress.get().0, all = progress.get().1));
+    let is_shown = move |dash: usize| dash * progress.get().1 < progress.get().0 * count();
+    view! {
+        <span class="dashes" role="img" aria-label=name>
+            <Repeat count let:dash>
+                <i class:shown=move || is_shown(dash)></i>
+            </Repeat>
+        </span>
+    }
+}

@@ -1,0 +1,154 @@
+//! The text under the picture: the introduction, the events on the way, a stop, or the end.
+
+use leptos::prelude::*;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::narration::line;
+use raft_sim_explain::storyboard::{Ending, StopText};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::contents_view::{broken_rule, read};
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::WithSome as _;
+use crate::state::app_state::{Page, use_page};
+use crate::state::playback::Reader;
+use crate::state::sentence::{Sentence, lead_while};
+use crate::state::stop_view::{LatestEvents, StopWords};
+use crate::text::common;
+use crate::text::language::{authored, t};
+
+/// The text of the present position. `question` creates the card of a stop's question.
+#[component]
+pub fn StoryCaption(#[prop(into)] question: ViewFn) -> impl IntoView {
+    let page = use_page();
+    let shown = Memo::new(move |_| page.bookmark.with_some(|it| it.has_arrived.then_some((it.position, it.stop))));
+    // Another story can open at the same position.
+    let content = move || match page.visit.with(|_| shown.get()) {
+        None => view! { <LatestEvents captions=move || page.bookmark.with_some(|it| it.news.clone()) /> }.into_any(),
+        Some((0, _)) => view! { <Introduction /> }.into_any(),
+        Some((position, stop)) => view! {
+            <Outcome />
+            <Caption stop is_past=position != stop />
+            {question.run()}
+            <Warnings />
+        }
+        .into_any(),
+    };
+    let room = move || {
+        page.version.track();
+        view! { <LongestCaption /> }
+    };
+    view! {
+        <section class="talk-text" tabindex="0" aria-label=t("What happens")>
+            <div id="story-says" role="status">
+                <Anew view=content />
+            </div>
+            <Anew view=room />
+        </section>
+    }
+}
+
+/// An invisible copy of the longest caption. It gives the text one height for the whole story.
+#[component]
+fn LongestCaption() -> impl IntoView {
+    let longest =
+        read(use_page(), |reader| reader.walk().stops().iter().map(StopText::caption).max_by_key(|it| it.len()));
+    // As an attribute, the words are in no search of the page.
+    view! { <div class="caption-room" aria-hidden="true" data-words=t(longest.unwrap_or_default()) /> }
+}
+
+#[component]
+fn Introduction() -> impl IntoView {
+    let page = use_page();
+    let about = move || {
+        let mut paragraphs: Vec<String> = page.about.get().into_iter().map(authored).collect();
+        if paragraphs.is_empty() {
+            paragraphs.push(t("Press Next to follow this story from stop to stop."));
+        }
+        paragraphs.into_iter().map(|words| view! { <p>{words}</p> }).collect_view()
+    };
+    view! {
+        <div class="introduction">
+            <p class="stop-heading">{move || authored(page.title_or(common::UNTITLED_STORY))}</p>
+            {about}
+            <p class="story-warning">{move || t(broken_rule(page))}</p>
+        </div>
+    }
+}
+
+/// The caption of a stop. The end keeps the last one, which then no longer leads the picture.
+#[component]
+fn Caption(stop: usize, is_past: bool) -> impl IntoView {
+    let page = use_page();
+    let said = Memo::new(move |_| {
+        page.version.track();
+        t(read(page, |reader| match reader.walk().stops().get(stop.wrapping_sub(1)) {
+            Some(stop) if is_past && stop.texts.is_empty() && stop.condition().is_none() => stop.reason.clone().into(),
+            stop => stop.map(StopText::caption).unwrap_or_default(),
+        }))
+    });
+    // A drawn story looks as it did on the whiteboard, and the servers of a violation must not be pale.
+    let leads = !is_past && !page.labelled().is_drawn() && violation(page).is_none();
+    lead_while(page, Memo::new(move |_| leads), said);
+    let events = read(page, Reader::epilogue);
+    let epilogue = (is_past && !events.is_empty()).then(|| t(text!("Since then: {events}", events)));
+    view! {
+        <div class="story-caption" hidden=move || said.with(String::is_empty)>
+            <StopWords said />
+        </div>
+        {epilogue.map(|words| view! { <p class="story-outcome">{words}</p> })}
+    }
+}
+
+/// The result of an earlier question, which the run has decided on the way here.
+#[component]
+fn Outcome() -> impl IntoView {
+    let asked = read(use_page(), Reader::outcome)?;
+    let reason = asked.reason().unwrap_or_default();
+    Some(view! {
+        <p class="story-outcome">
+            {authored(&asked.quiz.question)} " " <b>{t(asked.verdict().unwrap_or_default())}</b> " "
+            <Sentence text=move || reason.clone() />
+        </p>
+    })
+}
+
+/// A violation, and the reason for an early end.
+#[component]
+fn Warnings() -> impl IntoView {
+    let page = use_page();
+    let warning = move |find: fn(Page) -> Option<Text>| {
+        let found = Memo::new(move |_| {
+            page.bookmark.track();
+            page.waits.track();
+            find(page)
+        });
+        view! {
+            <When holds=move || found.with(Option::is_some)>
+                <p class="story-warning">"✕ " {move || t(found.get().unwrap_or_default())}</p>
+            </When>
+        }
+    };
+    view! {
+        {warning(violation)}
+        {warning(early_end)}
+    }
+}
+
+fn violation(page: Page) -> Option<Text> {
+    read(page, |reader| {
+        let first = reader.walk().world().checker().violations().first().filter(|_| !reader.has_open_question())?;
+        Some(line(&Record { at: first.at, event: 0, what: What::Violates(Box::new(first.clone())) }).text)
+    })
+}
+
+fn early_end(page: Page) -> Option<Text> {
+    read(page, |reader| match (reader.bookmark().ending?, reader.failure()) {
+        (Ending::Complete, _) => None,
+        (Ending::Halted, Some(failure)) => Some(text!("The story ends early: {reason}.", reason = &failure.text)),
+        _ => Some(text!(
+            "The story ends early: its next step has not happened by {time}.",
+            time = common::moment(reader.walk().world().now())
+        )),
+    })
+}

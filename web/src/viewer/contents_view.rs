@@ -1,0 +1,155 @@
+//! The margin of the viewer: the title, a broken rule, the list of stops, and where to go after the end.
+
+use leptos::prelude::*;
+use raft_sim_classroom::lesson::heading_and_rest;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_explain::storyboard::StopText;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::{WithSome as _, react};
+use crate::dom::{browser, js, scheduler};
+use crate::state::app_state::{Page, use_page};
+use crate::state::place_link::PlaceLink;
+use crate::state::playback::{Reader, Turn};
+use crate::state::scenarios;
+use crate::text::common;
+use crate::text::language::{authored, t};
+
+/// Reads the story. The views outlive it by a frame, and then get the default.
+pub(super) fn read<T: Default>(page: Page, read: impl FnOnce(&Reader) -> T) -> T {
+    page.read(|playback| playback.reader().map(read).unwrap_or_default())
+}
+
+/// Returns the difference from correct Raft, or an empty text, and subscribes to it.
+pub(super) fn broken_rule(page: Page) -> Text {
+    page.cluster.with(|it| common::rules_off(&it.bugs).or_else(|| common::rules_edited(&it.rules))).unwrap_or_default()
+}
+
+/// The title and the broken rule. A narrow frame has room only for the rule's name.
+#[component]
+pub fn StoryHead() -> impl IntoView {
+    let page = use_page();
+    let names = move || {
+        page.cluster.with(|cluster| {
+            let bugs =
+                cluster.bugs.iter().map(|it| text!("Broken rule: {name}.", name = Text::verbatim(it.row().name)));
+            let edited = cluster.rules.iter().map(|rule| text!("Changed rule: {rule}.", rule = Text::verbatim(rule)));
+            t(Text::sentences(bugs.chain(edited)))
+        })
+    };
+    view! {
+        <div class="story-head">
+            <h2>{move || authored(page.title_or(common::UNTITLED_STORY))}</h2>
+            <When holds=move || !broken_rule(page).is_empty()>
+                <p class="story-rule" role="note">
+                    <b>"⚠ " {names}</b>
+                    <span>{move || t(broken_rule(page))}</span>
+                </p>
+            </When>
+        </div>
+    }
+}
+
+/// The headings of all stops. Those after an open question are hidden, because they can give its answer away.
+#[component]
+pub fn StopList() -> impl IntoView {
+    let page = use_page();
+    let current = Memo::new(move |_| page.bookmark.with_some(|it| it.stop));
+    let revealed = Memo::new(move |_| page.bookmark.with_some(|it| it.revealed));
+    react(move || {
+        current.get();
+        scheduler::soon(reveal_current);
+    });
+    let item = move |(heading, number): (String, usize)| {
+        let is_hidden = move || revealed.get() < number;
+        view! {
+            <li>
+                <button
+                    aria-current=move || (current.get() == number).then_some("step")
+                    // Tab reaches one stop, and the arrow keys reach the others.
+                    tabindex=move || if current.get().max(1) == number { "0" } else { "-1" }
+                    on:click=move |_| _ = page.turn(Turn::To(number))
+                >
+                    <b>{number}</b>
+                    " "
+                    <span class:hidden-heading=is_hidden>
+                        {move || if is_hidden() { t("After the question") } else { heading.clone() }}
+                    </span>
+                </button>
+            </li>
+        }
+    };
+    let items = move || {
+        page.version.track();
+        let headings: Vec<String> = read(page, |reader| reader.walk().stops().iter().map(heading).collect());
+        headings.into_iter().zip(1..).map(item).collect_view()
+    };
+    view! {
+        <nav class="stop-list" aria-label=t("Stops")>
+            <ol>
+                <Anew view=items />
+            </ol>
+        </nav>
+    }
+}
+
+fn heading(stop: &StopText) -> String {
+    match &stop.question {
+        Some(quiz) if stop.texts.is_empty() => authored(&quiz.question),
+        _ => heading_and_rest(&t(stop.caption())).0.to_owned(),
+    }
+}
+
+/// Scrolls the list, and not the page around an embed.
+fn reveal_current() {
+    if let Some((list, item)) = browser::find(".stop-list").zip(browser::find(".stop-list [aria-current]")) {
+        list.set_scroll_top(js::number(&item, "offsetTop") as i32 - (list.client_height() - item.client_height()) / 2);
+    }
+}
+
+/// The places to which the end leads.
+#[component]
+pub fn WaysOnward() -> impl IntoView {
+    let page = use_page();
+    let words = |name: String, about: String| {
+        view! {
+            <b>{name}</b>
+            " "
+            <span>{about}</span>
+        }
+    };
+    let link = move |route: Route, name: String, about: String| {
+        view! {
+            <PlaceLink route class="button">
+                {words(name, about)}
+            </PlaceLink>
+        }
+    };
+    let ways = move || {
+        page.version.track();
+        let fix = page.library_scenario.get().and_then(scenarios::fix_name).filter(|_| !page.embed);
+        let fix = fix.map(|name| link(Place::Demo(name.into()).into(), t("With the fix"), t("The same run, repaired")));
+        let library = (!page.embed).then(|| link(Overlay::Library.into(), t("More stories"), t("Open the library")));
+        let is_editable = !page.embed && page.labelled().is_drawn();
+        view! {
+            {fix}
+            <button on:click=move |_| {
+                page.keep_running()
+            }>{words(t("Keep running"), t("See what happens next"))}</button>
+            <button hidden=!is_editable on:click=move |_| page.edit_story()>
+                {words(t("Edit a copy"), t("Open it on the whiteboard"))}
+            </button>
+            {library}
+        }
+    };
+    view! {
+        <When holds=move || page.bookmark.with_some(|it| it.ending.is_some())>
+            <nav class="ways-onward" aria-labelledby="story-end">
+                <h2 id="story-end">{t("The end")}</h2>
+                <Anew view=ways />
+            </nav>
+        </When>
+    }
+}
