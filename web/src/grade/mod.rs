@@ -21,10 +21,10 @@ use raft_sim_classroom::exercise::Exercise;
 use raft_sim_classroom::game::Solutions;
 use raft_sim_classroom::possible_logs::exam::ExamPlan;
 use raft_sim_engine::share_link::exam::{DAMAGED, read_sheet};
-use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
-use raft_sim_scenario::Scenario;
 use raft_sim_scenario::document::Document;
+use raft_sim_scenario::labels::Labelled;
 
 /// The work that a class has got.
 #[derive(Debug)]
@@ -95,14 +95,16 @@ impl Class {
     }
 
     /// Returns the run of a student; `None` if the solution cannot be read.
-    pub fn run(&self, row: usize) -> Option<Scenario> {
-        match self.solution(row)? {
-            Solution::Link(link) => match decode_ignoring_labels(link).ok()?.source {
-                Source::Scenario(scenario, _) => Some(*scenario),
-                _ => None,
+    pub fn run(&self, row: usize) -> Option<Labelled> {
+        let text = match self.solution(row)? {
+            Solution::Link(link) => match Route::parse(link).ok()?.place {
+                Place::Scenario(run) => return Some(run),
+                Place::Text(text) => text,
+                _ => return None,
             },
-            Solution::Text(text) => Document::read_ignoring_labels(text).ok().map(|parsed| parsed.scenario),
-        }
+            Solution::Text(text) => text.clone(),
+        };
+        Document::read(&text).ok().map(|document| document.first_run().labelled())
     }
 
     /// Returns the scenario text of a student's run, or what the student submitted if there is no run in it. Without a
@@ -110,7 +112,7 @@ impl Class {
     pub fn text(&self, row: Option<usize>) -> String {
         let Assignment::Exercise(exercise) = &self.assignment else { return String::new() };
         let Some(row) = row else { return scenario::format(exercise.scenario()) };
-        let run = self.run(row).map(|run| scenario::format(&run));
+        let run = self.run(row).map(|run| run.format());
         run.unwrap_or_else(|| match self.solution(row) {
             Some(Solution::Link(text) | Solution::Text(text)) => text.clone(),
             None => String::new(),

@@ -1,7 +1,5 @@
 //! The results of an exercise, and the parts that the results of an exam share with them.
 
-use std::sync::Arc;
-
 use leptos::prelude::*;
 use raft_sim_classroom::class_list::{Results, Row, Solution};
 use raft_sim_engine::share_link::View;
@@ -129,7 +127,7 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
 fn save_report(page: Page, n: usize) {
     let run = with_class(page, |class| class.run(n));
     if let Some(run) = run {
-        save_file(&format!("report-{}.html", n + 1), &export::report(Arc::new(run), None, MOST_EVENTS));
+        save_file(&format!("report-{}.html", n + 1), &export::story_report(&run, None, MOST_EVENTS));
     }
 }
 
