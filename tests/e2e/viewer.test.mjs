@@ -169,6 +169,19 @@ test("a question hides the later headings until it is skipped, and a message sho
   await axe(page);
 });
 
+test("an answer stays in view until the run decides, and an embed's experiment offers an action", async (t) => {
+  const hash = "#demo=prevote-reject-term-ignored&stop=1";
+  const page = await openPage(t, { ...SCREENS.embed, hash, reducedMotion: "reduce" });
+  await button(page, "Yes").click();
+  await says(page, "You answered “Yes”.");
+  await button(page, "To the end →").click();
+  await says(page, "Wrong.");
+  assert.equal(await page.getByText("You answered").count(), 0);
+  await button(page, "Experiment").click();
+  await button(page, /^Crash/).click();
+  await page.locator("#server-1", { hasText: "crashed" }).waitFor();
+});
+
 test("an experiment inside a step is cut at its line, and a copy has the whole story", async (t) => {
   const page = await openPage(t, { hash: `${text("at 5ms crash S1", "note One.", "crash S2", "note Two.")}&stop=1` });
   await button(page, "Experiment from here").click();

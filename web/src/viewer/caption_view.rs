@@ -28,6 +28,7 @@ pub fn StoryCaption(#[prop(into)] question: ViewFn) -> impl IntoView {
         Some((0, _)) => view! { <Introduction /> }.into_any(),
         Some((position, stop)) => view! {
             <Outcome />
+            <OpenGuess />
             <Caption stop is_past=position != stop />
             {question.run()}
             <Warnings />
@@ -96,7 +97,7 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
         <div class="story-caption" hidden=move || said.with(String::is_empty)>
             <StopWords said />
         </div>
-        {epilogue.map(|words| view! { <p class="story-outcome">{words}</p> })}
+        {epilogue.map(|words| view! { <p class="story-epilogue">{words}</p> })}
     }
 }
 
@@ -111,6 +112,13 @@ fn Outcome() -> impl IntoView {
             <Sentence text=move || reason.clone() />
         </p>
     })
+}
+
+/// The reader's answer while its result is still ahead, so that the click does not seem to be lost.
+#[component]
+fn OpenGuess() -> impl IntoView {
+    let answer = Text::verbatim(authored(read(use_page(), Reader::open_guess)?));
+    Some(view! { <p class="story-outcome">{t(text!("You answered “{answer}”. The result comes later.", answer))}</p> })
 }
 
 /// A violation, and the reason for an early end.

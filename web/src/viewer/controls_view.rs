@@ -9,7 +9,7 @@ use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, scheduler};
 use crate::state::activity::END;
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Chosen, Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::{Autoplay, Playback, Reader, Turn};
 use crate::state::stop_view::Dashes;
@@ -57,16 +57,20 @@ fn NextButton() -> impl IntoView {
     let page = use_page();
     let is_moving = move || page.playing.get() && page.bookmark.with_some(|it| !it.has_arrived);
     let is_asking = move || page.waits.with(Option::is_some) && read(page, Reader::has_open_question);
+    // The progress is full there, although the run goes on.
+    let is_last_stop =
+        move || page.bookmark.with_some(|it| it.stop) == read(page, |it| it.walk().stops().len()) && !is_at_end(page);
     let words = move || match () {
         () if is_at_end(page) && !page.figure.readonly => t("Experiment"),
         () if is_moving() => t("Skip the motion"),
         () if is_asking() && page.read(Playback::reveals_answer) => t("Show the answer"),
+        () if is_last_stop() => t("To the end →"),
         () => t("Next →"),
     };
     let press = move |event: leptos::web_sys::MouseEvent| {
         // A double click that skips the last motion must not leave the story.
         if !page.turn(Turn::Next) && !page.figure.readonly && event.detail() < 2 {
-            page.experiment();
+            experiment(page);
         }
     };
     // An answer removes its button, and so the focus.
@@ -88,6 +92,16 @@ fn NextButton() -> impl IntoView {
         >
             {words}
         </button>
+    }
+}
+
+/// Starts an experiment. An embed has no buttons for faults, so it opens the menu of a server, which has them.
+fn experiment(page: Page) {
+    page.experiment();
+    if page.embed {
+        let server = page.world(|world| world.servers().iter().min_by_key(|it| !it.leads()).map(|it| it.id));
+        // The menu needs the server's place in the new picture.
+        scheduler::soon(move || server.into_iter().for_each(|id| page.choose(Chosen::Server(id), true)));
     }
 }
 

@@ -133,6 +133,16 @@ impl Reader {
         Some(asked)
     }
 
+    /// Returns the reader's answer to an earlier question that the run has yet to decide.
+    pub fn open_guess(&self) -> Option<String> {
+        let (position, answer) = self.guess.filter(|(at, _)| *at < self.position && !self.is_at_end())?;
+        let since = self.outline.stations.get(position..=self.position)?;
+        if since.iter().any(|station| station.outcome.is_some_and(|(at, _)| at == position)) {
+            return None;
+        }
+        self.asked(self.walk.stops()[position - 1].question.as_ref()?).answers().into_iter().nth(answer)
+    }
+
     /// Returns the most important events between the last stop and the end.
     pub fn epilogue(&self) -> Text {
         let protocol = self.walk.world().protocol();
