@@ -162,7 +162,8 @@ const FROM = { cwd: ROOT, encoding: "utf8" };
 export async function playFigure(page) {
   await page.waitForFunction(() => customElements.get("raft-playground") !== undefined);
   return page.locator("raft-playground").evaluate(async (figure) => {
-    const moved = new Promise((event) => figure.addEventListener("event", event, { once: true }));
+    // A story reports its opening caption before any time passes.
+    const moved = new Promise((event) => figure.addEventListener("event", ({ detail }) => detail.t > 0 && event()));
     await figure.play();
     await moved;
     return (await figure.state()).t;
