@@ -76,8 +76,8 @@ const look = (page) =>
     });
     const overlap = (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < a.r + b.r;
     const inside = ({ x, y, r }) => x - r >= frame.left && x + r <= frame.right && y - r >= frame.top && y + r <= frame.bottom;
-    const notes = document.querySelector(".notes, .talk");
-    const buttons = [...notes.querySelectorAll(".stop-card button, .fall > button, .talk-buttons button")];
+    const notes = document.querySelector(".notes, .talk, .viewer");
+    const buttons = [...notes.querySelectorAll(".stop-card button, .fall > button, .talk-buttons button, #story-next")];
     const first = buttons.find((button) => box(button).height > 0);
     return {
       share: frame.height / box(document.querySelector("main")).height,
