@@ -1,24 +1,9 @@
-//! The differences between two runs: the place of the first one, and their metrics as text and as bars.
+//! The metrics of two runs side by side: as text, as a difference, and as bars.
 
 use raft_core::Time;
-use raft_sim_engine::timeline::compare::{Divergence, Unit};
-use raft_sim_engine::world::event_log::Trace;
-use raft_sim_engine::world::run::Run;
-use raft_sim_explain::storyboard::hidden_steps;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_engine::timeline::compare::Unit;
 
 use crate::text::common;
-
-/// Returns true if two runs part within the set-up of a drawn story, whose events no reader sees.
-pub fn is_in_setup(divergence: &Divergence, story: &Labelled) -> bool {
-    if divergence.at > Time::ZERO || hidden_steps(story) == 0 {
-        return false;
-    }
-    let mut trace = Trace::silent();
-    let mut run = Run::new(story.scenario.clone(), &mut trace);
-    while run.steps_done() == 0 && run.world().events() < divergence.same && run.step(&mut trace) {}
-    run.steps_done() == 0
-}
 
 /// Returns a value with its unit.
 pub fn shown(unit: Unit, value: Option<u64>) -> String {
@@ -59,25 +44,7 @@ pub fn bars(values: [Option<u64>; 2]) -> [String; 2] {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_engine::timeline::compare::Pair;
-    use raft_sim_scenario::parse;
-
     use super::*;
-
-    #[test]
-    fn only_a_difference_before_the_first_move_is_in_the_setup() {
-        let story = |header: &str, first_move: &str| {
-            let setup = "at 0ms timeout S1\nsettle\nwrite _=_ to S1\ndrop all";
-            let text = format!("raft 1\nservers 3\nset network manual\n{header}\n{setup}\nat 0ms {first_move}\n");
-            Labelled::plain(parse(&text).expect("a scenario").scenario)
-        };
-        let own = story("", "crash S2");
-        for (other, expected) in [(story("set pre-vote on", "crash S2"), true), (story("", "crash S3"), false)] {
-            let mut pair = Pair::new([own.scenario.clone(), other.scenario]);
-            pair.approach(Time::ZERO, 100);
-            assert_eq!(is_in_setup(pair.divergence().expect("the runs differ"), &own), expected);
-        }
-    }
 
     #[track_caller]
     fn check_apart(unit: Unit, first: u64, second: u64, expected: &str) {

@@ -17,6 +17,7 @@ use super::text as says;
 use super::with_raft::{States, is_reported};
 use crate::dom::charts::Spark;
 use crate::dom::flow::Anew;
+use crate::scene::hidden_setup::{IN_SETUP, is_in_setup};
 use crate::scene::still::WidePicture;
 use crate::scene::translated;
 use crate::text::common;
@@ -45,11 +46,8 @@ pub fn FirstDivergence(desk: Desk) -> impl IntoView {
             let Some(divergence) = pair.divergence() else {
                 return (says::same(pair.same(), common::moment(pair.now())), Vec::new());
             };
-            if run_difference::is_in_setup(
-                divergence,
-                &Labelled::new(pair.runs()[0].scenario().clone(), labels.clone()),
-            ) {
-                return (says::IN_SETUP.into(), Vec::new());
+            if is_in_setup(divergence, &Labelled::new(pair.runs()[0].scenario().clone(), labels.clone())) {
+                return (IN_SETUP.into(), Vec::new());
             }
             let first = names.iter().zip(&divergence.first).map(|(name, record)| {
                 let words = record.as_ref().map_or_else(|| says::SILENT.into(), |record| line(record).text);

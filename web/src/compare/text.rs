@@ -211,9 +211,6 @@ fn shown(value: &str) -> Text {
     Text::verbatim(if value.is_empty() { "–" } else { value })
 }
 
-/// The text in place of a first difference that the reader cannot see.
-pub const IN_SETUP: &str = "The runs already differ in the hidden steps that set up the drawn start.";
-
 /// The text for a run without an event at the first difference.
 pub const SILENT: &str = "no event at this time";
 

@@ -10,12 +10,11 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
 use super::text as words;
-use crate::compare::run_difference::is_in_setup;
-use crate::compare::text::IN_SETUP;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::SetIfNew as _;
+use crate::scene::hidden_setup::{IN_SETUP, is_in_setup};
 use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
 use crate::text::common::moment;

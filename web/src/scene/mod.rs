@@ -9,6 +9,7 @@ pub mod highlight;
 pub mod partition;
 pub mod text;
 pub mod history;
+pub mod hidden_setup;
 pub mod spacetime;
 pub mod geometry;
 #[cfg(target_arch = "wasm32")]

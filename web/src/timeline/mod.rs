@@ -15,5 +15,3 @@ pub(crate) mod scrubber;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod transport;
 pub mod text;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod captions_view;

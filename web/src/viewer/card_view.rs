@@ -43,7 +43,7 @@ pub fn ChecksCard() -> impl IntoView {
         let card = card.get()?;
         let field = |(name, value): (&'static str, Text)| view! { <span>{verbatim(name)} " " <b>{t(value)}</b></span> };
         Some(view! {
-            <button class="small show-checks" on:click=move |_| is_open.set(true)>
+            <button class="small show-checks" hidden=move || is_open.get() on:click=move |_| is_open.set(true)>
                 {t("Show the checks")}
             </button>
             <section class="story-card" data-open=move || is_open.get() tabindex="0" aria-labelledby="story-card">
