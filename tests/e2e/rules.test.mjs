@@ -137,7 +137,8 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 320, height: 568 }
     await banner(page).getByRole("button", { name: "Rules" }).click();
     await rules(page).first().waitFor();
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-    // A control that has scrolled half under the sticky bar is not too small.
+    // A control that has scrolled half under the header or the sticky bar is not too small.
+    await page.locator(".time-tools").evaluate((tools) => tools.scrollIntoView({ block: "center" }));
     await page.locator(".bar").evaluate((bar) => (bar.style.position = "static"));
     await axe(page);
   });
