@@ -43,6 +43,9 @@ for (const file of [DRAWN, TIMED]) {
 
 test("the picture shows the chosen stops, or the chosen moment", async (t) => {
   const page = await openStory(t, DRAWN);
+  // Only the whiteboard has moments between the stops.
+  await button(page, "Edit a copy").click();
+  await button(page, /^Stop 2/).waitFor();
   await chooseForm(page, "Picture");
   await page.getByRole("checkbox", { name: "Stop 2: All have entry 3." }).uncheck();
   assert.equal(await shownPicture(page), exported(DRAWN, "figure", "--stops", "1,3"));
