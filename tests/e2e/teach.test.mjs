@@ -57,7 +57,7 @@ test("the four tasks stand on one screen with their previews, and two of them co
   await axe(page);
 
   await page.getByRole("combobox", { name: "Run to embed" }).selectOption({ label: FIGURE_8 });
-  const [, run] = /^<iframe src=".*view=rows.*(#s1\.[^"]+)"/.exec(await copied("Copy the HTML"));
+  const [, run] = /^<iframe src=".*view=rows.*(#s2\.[^"]+)"/.exec(await copied("Copy the HTML"));
   assert.match(raftlab("format", run), /stop \(d\)/);
 
   const levels = page.getByRole("textbox", { name: "Levels", exact: true });
