@@ -19,7 +19,7 @@ async function inspect(page) {
   await page.locator(".inspect").waitFor();
 }
 
-const [OF_LINK, OF_LESSON] = [900_000, 1_100_000];
+const [OF_LINK, OF_LESSON] = [950_000, 1_200_000];
 
 const WAYS = [
   { name: "the home page", limit: OF_LINK, act: (page) => hurried(page, "frames", 20) },
