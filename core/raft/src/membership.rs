@@ -18,7 +18,7 @@ pub struct Membership {
     pub voters: Vec<ServerId>,
     /// The voters of the old configuration during joint consensus; otherwise empty.
     pub outgoing: Vec<ServerId>,
-    /// Servers that receive the log and do not vote (thesis §4.2.1). A voter of the old configuration that becomes a
+    /// Servers that receive the log and do not count (thesis §4.2.1). A voter of the old configuration that becomes a
     /// learner is here and in `outgoing`.
     pub learners: Vec<ServerId>,
     /// True if a leader ends joint consensus automatically.

@@ -349,7 +349,7 @@ pub const TABLE: &[Row] = &[
     },
     Row {
         name: "lease-not-checked",
-        rule: "A leader's lease lasts for the minimum election timeout, counted from the heartbeats that confirmed it.",
+        rule: "A leader's lease lasts for the minimum election timeout, counted from sending the heartbeats that confirmed it.",
         instead: "A confirmed lease lasts as long as the server believes that it is the leader.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "thesis §6.4.1",

@@ -178,7 +178,7 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "Joint consensus of the old servers ({old}) and the new servers ({new}), with a changed rule." => {
             is_joint()? && m.edits("joint-majority")
         }
-        "{server} is a learner: it catches up with {leader} before it may vote." => {
+        "{server} is a learner: it catches up with {leader} before its vote counts." => {
             is_learner()? && answers(world, view()?.id, s.server("server")?)
         }
         "The learner {server} is down, so it cannot catch up with {leader}." => {

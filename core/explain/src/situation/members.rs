@@ -52,7 +52,7 @@ impl Cluster<'_> {
             Link::Dead => text!("{leader} waits for the learner {server}, but does not reach it.", leader, server),
             Link::Held => text!("{leader} leads, but the network holds messages back.", leader),
             Link::Lossy | Link::Clear => {
-                text!("{server} is a learner: it catches up with {leader} before it may vote.", server, leader)
+                text!("{server} is a learner: it catches up with {leader} before its vote counts.", server, leader)
             }
         }
     }

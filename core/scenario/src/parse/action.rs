@@ -105,7 +105,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
     Statement {
         word: "add",
         takes: "S6 [via S1]",
-        does: "Adds a server. It is a learner until it has caught up, then it votes. An unknown server starts with an empty disk. Without `via`, it waits until a leader can accept it.",
+        does: "Adds a server. It is a learner until it has caught up, and then a voter. An unknown server starts with an empty disk. Without `via`, it waits until a leader can accept it.",
         example: "add S1 via leader",
         parse: Parse::Other(|line| {
             line.admit_newcomers()?;
