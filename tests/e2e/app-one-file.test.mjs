@@ -12,6 +12,7 @@ import { launch, open } from "./lib/browser.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
 import { button, leader, pause, playFigure, raftlabPath, state, until } from "./lib/play.mjs";
 import { copyProgram, crashAndBranch, servePlay } from "./lib/program.mjs";
+import { publicUrl } from "./lib/public-url.mjs";
 import { DIST, DRAFT, servePage } from "./lib/server.mjs";
 import { chooseForm } from "./lib/share.mjs";
 
@@ -60,7 +61,7 @@ describe("the page as one file", { skip: DRAFT }, () => {
     await button(page, "Share").click();
     const link = await page.getByRole("textbox", { name: /link/i }).first().inputValue();
     // A release that was built for a host sends its links there.
-    assert.ok(link.startsWith(process.env.PLAYGROUND_URL || "file:"), link);
+    assert.ok(link.startsWith(publicUrl() || "file:"), link);
     assert.match(link, /#s2\./);
     const friend = await opened(t, link.slice(link.indexOf("#")));
     const same = await until(friend, "the same moment", (now) => now.t === time);

@@ -11,6 +11,7 @@ import { readAnswers } from "../../xtask/publish/answer.mjs";
 import { pageOfScenario, readScenario } from "../../xtask/publish/scenario.mjs";
 import { axe, pages } from "./lib/browser.mjs";
 import { picturesDrawn } from "./lib/library.mjs";
+import { publicUrl } from "./lib/public-url.mjs";
 import { DIST, servePage, serveSite } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
@@ -86,9 +87,10 @@ test("the page of a scenario has its questions, with the right answers and their
 
 test("each answer has a page with the run that shows it, and the run that refutes what many think", async (t) => {
   const answers = readAnswers();
+  const folder = publicUrl() ? `${publicUrl()}a/` : "";
   for (const { name, related } of answers) {
     const html = readFileSync(join(DIST, "a", `${name}.html`), "utf8");
-    assert.ok(html.includes(`"og:image" content="${name}.png"`) && existsSync(join(DIST, "a", `${name}.png`)), name);
+    assert.ok(html.includes(`"og:image" content="${folder}${name}.png"`) && existsSync(join(DIST, "a", `${name}.png`)), name);
     for (const other of related) assert.ok(html.includes(`href="${other}.html"`), `${name} leads to ${other}`);
   }
   // The strict policy of the other tests allows no frames.

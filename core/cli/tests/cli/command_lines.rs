@@ -149,7 +149,6 @@ const LINES: &[(&str, i32, &str, &str)] = &[
     ("link cluster.raft", 0, "#s2.nBPdmc", ""),
     ("link --url=https://example.org/raft/ cluster.raft", 0, "https://example.org/raft/#s2.nBPdmc", ""),
     ("link --url https://example.org/raft/ cluster.raft", 0, "https://example.org/raft/#s2.nBPdmc", ""),
-    ("link --url cluster.raft", 0, "http://127.0.0.1:8080/#s2.nBPdmc", "opens on this machine only"),
     ("link --url=example.org cluster.raft", 2, "", "write the full URL"),
     // A class list can be a spreadsheet, a folder of mails, or a folder of a learning platform.
     (
@@ -208,6 +207,20 @@ fn every_command_writes_its_output_to_a_file() {
         let written = answer(&format!("{line} --out {file}"));
         assert_eq!((written.code, &*written.out), (printed.code, ""), "{line}: {}", written.err);
         assert_eq!(fs::read_to_string(&file).expect("a file"), printed.out, "{line}");
+    }
+}
+
+#[test]
+fn url_without_a_value_is_that_of_the_build_or_else_a_local_one() {
+    let Answer { code, out, err } = answer("link --url cluster.raft");
+    assert_eq!(code, 0, "{err}");
+    let built_for = option_env!("PLAYGROUND_URL").unwrap_or_default();
+    if built_for.is_empty() {
+        assert!(out.starts_with("http://127.0.0.1:8080/#s2.nBPdmc"), "{out}");
+        assert!(err.contains("opens on this machine only"), "{err}");
+    } else {
+        assert!(out.starts_with(&format!("{built_for}#s2.nBPdmc")), "{out}");
+        assert_eq!(err, "");
     }
 }
 
