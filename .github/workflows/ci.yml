@@ -1,4 +1,4 @@
-# Tests main, tags and pull requests. The tested files are then published, as the page or as a release.
+# Tests main, tags and pull requests. For a tag, the tested files then become a release.
 name: ci
 on:
   push:
@@ -8,7 +8,7 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
-# The runs of a branch wait for each other, so that an older page never replaces a newer one.
+# A new push to a pull request makes its running tests obsolete.
 concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
@@ -18,24 +18,9 @@ defaults:
 jobs:
   # The page is built with its public URL.
   site:
-    runs-on: ubuntu-24.04
     permissions:
-      contents: read
       pages: read
-    outputs:
-      has-pages: ${{ steps.pages.outputs.url != '' }}
-      url: ${{ vars.PLAYGROUND_URL || steps.pages.outputs.url }}
-    steps:
-      - id: pages
-        if: github.event_name != 'pull_request'
-        run: |
-          if url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow") | .html_url') && [ -n "$url" ]; then
-            echo "url=$url" >> "$GITHUB_OUTPUT"
-          else
-            echo "::warning title=The page is not published::Choose Settings › Pages › Source: GitHub Actions, then run this workflow again."
-          fi
-        env:
-          GH_TOKEN: ${{ github.token }}
+    uses: ./.github/workflows/site.yml
   source:
     strategy:
       fail-fast: false
@@ -59,6 +44,7 @@ jobs:
       - uses: ./.github/actions/test
         with:
           parts: ${{ matrix.parts }}
+          flags: --thorough
   dist:
     needs: site
     runs-on: ubuntu-24.04
@@ -75,7 +61,8 @@ jobs:
       - uses: ./.github/actions/test
         with:
           parts: dist
-      - uses: actions/upload-artifact@v5
+          flags: --thorough
+      - uses: actions/upload-artifact@v7
         with:
           name: dist
           path: dist
@@ -87,7 +74,7 @@ jobs:
       matrix:
         include:
           - parts: browser
-          - parts: firefox webkit installed size
+          - parts: firefox webkit hosted installed size
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
@@ -99,13 +86,14 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           name: dist
           path: dist
       - uses: ./.github/actions/test
         with:
           parts: ${{ matrix.parts }}
+          flags: --thorough
   smoke:
     strategy:
       fail-fast: false
@@ -125,27 +113,6 @@ jobs:
       - run: .ci/smoke target/debug/raftlab
       - run: cargo xtask test lint
       - run: cargo xtask build
-  # The page does not wait for `smoke`, because nothing in it is built on those systems.
-  pages:
-    needs: [site, source, browsers]
-    if: github.ref == 'refs/heads/main' && needs.site.outputs.has-pages == 'true'
-    runs-on: ubuntu-24.04
-    permissions:
-      pages: write
-      id-token: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deploy.outputs.page_url }}
-    steps:
-      - uses: actions/download-artifact@v6
-        with:
-          name: dist
-          path: dist
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
-      - id: deploy
-        uses: actions/deploy-pages@v5
   release:
     needs: [site, source, browsers, smoke]
     if: startsWith(github.ref, 'refs/tags/v')

@@ -24,14 +24,14 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 22
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           name: dist
           path: dist
       - name: The packages can be installed
         run: cargo xtask packages --built
       - run: mkdir out && mv dist/raft-playground.html dist/licences.txt target/package/*.tgz out
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: release-page
           path: out
@@ -53,7 +53,7 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           name: release-page
           path: target/page
@@ -69,7 +69,7 @@ jobs:
           mkdir unpacked
           tar -xzf "target/package/raftlab-$TARGET.tar.gz" -C unpacked
           docker run --rm --network none --volume "$PWD/unpacked:/raftlab:ro" debian:10-slim /raftlab/raftlab check '#demo=figure-8'
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: release-${{ matrix.target }}
           path: target/package/raftlab-${{ matrix.target }}.tar.gz
@@ -79,7 +79,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v6
+      - uses: actions/download-artifact@v8
         with:
           pattern: release-*
           merge-multiple: true

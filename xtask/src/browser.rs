@@ -115,6 +115,11 @@ fn test_runner() -> Outcome<Command> {
     Ok(node)
 }
 
+/// Tests a share link and an embed of the release folder, which is enough to publish it.
+pub fn hosted() -> Outcome {
+    run(test_runner()?.arg("tests/e2e/hosted.mjs"))
+}
+
 /// Tests the packed npm package in a browser.
 pub fn npm_package(file: &Path) -> Outcome {
     run(test_runner()?.arg("tests/e2e/packages.mjs").env("PACKAGE", file))

@@ -5,6 +5,9 @@ inputs:
   parts:
     description: The names of the parts
     required: true
+  flags:
+    description: More flags of the command, such as `--thorough`
+    default: ""
 runs:
   using: composite
   steps:
@@ -15,7 +18,7 @@ runs:
       with:
         node-version: 22
     # For trunk, two versions of Go, and etcd.
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - name: Install the toolchain of rust-toolchain.toml
@@ -26,4 +29,4 @@ runs:
         key: ${{ inputs.parts }}
         cache-on-failure: true
     - shell: bash
-      run: cargo xtask test --strict --built ${{ inputs.parts }}
+      run: cargo xtask test --strict --built ${{ inputs.flags }} ${{ inputs.parts }}

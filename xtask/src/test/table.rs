@@ -34,7 +34,7 @@ const CHROMIUM: Requirement = node::require_chromium;
 
 /// All parts, in the order in which they run.
 #[rustfmt::skip]
-pub static PARTS: [Part; 21] = {
+pub static PARTS: [Part; 22] = {
     use Stage::{Alone, BesideDist, Dist, OnDist, Quick};
     [
         part("libraries", Quick, &[], native::library_tests, "the tests of the libraries, `tests/it` and `xtask`"),
@@ -53,6 +53,7 @@ pub static PARTS: [Part; 21] = {
         part("dist", Dist, &[CHROMIUM], dist::dist, "the release folder builds"),
         part("trunk", Alone, &[CHROMIUM], browser::trunk_build, "the page of `trunk build` has all its files"),
         part("etcd", Alone, &[etcd::require], native::etcd_tests, "`raftlab trace` tells the truth about three real etcd servers"),
+        part("hosted", OnDist, &[CHROMIUM], browser::hosted, "a share link and an embed work on a host like GitHub Pages"),
         part("browser", OnDist, &[CHROMIUM], browser::tests, "all browser tests of the release, in Chromium"),
         part("firefox", OnDist, &[|| FIREFOX.require(), CHROMIUM], browser::firefox, "the main paths in Firefox"),
         part("webkit", OnDist, &[|| WEBKIT.require(), CHROMIUM], browser::webkit, "the main paths in WebKit"),
