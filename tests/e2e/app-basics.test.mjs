@@ -7,7 +7,7 @@ import { pages } from "./lib/browser.mjs";
 import { button, clusterCard, leader, speed, until } from "./lib/play.mjs";
 import { serveHost } from "./lib/server.mjs";
 
-const openPage = pages({ before, after }, { fresh: true });
+const openPage = pages({ before, after });
 
 test("five servers elect one leader, and the story says so", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });

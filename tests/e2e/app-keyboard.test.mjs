@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { leader, pause, state, until } from "./lib/play.mjs";
+import { leader, pause, skipElection, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -122,7 +122,7 @@ test("elect, write, partition, heal, step back, branch, compare and share", { ti
 test("elect, write, partition, heal, step back and share, by keyboard only", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   const press = (key) => page.keyboard.press(key);
-  const first = leader(await until(page, "a leader", leader));
+  const first = leader(await skipElection(page));
   await press("w");
   for (let n = 0; n < 4; n++) await press("+");
   await until(page, "the write", ({ servers }) => servers.filter(({ commit }) => commit >= 2).length >= 3);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, leader, pause, until } from "./lib/play.mjs";
+import { button, pause, skipElection } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -64,7 +64,7 @@ test("storage that is refused keeps nothing, and breaks nothing", async (t) => {
 
 test("a projector: black on white, larger, also under a dark system, and what is pressed is what is shown", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel", "diagram"], query: "?theme=projector", colorScheme: "dark" });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await pause(page);
   assert.equal(await paper(page), WHITE);
   const usual = await openPage(t, { stored: ["tools"] });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, clusterCard, leader, scenario, scrubTo, speed, state, until } from "./lib/play.mjs";
+import { button, clusterCard, leader, scenario, scrubTo, skipElection, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -86,7 +86,7 @@ test("a bar opens the run that it counted", async (t) => {
 
 test("how servers replicate can be changed while they run", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await clusterCard(page, "Protocol …");
   const card = page.getByRole("dialog", { name: "Protocol settings (apply from now on)" });
   await card.getByLabel("Replication").selectOption({ label: "streaming" });

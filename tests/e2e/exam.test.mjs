@@ -32,7 +32,7 @@ async function grade(page) {
 }
 
 test("an instructor saves the same files as the command line writes, and plays a proof", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.getByRole("link", { name: /^Teach/ }).click();
   await button(page, "Make exam questions …").click();
   await type(page, "Questions", "500");
@@ -115,7 +115,7 @@ test("a student's answers survive a reload, and the table of the class names the
   const list = `name,link\nAda,${await student.locator("#sheet-link").inputValue()}\nBen,\n`;
   const file = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(list) };
 
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.evaluate(() => (location.hash = "#exam=2.mixed.hard.8.8"));
   await grade(page);
   await page.getByLabel("Class list, or files").setInputFiles(file);

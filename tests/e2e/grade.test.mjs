@@ -141,7 +141,7 @@ test("namesakes keep their numbers and addresses, and a note names them", async 
 });
 
 test("input without a solution says what is expected", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   const dialog = await openClass(page);
   const workbook = { name: "class.xlsx", mimeType: "application/zip", buffer: Buffer.from("PK\u0003\u0004") };
   await dialog.getByLabel("Class list, or files").setInputFiles(workbook);

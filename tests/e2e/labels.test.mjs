@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { button, command, link, openLink, scenario, state, until } from "./lib/play.mjs";
 
-const openPage = pages({ before, after }, { fresh: true });
+const openPage = pages({ before, after });
 
 const NAMES = "name S1 Ada\nname S2 Bob\nname S3 Cy\n";
 const STEPS = ["stop One.", "timeout S1", "stop Two.", "settle", "stop Three."].map((it) => `at 0ms ${it}\n`).join("");

@@ -35,7 +35,7 @@ test("a question is answered, and Enter opens the moment that shows it", async (
 });
 
 test("the arrow keys choose another answer", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   const answers = await ask(page, "figure 8");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
@@ -79,7 +79,7 @@ test("a line of a log opens its run, with the fix and the reader's own numbers b
 });
 
 test("homework leads to the exercises, and a link opens", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await ask(page, "homework");
   await page.keyboard.press("Enter");
   await button(page, "Grade solutions …").waitFor();
@@ -122,7 +122,7 @@ test("an answer stands beside its run without all tools, and leads back to the l
 });
 
 test("an answer leads to the lesson that explains it", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.getByRole("combobox", { name: /^Ask a question/ }).fill("why is an entry on a majority not committed");
   await page.keyboard.press("Enter");
   const answer = page.getByRole("region", { name: "Answer" });
@@ -133,7 +133,7 @@ test("an answer leads to the lesson that explains it", async (t) => {
 });
 
 test("a pasted log of etcd fills the numbers of the cluster, and the page names settings that fit", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.getByRole("combobox", { name: /^Ask a question/ }).focus();
   await paste(page, `{"msg":"starting an etcd server","heartbeat-interval":"200ms","election-timeout":"1s"}
 {"level":"warn","msg":"slow fdatasync","took":"2.5s","expected-duration":"1s"}`);
@@ -148,7 +148,7 @@ test("a pasted log of etcd fills the numbers of the cluster, and the page names 
 });
 
 test("an empty result says what to try", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await ask(page, "xylophone");
   await page.getByText(/^Nothing fits\. Try fewer words, a name such as nextIndex/).waitFor();
   await axe(page);

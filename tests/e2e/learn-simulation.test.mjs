@@ -9,7 +9,7 @@ import { counts } from "./lib/play.mjs";
 const openPage = pages({ before, after });
 
 test("what is simplified and what was checked, and ten thousand histories again", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.keyboard.press("?");
   await page.getByRole("button", { name: /What is simulated/ }).click();
   const dialog = page.getByRole("dialog", { name: /What is simulated/ });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, leader, scenario, speed, state, until } from "./lib/play.mjs";
+import { button, leader, scenario, skipElection, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -70,7 +70,7 @@ test("a server is removed and added again from its menu", async (t) => {
 
 test("another server is let lead from its menu", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  const first = leader(await until(page, "a leader", leader));
+  const first = leader(await skipElection(page));
   const other = first.id === "S3" ? "S4" : "S3";
   await speed(page, "1×");
   await until(page, "all have the first entry", ({ servers }) => servers.every(({ commit }) => commit > 0));
@@ -99,7 +99,7 @@ test("a learner is told from a follower, and a stream from a link", async (t) =>
 
 test("a wiped disk is empty, and what that breaks is said", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   const dialog = await menuOf(page, "S2");
   await dialog.getByRole("button", { name: "Disk and clock …" }).click();
   await dialog.getByRole("button", { name: "Crash and wipe its disk" }).click();
@@ -147,7 +147,7 @@ test("a disk loses its last entry", async (t) => {
 
 test("a server's actions open with Enter and close with Escape", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await page.getByRole("button", { name: /^S2 / }).focus();
   await page.keyboard.press("Enter");
   await button(page, /^Crash/).waitFor();

@@ -93,7 +93,7 @@ test("the page answers Figure 7, Figure 8 and the questions of exams", async (t)
 });
 
 test("the library leads to the logs, and the run to them plays", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await openLibrary(page, "Your runs");
   await page.getByRole("link", { name: "Could these logs exist?" }).click();
   await until(page, "the logs", ({ servers }) => servers.length === 3 && servers[0].log.length >= 3);
@@ -104,7 +104,7 @@ test("the library leads to the logs, and the run to them plays", async (t) => {
 });
 
 test("the search finds the answer", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.keyboard.press("o");
   await page.locator("#library-words").fill("could these logs exist");
   await page.getByRole("option", { name: /^Could these logs exist/ }).waitFor();

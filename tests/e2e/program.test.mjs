@@ -118,7 +118,7 @@ test("a fixed scenario finds a typical mistake, and its run opens at the wrong s
 });
 
 test("the search leads to the editor, and the election of the guide passes two stages", { timeout: 180_000 }, async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   await page.getByRole("combobox", { name: /^Ask a question/ }).fill("write my own Raft");
   await page.getByRole("option", { name: "Write your own Raft in JavaScript" }).click();
   await page.getByRole("textbox", { name: "Your Raft in JavaScript" }).waitFor();

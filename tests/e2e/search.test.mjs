@@ -18,7 +18,7 @@ const says = (page) => hunt(page).getByRole("status");
 const OLD_TERM = `#text=${encodeURIComponent("raft 1\nseed 3\nbug commit-old-term\n")}`;
 
 test("the old-term commit is found and made short, and opens as a scenario", async (t) => {
-  const page = await openPage(t, { stored: ["tools"], hash: OLD_TERM });
+  const page = await openPage(t, { stored: ["tools"], hash: OLD_TERM, paused: true });
   await page.keyboard.press("!");
   await axe(page);
   await hunt(page).getByRole("button", { name: "Start search" }).click();
@@ -41,7 +41,7 @@ test("the old-term commit is found and made short, and opens as a scenario", asy
 });
 
 test("a search finds how a rule of the reader fails", async (t) => {
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent("raft 1\nrule may-vote-for = true\n")}` });
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent("raft 1\nrule may-vote-for = true\n")}`, paused: true });
   await page.keyboard.press("!");
   await page.getByRole("button", { name: "Search for a violation" }).click();
   const open = hunt(page).getByRole("button", { name: "Open it" });

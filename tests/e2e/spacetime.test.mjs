@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, leader, pause, state, until } from "./lib/play.mjs";
+import { button, pause, skipElection, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -108,7 +108,7 @@ for (const [name, options] of Object.entries({
 })) {
   test(`the space-time diagram is there for who asks, ${name}`, async (t) => {
     const page = await openPage(t, { stored: ["tools", "panel", "diagram"], ...options });
-    await until(page, "a leader", leader);
+    await skipElection(page);
     await pause(page);
     assert.equal(await diagram(page).isVisible(), false);
     const ring = async () => (await page.getByRole("group", { name: /^Cluster of/ }).boundingBox()).height;

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { weigh, weighed } from "./lib/memory.mjs";
-import { button, goTo, leader, pause, play, speed, state, step, until } from "./lib/play.mjs";
+import { button, goTo, leader, pause, play, skipElection, speed, state, step, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -23,7 +23,7 @@ test("a hundred steps back and forward again lead to the same state", async (t) 
 
 test("stepping back over a crash brings the server back", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await page.keyboard.press(" ");
   const before = await until(page, "paused", ({ playing }) => !playing);
   await button(page, /^Crash (the )?leader/).click();

@@ -19,7 +19,7 @@ const QUESTION = "Entry 2 is on three of five servers now. Is it committed?";
 const task = (page, name) => page.getByRole("region", { name, exact: true });
 
 async function teach(t, options = {}) {
-  const page = await openPage(t, options);
+  const page = await openPage(t, { paused: true, ...options });
   await page.getByRole("link", { name: /^Teach/ }).click();
   await task(page, "Slides").waitFor();
   return page;

@@ -46,7 +46,7 @@ test("this page's own run is a trace without a finding", async (t) => {
 });
 
 test("what cannot be checked is refused with its line, markup stays text, and the next trace is read", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   const dialog = await openTraces(page);
   await dialog.getByText("Or paste its text").click();
   const area = dialog.getByRole("textbox", { name: "Or paste its text" });
@@ -116,7 +116,7 @@ test("a dropped recording of a failed test plays its messages up to the problem"
 });
 
 test("the logs of several servers show who led, and the same faults are played", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, { paused: true });
   const dialog = await openTraces(page);
   const raft = (time, words) => `2024-05-02 10:00:${time} I | raft: ${words}\n`;
   const first = [

@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import { chromium } from "playwright-core";
 
+import { command } from "./play.mjs";
 import { servePage } from "./server.mjs";
 
 const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
@@ -61,6 +62,7 @@ export const launch = () => chromium.launch({ executablePath: executable(), args
  * - `viewport`, `colorScheme` ("light" | "dark"), `reducedMotion` ("reduce");
  * - where: `path` and `query` below the server's prefix, and `hash`;
  * - `wait`: the selector that says the page is there, `null` for none;
+ * - `paused`: pauses a run that the test does not watch, because drawing it keeps a processor busy;
  * - `allow`: a pattern of problems that this test provokes;
  * - `stored`: the names of `CHOICES` from an earlier visit. Without them, the visitor is new;
  * and, for a page that is nobody else's before and after,
@@ -74,7 +76,8 @@ export function pages({ before, after }, { fresh = false } = {}) {
   // A page keeps the script that stores its choices, so only a test with the same choices can take it over.
   const spares = {};
   before(async () => {
-    [browser, server] = await Promise.all([launch(), servePage()]);
+    // The tests of browsers, hosts and the offline copy have their own servers, which send the files as they are.
+    [browser, server] = await Promise.all([launch(), servePage({ unpacked: true })]);
   });
   after(async () => {
     await browser?.close();
@@ -102,7 +105,7 @@ export function pages({ before, after }, { fresh = false } = {}) {
 }
 
 /** The options with which a test can take over the page of another one. */
-const SHARED = ["viewport", "colorScheme", "reducedMotion", "path", "query", "hash", "wait", "allow", "stored"];
+const SHARED = ["viewport", "colorScheme", "reducedMotion", "path", "query", "hash", "wait", "paused", "allow", "stored"];
 
 /** Leaves a page as if nobody had been there; false where that cannot be said. */
 async function isEmptied({ page, context }, origin) {
@@ -137,6 +140,7 @@ export async function open(
     hash = stored.includes("tools") ? "#tools" : "",
     url = server.url(`${path}${query}${hash}`),
     wait = "html[data-boot=ready]",
+    paused = false,
     allow = null,
     context: more = {},
     prepare = async () => {},
@@ -152,6 +156,7 @@ export async function open(
     await prepare(page);
     await page.goto(url);
     if (wait) await page.locator(wait).waitFor({ state: "attached" });
+    if (paused) await command(page, "pause");
   } catch (error) {
     await context.close();
     const said = problems.length > 0 ? `\nThe page said:\n${problems.join("\n")}` : "";
@@ -213,7 +218,7 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
  * a page or a frame. axe is put in by the debugger, which no policy of the page keeps out.
  */
 export async function axe(frame, options = {}) {
-  await frame.evaluate(AXE);
+  if (await frame.evaluate(() => !window.axe)) await frame.evaluate(AXE);
   // An element that is still fading in has too little contrast.
   await frame.evaluate(() => {
     const ends = (animation) => animation.effect?.getComputedTiming().endTime !== Infinity;

@@ -42,6 +42,16 @@ export async function until(page, what, holds, timeout = 15_000) {
 export const leader = (state) =>
   state.servers.filter(({ role }) => role === "leader").sort((a, b) => a.term - b.term).at(-1);
 
+/** Skips the slow motion of the first election, lets the run play on, and returns its state. */
+export async function skipElection(page) {
+  for (let now = await state(page); !leader(now); now = await state(page)) {
+    if (now.t > 2_000_000) throw new Error(`no leader is elected: ${JSON.stringify(now)}`);
+    await command(page, "seek", { t: now.t + 50_000 });
+  }
+  await command(page, "play");
+  return state(page);
+}
+
 /** A button by its name. */
 export const button = (page, name) => page.getByRole("button", { name }).first();
 

@@ -6,6 +6,8 @@ import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { fromColumns } from "../../../www/loader/columns.mjs";
+
 /** The folder of the page: the release, or what `cargo xtask e2e` names. */
 export const DIST = process.env.PLAYGROUND_PAGE ?? fileURLToPath(new URL("../../../dist", import.meta.url));
 
@@ -51,6 +53,7 @@ const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;
  * - `plain`: the answers have a type and no other header, as those of `python3 -m http.server`;
  * - `cached`: browsers keep each file for ten minutes, as on GitHub Pages;
  * - `brotli`: false for a host that sends only gzip, as GitHub Pages does;
+ * - `unpacked`: no compression, and modules without their columns, which saves each load the work of restoring them;
  * - `types`: other types by the ending of a file, `null` for none;
  * - `clean`: addresses without `.html`. The others redirect to them, as on Cloudflare Pages;
  * - `beside`: the texts of more files, by their path.
@@ -63,6 +66,7 @@ export async function servePage({
   plain = false,
   cached = false,
   brotli = true,
+  unpacked = false,
   types = {},
   clean = false,
   beside = {},
@@ -99,13 +103,22 @@ export async function servePage({
     if (cached) response.setHeader("Cache-Control", "max-age=600");
     const type = { ...TYPES, ...types }[extname(file)];
     if (type !== null) response.setHeader("Content-Type", type ?? "application/octet-stream");
-    const packed = plain ? undefined : encoding(request, file, brotli);
+    const packed = plain || unpacked ? undefined : encoding(request, file, brotli);
     if (packed) response.setHeader("Content-Encoding", packed.name);
     response.writeHead(200);
     if (DRAFT && !packed && extname(file) === ".html") response.end(readFileSync(file, "utf8").replace(RELOAD, ""));
+    else if (unpacked && !DRAFT && extname(file) === ".wasm") response.end(restored(file));
     else createReadStream(packed?.file ?? file).pipe(response);
   });
   return { ...server, url: (rest = "") => `${server.origin}${prefix}${rest}`, deploy: (next) => void (root = next) };
+}
+
+const modules = new Map();
+
+/** Returns the module in a file, as the page's loader restores it. */
+function restored(file) {
+  if (!modules.has(file)) modules.set(file, fromColumns(new Uint8Array(readFileSync(file)).buffer));
+  return modules.get(file);
 }
 
 /** The compressed file to send instead, if the client takes one. */
