@@ -4,24 +4,24 @@ import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, leader, pause, until } from "./lib/play.mjs";
+import { button, leader, pause, skipElection } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const STATES = {
   "first visit": { act: async () => {} },
-  "a leader": { options: { stored: ["tools", "panel", "diagram"] }, act: (page) => until(page, "a leader", leader) },
+  "a leader": { options: { stored: ["tools", "panel", "diagram"] }, act: skipElection },
   "a crash": {
     options: { stored: ["tools"] },
     act: async (page) => {
-      await until(page, "a leader", leader);
+      await skipElection(page);
       await button(page, /^Crash (the )?leader/).click();
     },
   },
   "a server chosen": {
     options: { stored: ["tools", "panel"] },
     act: async (page) => {
-      await until(page, "a leader", leader);
+      await skipElection(page);
       await page.keyboard.press("2");
     },
   },
@@ -32,27 +32,25 @@ const STATES = {
   "a scenario half way": { options: { stored: ["panel", "diagram"], hash: "#demo=minority-leader-and-heal&at=500ms" }, act: async () => {} },
   "a bad link": { options: { hash: "#s1.!!!" }, act: (page) => page.getByRole("alert").waitFor() },
   embed: { options: { query: "?embed=1" }, act: async () => {} },
+  "on a phone": { options: { stored: ["tools", "panel", "diagram"], viewport: { width: 390, height: 844 } }, act: async () => {} },
 };
 
-for (const colorScheme of ["light", "dark"]) {
-  describe(`axe is silent, ${colorScheme}`, () => {
-    for (const [name, { options, act, isDialog }] of Object.entries(STATES)) {
-      test(name, async (t) => {
-        const page = await openPage(t, { colorScheme, ...options });
-        await act(page);
-        await pause(page);
-        if (isDialog) await page.getByRole("dialog").waitFor();
-        await frames(page);
-        await axe(page);
-      });
-    }
-    test("on a phone", async (t) => {
-      const page = await openPage(t, { stored: ["tools", "panel", "diagram"], colorScheme, viewport: { width: 390, height: 844 } });
+describe("axe is silent, light and dark", () => {
+  for (const [name, { options, act, isDialog }] of Object.entries(STATES)) {
+    test(name, async (t) => {
+      const page = await openPage(t, options);
+      await act(page);
       await pause(page);
+      if (isDialog) await page.getByRole("dialog").waitFor();
+      await frames(page);
       await axe(page);
+      // The dark scheme changes only colours.
+      await page.emulateMedia({ colorScheme: "dark" });
+      await frames(page);
+      await axe(page, { runOnly: ["color-contrast", "link-in-text-block"] });
     });
-  });
-}
+  }
+});
 
 test("forced colours and a phone by touch", async (t) => {
   const page = await openPage(t, {
@@ -61,7 +59,7 @@ test("forced colours and a phone by touch", async (t) => {
     viewport: { width: 390, height: 844 },
     context: { forcedColors: "active", isMobile: true },
   });
-  const at = await until(page, "a leader", leader);
+  const at = await skipElection(page);
   await page.getByRole("button", { name: new RegExp(`^${leader(at).id} leader`) }).tap();
   await button(page, /^Crash/).waitFor();
 });

@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, describe, test } from "node:test";
+import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, leader, state, until } from "./lib/play.mjs";
+import { button, leader, skipElection, state, until } from "./lib/play.mjs";
+import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
 
@@ -23,14 +24,17 @@ const KEYS = readFileSync(new URL("../../docs/interface.md", import.meta.url), "
 /** S1 leads, and a request is on its way. */
 const RUN = `#text=${encodeURIComponent("raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 2300ms write x=1\n")}&at=2.305s`;
 
-/** Returns everything that a user can notice: the state of the run, the announcements, and the visible texts. */
+/** Returns everything that a user can notice: the state of the run and the visible texts. */
 const seen = async (page) => {
   const { events, ...run } = await state(page);
+  // An announcement can come late, and would then pass for the answer to the next key.
+  await page.evaluate(() => document.querySelector("[aria-live=polite]")?.setAttribute("aria-hidden", "true"));
   const parts = await page.evaluate(() => [
     document.fullscreenElement?.localName ?? "",
-    [...document.documentElement.attributes].map(({ name, value }) => `${name}=${value}`).join(),
+    [...document.documentElement.attributes].filter(({ name }) => name !== "data-url-behind").map(({ name, value }) => `${name}=${value}`).join(),
     document.activeElement?.id ?? "",
-    document.querySelector(".space-time")?.innerHTML ?? "",
+    // A path that was drawn once keeps an empty attribute.
+    document.querySelector(".space-time")?.innerHTML.replaceAll(' d=""', "") ?? "",
   ]);
   return JSON.stringify([run, parts, await page.locator("body").ariaSnapshot()]);
 };
@@ -66,14 +70,14 @@ const FIRST = {
   Escape: all(press("1"), press("Enter")),
 };
 
-describe("each key of the table does something", () => {
-  test("the table is there", () => {
-    assert.ok(KEYS.length >= 48, `${KEYS.length} rows`);
-    assert.ok(KEYS.every(({ names, does }) => names.length > 0 && does));
-  });
+test("each key of the table does something", async (t) => {
+  assert.ok(KEYS.length >= 48, `${KEYS.length} rows`);
+  assert.ok(KEYS.every(({ names, does }) => names.length > 0 && does));
+  const page = await openPage(t, { stored: ["tools", "diagram"], hash: RUN });
+  const restore = await restorer(page, RUN, seen);
   for (const { names, does } of KEYS) {
-    test(`${names[0] === " " ? "Space" : names[0]}: ${does}`, async (t) => {
-      const page = await openPage(t, { stored: ["tools", "diagram"], hash: RUN });
+    await t.test(`${names[0] === " " ? "Space" : names[0]}: ${does}`, async () => {
+      await restore();
       await until(page, "a leader that stands still", (now) => leader(now) && !now.playing);
       await FIRST[names[0]]?.(page);
       await frames(page);
@@ -89,7 +93,7 @@ describe("each key of the table does something", () => {
 
 test("keys of one character can be switched off, and the choice stays", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Legend and keys" });
   await help.getByRole("checkbox", { name: "Single-key shortcuts" }).uncheck();

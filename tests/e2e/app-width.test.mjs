@@ -1,18 +1,26 @@
 // Narrow windows: no control is hidden beyond the edge, and nothing scrolls sideways but text and tables.
 
 import assert from "node:assert/strict";
-import { after, before, describe, test } from "node:test";
+import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { openLibrary } from "./lib/library.mjs";
 import { button, pause, until } from "./lib/play.mjs";
+import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
 
 const key = (name) => (page) => page.keyboard.press(name);
 const dialog = (name) => (page) => page.keyboard.press(name).then(() => page.getByRole("dialog").waitFor());
 const tab = (name) => (page) => page.getByRole("tab", { name, exact: true }).first().click();
+
+/** Returns the text of the page without the last announcement. */
+const visibleText = (page) =>
+  page.evaluate(() => {
+    document.querySelector("[aria-live=polite]").hidden = true;
+    return document.body.innerText;
+  });
 
 const OPENED = {
   "the side panel": async () => {},
@@ -53,10 +61,14 @@ const OPENED = {
   comparing: dialog("r"),
 };
 
-describe("nothing scrolls sideways at 320 px but text and tables", () => {
+const CRASH = "#demo=leader-crash&at=585ms";
+
+test("nothing scrolls sideways at 320 px but text and tables", async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel", "diagram"], viewport: { width: 320, height: 700 }, hash: CRASH });
+  const restore = await restorer(page, CRASH, visibleText);
   for (const [name, open] of Object.entries(OPENED)) {
-    test(name, async (t) => {
-      const page = await openPage(t, { stored: ["tools", "panel", "diagram"], viewport: { width: 320, height: 700 }, hash: "#demo=leader-crash&at=585ms" });
+    await t.test(name, async () => {
+      await restore();
       await until(page, "the run", (now) => now.t > 0 && now.servers.length > 0);
       await pause(page);
       await open(page);
@@ -86,10 +98,12 @@ describe("nothing scrolls sideways at 320 px but text and tables", () => {
   }
 });
 
-for (const width of [320, 390, 768]) {
-  test(`no sideways scrolling at ${width} px`, async (t) => {
-    const page = await openPage(t, { stored: ["tools", "panel", "diagram"], viewport: { width, height: 700 } });
+test("no sideways scrolling at 320, 390 and 768 px", async (t) => {
+  const page = await openPage(t, { stored: ["tools", "panel", "diagram"], viewport: { width: 320, height: 700 } });
+  for (const width of [320, 390, 768]) {
+    await page.setViewportSize({ width, height: 700 });
+    await frames(page);
     const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-    assert.ok(over <= 0, `${over} px too wide`);
-  });
-}
+    assert.ok(over <= 0, `${over} px too wide at ${width} px`);
+  }
+});

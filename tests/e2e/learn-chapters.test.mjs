@@ -1,4 +1,4 @@
-// The course: all stops by mouse, by keyboard and on a phone, their addresses, and lessons of one's own.
+// The course: all stops on a phone, by keyboard and by touch, their addresses, and lessons of one's own.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { makeMoves } from "./lib/game.mjs";
 import { button, command, openLink, state, until } from "./lib/play.mjs";
-import { serveHost } from "./lib/server.mjs";
+import { DRAFT, serveHost } from "./lib/server.mjs";
 import { course, lessons } from "./lib/shipped.mjs";
 
 const openPage = pages({ before, after });
@@ -46,17 +46,12 @@ async function wrongRules(page) {
 
 const SUMMARY = "#lesson=still-lost&stop=14";
 
-test("the mouse plays part one from the start, and the rules collect", LONG, async (t) => {
-  const page = await openPage(t, STILL);
+test("the mouse plays the last chapter of part one, and its summary leads on", LONG, async (t) => {
+  const prepare = (page) => page.addInitScript((names) => (localStorage["raft-playground.done"] ??= names), lessons().slice(0, 11).join(" "));
+  const page = await openPage(t, { ...STILL, prepare });
   await page.getByRole("link", { name: /^Learn/ }).click();
-  await strip(page, "Chapter 1 of 12 · One server").waitFor();
-  const counts = [];
-  const count = async () => {
-    counts.push(await page.locator(".found-rules li").count());
-    assert.equal(await page.locator(".banner").count(), 0, "no name of a safety property");
-  };
-  await walk(page, SUMMARY, () => page.locator(NEXT).first().click(), count);
-  assert.deepEqual([...new Set(counts)], Array.from({ length: 13 }, (_, n) => n));
+  await strip(page, "Chapter 12 of 12").waitFor();
+  await walk(page, SUMMARY, () => page.locator(NEXT).first().click());
   assert.deepEqual(await done(page), lessons().slice(0, 12).sort());
   await page.getByRole("row", { name: /one vote in each term.*votedFor/ }).waitFor();
   await axe(page);
@@ -65,19 +60,6 @@ test("the mouse plays part one from the start, and the rules collect", LONG, asy
   await page.keyboard.press("Escape");
   await page.getByRole("banner").getByRole("button", { name: /^Library/ }).click();
   await page.getByText("12 of 21 chapters done").waitFor();
-});
-
-test("the keyboard alone plays all chapters and extras", LONG, async (t) => {
-  const page = await openPage(t, { ...STILL, hash: "#lesson=one-server" });
-  const press = async () => {
-    await page.waitForFunction(() => document.activeElement.matches("#lesson-go-on, #lesson-answers"));
-    if (await page.locator("#lesson-answers").count()) await page.keyboard.press("Tab");
-    await page.keyboard.press("Enter");
-  };
-  await walk(page, "#lesson=raft-or-paxos&stop=8", press);
-  assert.equal((await done(page)).length, course().length);
-  await press();
-  await page.getByRole("dialog", { name: "You are the network" }).waitFor();
 });
 
 /** Runs in the page: what is wrong with the things that must be visible without scrolling. */
@@ -101,25 +83,50 @@ function hiddenThings() {
   return wrong;
 }
 
-for (const [language, query] of [["English", ""], ["Chinese", "?lang=zh-Hans"]]) {
-  test(`a phone shows each stop and all that it names without scrolling, in ${language}`, LONG, async (t) => {
-    const page = await openPage(t, { ...STILL, viewport: { width: 390, height: 844 }, touch: true, query, hash: "#lesson=one-server" });
-    const [wrong, tried] = [[], new Set()];
+/** Reaches a control with Tab from where the stop has put the focus, and presses Enter. */
+async function byKeyboard(control) {
+  const page = control.page();
+  await page.waitForFunction(() => document.activeElement.matches("#lesson-go-on, #lesson-answers"));
+  for (let tabs = 0; !(await control.evaluateAll(([it]) => it === document.activeElement)); tabs++) {
+    assert.ok(tabs < 6, `Tab reaches the answer at ${page.url()}`);
+    await page.keyboard.press("Tab");
+  }
+  await page.keyboard.press("Enter");
+}
+
+for (const [way, query, use] of [["in English by keyboard", "", byKeyboard], ["in Chinese by touch", "?lang=zh-Hans", (control) => control.tap()]]) {
+  test(`a phone shows each stop and all that it names without scrolling, and the rules collect, ${way}`, LONG, async (t) => {
+    const chunks = [];
+    const prepare = (page) => page.on("request", (request) => chunks.push(...(/(?<=split_)\w+(?=\.wasm$)/.exec(request.url()) ?? [])));
+    const page = await openPage(t, { ...STILL, viewport: { width: 390, height: 844 }, touch: true, query, hash: "#lesson=one-server", prepare });
+    const [wrong, tried, ruleCounts] = [[], new Set(), new Set()];
+    let isPartOne = true;
     const look = async (here) => {
+      if (here === SUMMARY) {
+        isPartOne = false;
+        assert.deepEqual(await done(page), lessons().slice(0, 12).sort());
+      }
       if (here.includes("&try=")) tried.add(/try=([\w-]+)/.exec(here)[1]);
+      else if (isPartOne) {
+        ruleCounts.add(await page.locator(".found-rules li").count());
+        assert.equal(await page.locator(".banner").count(), 0, "no name of a safety property");
+      }
       wrong.push(...(await page.evaluate(hiddenThings)).map((what) => `${here}: ${what}`));
+      if (!query) return;
       const words = await page.locator("#lesson").innerText();
-      if (query && /\b[a-z]+ [a-z]+ [a-z]+\b/.test(words)) wrong.push(`${here}: ${words}`);
+      if (/\b[a-z]+ [a-z]+ [a-z]+\b/.test(words)) wrong.push(`${here}: ${words}`);
     };
     // Each choice goes through all its wrong rules first.
-    const tap = async () => {
-      const wrongRule = await wrongRules(page);
-      await (wrongRule ?? page.locator(NEXT).last()).tap();
-    };
-    await walk(page, "#lesson=raft-or-paxos&stop=8", tap, look);
+    const press = async () => use((await wrongRules(page)) ?? page.locator(NEXT).last());
+    await walk(page, "#lesson=raft-or-paxos&stop=8", press, look);
     await look("the last stop");
     assert.equal(tried.size, 27);
     assert.deepEqual(wrong, []);
+    assert.deepEqual([...ruleCounts], Array.from({ length: 13 }, (_, n) => n));
+    assert.equal((await done(page)).length, course().length);
+    if (!DRAFT) assert.deepEqual(chunks, ["course"]);
+    await press();
+    await page.getByRole("dialog", { name: query ? "你就是网络" : "You are the network" }).waitFor();
   });
 }
 

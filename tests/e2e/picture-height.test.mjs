@@ -58,12 +58,13 @@ const STATES = {
   },
 };
 
-const SCREENS = {
-  "1280x800": { viewport: { width: 1280, height: 800 } },
-  "1024x640": { viewport: { width: 1024, height: 640 } },
-  "390x844": { viewport: { width: 390, height: 844 } },
-  "a figure of 640x400": { viewport: { width: 640, height: 400 }, query: "?embed=1&poster=0" },
-};
+const WINDOWS = [
+  { width: 1280, height: 800 },
+  { width: 1024, height: 640 },
+  { width: 390, height: 844 },
+];
+
+const FIGURE = { viewport: { width: 640, height: 400 }, query: "?embed=1&poster=0" };
 
 /** The picture's share of the height, and what cannot be seen of the servers and of the first answer. */
 const look = (page) =>
@@ -87,21 +88,33 @@ const look = (page) =>
     };
   });
 
-for (const [screen, options] of Object.entries(SCREENS)) {
-  describe(`at ${screen} the picture has half of the height`, () => {
-    for (const [name, { hash, act }] of Object.entries(STATES)) {
-      test(name, async (t) => {
-        const page = await openPage(t, { stored: ["tools", "panel", "diagram"], ...options, hash });
-        await act?.(page);
-        // The picture fits itself to a box that has changed.
-        await frames(page);
-        const { share, ...seen } = await look(page);
-        assert.ok(share >= 0.5, `${Math.round(share * 100)} % of the height`);
-        assert.deepEqual(seen, { overlapping: false, outside: 0, hidden: "" });
-      });
-    }
-  });
+async function checkHeight(page, screen) {
+  // The picture fits itself to a box that has changed.
+  await frames(page);
+  const { share, ...seen } = await look(page);
+  assert.ok(share >= 0.5, `${Math.round(share * 100)} % of the height in ${screen}`);
+  assert.deepEqual({ screen, ...seen }, { screen, overlapping: false, outside: 0, hidden: "" });
 }
+
+describe("the picture has half of the height", () => {
+  const stored = ["tools", "panel", "diagram"];
+  for (const [name, { hash, act }] of Object.entries(STATES)) {
+    test(`${name}, in three windows`, async (t) => {
+      const page = await openPage(t, { stored, hash });
+      await act?.(page);
+      for (const viewport of WINDOWS) {
+        await page.setViewportSize(viewport);
+        await checkHeight(page, `${viewport.width}x${viewport.height}`);
+      }
+    });
+
+    test(`${name}, in a figure`, async (t) => {
+      const page = await openPage(t, { stored, hash, ...FIGURE });
+      await act?.(page);
+      await checkHeight(page, "a figure");
+    });
+  }
+});
 
 test("an exercise shows its task from the first moment, and while the scenario says something", async (t) => {
   const page = await openPage(t, { stored: ["tools"], hash: "#demo=two-leaders&at=0ms" });

@@ -1,14 +1,17 @@
 // The tasks of a visitor in the sandbox, with the controls on the screen and without the Text tab.
 
 import assert from "node:assert/strict";
-import { after, before, describe, test } from "node:test";
+import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { eventually, fragment, place } from "./lib/place.mjs";
 import { command, leader, speed, state, until } from "./lib/play.mjs";
+import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
+
+const START = "#tools&at=1s";
 
 const caption = (page, text) => page.locator(".says").filter({ hasText: text }).waitFor({ timeout: 40_000 });
 
@@ -95,14 +98,23 @@ const TASKS = {
   },
 };
 
+/** Returns what a task relies on: the run, its speed, and the buttons. */
+async function startingPoint(page) {
+  const { digest, playing } = await state(page);
+  const pace = await page.locator("select").evaluateAll((all) => all.map(({ value }) => value));
+  return JSON.stringify([digest, playing, pace, await page.locator("button:visible").allTextContents()]);
+}
+
 for (const viewport of [
   { width: 1280, height: 800 },
   { width: 390, height: 844 },
 ]) {
-  describe(`${viewport.width}×${viewport.height}`, () => {
+  test(`the tasks at ${viewport.width}×${viewport.height}`, async (t) => {
+    const page = await openPage(t, { viewport, hash: START });
+    const restore = await restorer(page, START, startingPoint);
     for (const [title, task] of Object.entries(TASKS)) {
-      test(title, async (t) => {
-        const page = await openPage(t, { viewport, hash: "#tools&at=1s" });
+      await t.test(title, async () => {
+        await restore();
         await task(page, async (...names) => {
           for (const name of names) await page.getByRole("button", { name, exact: true }).first().click();
         });

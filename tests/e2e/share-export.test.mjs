@@ -45,11 +45,12 @@ test("the share dialog gives what raftlab gives, and a file of it", async (t) =>
 test("each picture opens without a script, and stands still for who wants that", async (t) => {
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
+  const picture = await openPage.browser.newPage({ javaScriptEnabled: false });
+  t.after(() => picture.close());
   for (const format of ["space-time diagram", "logs at the end", "servers at the end", "servers with their logs at the end", "client requests and responses", "metrics until the end", "animated servers"]) {
     const text = await exportedText(page, `${format}, as SVG`);
     for (const [reducedMotion, count] of [["no-preference", "infinite"], ["reduce", "1"]]) {
-      const context = await openPage.browser.newContext({ javaScriptEnabled: false, reducedMotion });
-      const picture = await context.newPage();
+      await picture.emulateMedia({ reducedMotion });
       await picture.goto(`data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`);
       assert.match(await picture.locator("svg").getAttribute("aria-label"), /^.*[Ll]eader.*: /);
       assert.equal(await picture.locator("parsererror, script").count(), 0);
@@ -57,7 +58,6 @@ test("each picture opens without a script, and stands still for who wants that",
         const dot = picture.locator(".m").first();
         assert.equal(await dot.evaluate((dot) => getComputedStyle(dot).animationIterationCount), count);
       }
-      await context.close();
     }
   }
 });

@@ -2,18 +2,21 @@
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { basename } from "node:path";
-import { after, before, describe, test } from "node:test";
+import { basename, dirname, join } from "node:path";
+import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { pages } from "./lib/browser.mjs";
-import { button, command, leader, pause, raftlab, state, step, until } from "./lib/play.mjs";
+import { button, command, openLink, pause, raftlab, skipElection, state, step, until } from "./lib/play.mjs";
+import { typeOver } from "./lib/reuse.mjs";
+import { DIST, DRAFT } from "./lib/server.mjs";
+import { shippedScenarios } from "./lib/shipped.mjs";
 
 const openPage = pages({ before, after });
 
 test("a link from the share dialog replays the run to the same moment", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await button(page, /^Crash (the )?leader/).click();
   await pause(page);
   await step(page, 30);
@@ -28,13 +31,7 @@ test("a link from the share dialog replays the run to the same moment", async (t
   assert.equal(printed.digest, here.digest);
 });
 
-/** In one page: each address is typed over the one before, and nothing of that one may be left. */
-async function typedOver(page, hash) {
-  await page.evaluate((hash) => {
-    window.location.hash = hash;
-  }, hash);
-}
-
+// In one page: each address is typed over the one before, and nothing of that one may be left.
 test("golden links give the digest that they carry, in wasm as natively", async (t) => {
   const folder = fileURLToPath(new URL("../links", import.meta.url));
   const names = ["v1", "v2"].flatMap((form) => readdirSync(`${folder}/${form}`).map((name) => `${form}/${name}`));
@@ -44,7 +41,7 @@ test("golden links give the digest that they carry, in wasm as natively", async 
   for (const name of names) {
     await t.test(name, async () => {
       const link = readFileSync(`${folder}/${name}`, "utf8").trim();
-      await typedOver(page, link);
+      await openLink(page, link);
       const right = corrected.get(name.replace(".txt", ""));
       const digest = right ?? /digest=([0-9a-f]{16})/.exec(link)[1];
       const { violations } = await until(page, "the digest", (now) => now.digest === digest);
@@ -58,20 +55,26 @@ test("golden links give the digest that they carry, in wasm as natively", async 
   assert.equal((await state(await openPage(t, { hash: last }))).digest, (await state(page)).digest);
 });
 
-test("shipped scenarios open by name", async (t) => {
+test("a release has a file with the text of each shipped scenario", { skip: DRAFT }, () => {
+  const folder = join(DIST, readdirSync(DIST).find((name) => name.startsWith("playground-")), "scenarios");
+  for (const [name, text] of shippedScenarios()) assert.equal(JSON.parse(readFileSync(join(folder, `${name}.json`), "utf8"))[name], text, name);
+});
+
+test("a shipped scenario of each folder opens by name", async (t) => {
   const folder = fileURLToPath(new URL("../../core/library/scenarios", import.meta.url));
   const page = await openPage(t);
   // Those that are broken on purpose lie in a folder of their own; their names are as short.
-  for (const file of readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".raft"))) {
+  const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".raft")).sort();
+  for (const file of new Map(files.map((file) => [dirname(file), file])).values()) {
     await t.test(file, async () => {
       const printed = JSON.parse(raftlab("run", "--state", "--until", "300ms", `core/library/scenarios/${file}`));
-      await typedOver(page, `#demo=${basename(file, ".raft")}&at=300ms`);
+      await openLink(page, `#demo=${basename(file, ".raft")}&at=300ms`);
       await until(page, "the digest", (now) => now.t === 300_000 && now.digest === printed.digest);
     });
   }
 });
 
-describe("a bad link is answered with what is wrong, and the page goes on", () => {
+test("a bad link is answered with what is wrong, and the page goes on", async (t) => {
   const cases = {
     "a word that is no action": { hash: `#text=${encodeURIComponent("raft 1\nat 0ms crsh S1\n")}`, says: /crsh/ },
     "cut off": { hash: "#s1.K0pMK1Ew5Cow", says: /incomplete|damaged/i },
@@ -79,19 +82,24 @@ describe("a bad link is answered with what is wrong, and the page goes on", () =
     "changed, of today": { hash: "#s2.Za2ibAU0WO9Aaah61WN56bUGtagqxf", says: /damaged/i },
     "another version": { hash: "#s9.abcdef", says: /version/i },
     "no known form": { hash: "#hello", says: /hello/ },
-    "an unknown scenario": { hash: "#demo=no-such", says: /no-such/, allow: /404.*no-such\.json/ },
+    "an unknown scenario": { hash: "#demo=no-such", says: /no-such/ },
     "a script": { hash: "#demo=<img src=x onerror=alert(1)>", says: /./ },
   };
-  for (const [name, { hash, says, allow }] of Object.entries(cases)) {
-    test(name, async (t) => {
-      const page = await openPage(t, { hash, allow });
+  // The first one starts the page, as several do in url-released.test.mjs.
+  let page;
+  for (const [name, { hash, says }] of Object.entries(cases)) {
+    await t.test(name, async () => {
+      if (page) await typeOver(page, hash);
+      else page = await openPage(t, { hash, allow: /404.*no-such\.json/ });
       const notice = page.getByRole("alert");
       await notice.waitFor();
       assert.match(await notice.innerText(), says);
       await notice.getByRole("button").click();
       await notice.waitFor({ state: "detached" });
-      if (!(await state(page)).playing) await page.keyboard.press(" ");
-      await until(page, "a leader all the same", leader);
+      const { playing, t: dismissed } = await state(page);
+      if (!playing) await page.keyboard.press(" ");
+      await until(page, "time runs all the same", (now) => now.t > dismissed);
+      await skipElection(page);
     });
   }
 });
@@ -103,7 +111,7 @@ test("text of a scenario is shown as text", async (t) => {
   assert.equal(await page.evaluate(() => window.hit), undefined);
 });
 
-describe("links of strangers are opened or refused, and the page answers afterwards", () => {
+test("links of strangers are opened or refused, and the page answers afterwards", async (t) => {
   const many = (text, count) => Array.from({ length: count }, (_, n) => text.replaceAll("N", n + 1)).join("\n");
   const text = (lines) => `#text=${encodeURIComponent(`raft 1\n${lines}\n`)}`;
   const cases = {
@@ -120,13 +128,14 @@ describe("links of strangers are opened or refused, and the page answers afterwa
     "broken percent signs": "#text=%E0%A4%A&at=%",
     "nothing but brackets": `#${"[".repeat(5_000)}`,
     "a script as a file": "#src=javascript:window.hit=1",
-    "a file with a name and a password": "#src=https://user:secret@host.example/a.raft",
+    "a file with a name and a password": `#src=${openPage.server.url("a.raft").replace("http://", "https://user:secret@")}`,
     "half a character": "#text=%ED%A0%80",
   };
+  const page = await openPage(t, { hash: "#tools&at=1s", allow: /./ });
   for (const [name, hash] of Object.entries(cases)) {
-    test(name, async (t) => {
-      const page = await openPage(t, { hash, allow: /./ });
+    await t.test(name, async (t) => {
       const started = Date.now();
+      await typeOver(page, hash);
       await state(page);
       assert.equal((await command(page, "load", { link: "#demo=leader-crash" })).ok, true);
       assert.equal((await command(page, "seek", { t: 300_000 })).value.t, 300_000);

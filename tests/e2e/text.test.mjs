@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { leader, state, until } from "./lib/play.mjs";
+import { typeOver } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
 
@@ -124,7 +125,7 @@ test("the main screens in Chinese show no English sentence", async (t) => {
     if (english.length > 0) found[name] = english;
   };
   const open = async (hash, selector) => {
-    await page.goto(`${openPage.server.url()}?lang=zh&screen=${encodeURIComponent(hash)}${hash}`);
+    await typeOver(page, hash);
     await look(hash, selector);
   };
   await until(page, "a leader", leader);
@@ -150,13 +151,13 @@ test("the main screens in Chinese show no English sentence", async (t) => {
 });
 
 test("texts of strangers are shown as texts, wherever they stand", async (t) => {
+  const page = await openPage(t, { stored: ["panel"], hash: "#tools&at=1s", allow: /./ });
   for (const text of TEXTS) {
     const scenario = `raft 1\ntitle ${text}\nabout ${text}\nat 1ms note ${text}\nat 2ms stop ${text}\n`;
-    const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(scenario)}&at=10ms`, allow: /./ });
+    await typeOver(page, `#text=${encodeURIComponent(scenario)}&at=10ms`);
     assert.equal(await page.evaluate(() => window.hit), undefined, text);
     assert.equal(await page.locator("iframe, img, script:not([data-wasm], [src$='/still.js'])").count(), 0, text);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(wide <= 0, `${text.slice(0, 40)} makes the page ${wide} pixels too wide`);
-    await page.context().close();
   }
 });

@@ -1,5 +1,5 @@
-// Every released form of URL opens what it opened in its release. The table was recorded on the page of 0.1.3, and
-// from `#home` on, on that of 0.1.4.
+// Every released form of URL opens what it opened in its release. The table was recorded on the page of 0.1.3,
+// from `#home` on, on that of 0.1.4, and from `#library` on, on that of 0.1.5.
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
 // The bare link to a run with stops opens the viewer.
@@ -10,6 +10,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { eventually, place } from "./lib/place.mjs";
+import { loadAnew, typeOver } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
 
@@ -17,16 +18,24 @@ const ROWS = readFileSync(new URL("url-released.jsonl", import.meta.url), "utf8"
   .trim()
   .split("\n");
 
+/** Returns the query and the first word of the fragment, which decide what a starting page loads. */
+const formOf = (url) => /^[^#]*#?\w*/.exec(url)[0];
+
 test("each released form of URL opens the same place at the same moment", { timeout: 900_000 }, async (t) => {
   // With reduced motion, no run plays by itself.
   // A release asks for the file of `#demo=nothing` before it knows the names of the scenarios.
   const page = await openPage(t, { reducedMotion: "reduce", allow: /404.*scenarios\/nothing\.json/ });
   await page.route("**/own.raft*", (route) => route.fulfill({ body: "raft 1\ntitle A file\nservers 3\n" }));
+  const loadedForms = new Set();
   for (const { url, ...expected } of ROWS.map((row) => JSON.parse(row))) {
     await t.test(url.slice(0, 70) || "no fragment", async () => {
-      await page.goto("about:blank");
-      await page.goto(openPage.server.url(url));
-      await page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
+      const shown = await place(page);
+      const isEmbed = url.startsWith("?") || new URL(page.url()).search !== "";
+      // A notice or a dialog can leave the last run in place, and a row that is already shown could not fail.
+      const needsStart = expected.notice || expected.dialog || shown.notice || shown.digest === expected.digest;
+      if (isEmbed || needsStart || !loadedForms.has(formOf(url))) await loadAnew(page, openPage.server.url(url));
+      else await typeOver(page, url);
+      loadedForms.add(formOf(url));
       assert.deepEqual(await eventually(() => place(page), expected), expected);
     });
   }
