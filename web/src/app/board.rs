@@ -25,11 +25,14 @@ use crate::whiteboard::story;
 use crate::whiteboard::strip_view::StoryStrip;
 use crate::whiteboard::view::{StoriesButton, StoryTitle, Whiteboard};
 
+/// The store of all stories, also of those from the sandbox.
+pub(super) const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
+
 /// The parts of the whiteboard.
 #[component]
 pub fn BoardParts() -> impl IntoView {
     let page = use_page();
-    story::follow(page, StoryStore { load: store::load_story, save: store::save_story });
+    story::follow(page, STORE);
     let is_exercise = move || page.watch(|playback| !playback.scenario().goals.is_empty());
     let card = move || page.popover.get().map(|popover| TOOLS.view(move |tools| (tools.card)(popover)));
     view! {

@@ -1,18 +1,28 @@
 //! The card that turns a run into a story: it captions the present moment, and edits or removes the other captions.
 
 use leptos::prelude::*;
-use raft_sim_explain::storyboard::Line;
+use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_scenario::text;
 
+use super::board::STORE;
 use crate::dom::flow::{Anew, When};
 use crate::dom::{browser, scheduler};
 use crate::learn::writing_text::ASKS;
-use crate::learn::writing_view::WritingField;
+use crate::learn::writing_view::DraftField;
 use crate::state::app_state::{Page, use_page};
-use crate::state::playback::Playback;
 use crate::state::popover::{Popover, PopoverCard};
 use crate::text::common;
-use crate::text::language::{authored, t, verbatim};
+use crate::text::language::{authored, t};
+use crate::whiteboard::notes_view::UnsavedNote;
+use crate::whiteboard::sandbox::{self, Caption};
+use crate::whiteboard::session;
+use crate::whiteboard::view::StoriesButton;
+
+/// Saves each change of the sandbox's story, also while the card is closed. It shows nothing.
+#[component]
+pub fn StorySession() -> impl IntoView {
+    sandbox::follow(use_page(), STORE);
+}
 
 /// The card. It stays open while the user moves through time.
 #[component]
@@ -20,18 +30,26 @@ pub fn CaptionsCard() -> impl IntoView {
     let page = use_page();
     page.pause();
     focus_in_card(".new-caption textarea");
+    let here = Memo::new(move |_| page.watch(Caption::here));
     let captions = Memo::new(move |_| {
         page.version.track();
-        page.read(Playback::captions)
+        page.read(Caption::all)
     });
     let list = move || {
-        let rows = captions.get().into_iter().map(|(line, caption)| view! { <CaptionRow line caption /> });
-        view! { <ol>{rows.collect_view()}</ol> }
+        let row = |(index, caption)| view! { <CaptionRow index caption here /> };
+        view! { <ol>{captions.get().into_iter().enumerate().map(row).collect_view()}</ol> }
     };
+    let says =
+        move || text!("A caption makes the story stop here, at {now}.", now = common::moment(page.moment.get().1));
     view! {
         <PopoverCard popover=Popover::Captions title="Captions" class="pop captions-card">
-            <PresentCaption />
+            <UnsavedNote />
+            <div class="new-caption" on:focusin=move |_| page.pause()>
+                <p>{move || t(says())}</p>
+                <CaptionField name="Caption" placeholder=ASKS caption=here />
+            </div>
             <Anew view=list />
+            <HistoryRow />
             <When holds=move || !captions.with(Vec::is_empty)>
                 <button aria-haspopup="dialog" on:click=move |_| page.share_story()>
                     {t("Share the story")}
@@ -41,85 +59,82 @@ pub fn CaptionsCard() -> impl IntoView {
     }
 }
 
-/// The field for the caption of the present moment.
+/// The field for a caption. Its draft belongs to the story, and so outlives the card.
 #[component]
-fn PresentCaption() -> impl IntoView {
+fn CaptionField(
+    name: &'static str,
+    #[prop(optional)] placeholder: Option<&'static str>,
+    caption: Memo<Caption>,
+) -> impl IntoView {
     let page = use_page();
-    let here = Memo::new(move |_| {
-        page.watch(|playback| {
-            let (step, caption) = playback.caption_here()?;
-            playback.captions().into_iter().find(|(line, text)| line.step == step && text == caption)
-        })
-    });
-    let saved = Memo::new(move |_| here.get().map(|(_, caption)| caption).unwrap_or_default());
-    let save = move |typed: &str| {
-        if let Some((line, _)) = here.get_untracked() {
-            return edit(page, line, typed);
-        }
-        match page.change(|playback| playback.keep_stop(typed)) {
-            Ok(()) => page.change(Playback::halt_at_event),
-            Err(why) => page.refuse(why),
-        }
-        focus_in_card("h3 button");
-    };
-    let says =
-        move || text!("A caption makes the story stop here, at {now}.", now = common::moment(page.moment.get().1));
-    view! {
-        <div class="new-caption" on:focusin=move |_| page.pause()>
-            <p>{move || t(says())}</p>
-            <WritingField name="Caption" placeholder=ASKS words="Save caption" saved save />
-        </div>
-    }
+    let saved = Memo::new(move |_| authored(caption.get().text()));
+    let typed = Memo::new(move |_| caption.get().draft(page).unwrap_or_else(|| saved.get()));
+    let input = move |typed| caption.get_untracked().set_draft(page, Some(typed));
+    let save = move |typed| save(page, caption.get_untracked(), typed);
+    view! { <DraftField name placeholder words="Save caption" typed saved input save /> }
 }
 
-/// A caption with its buttons.
+/// A caption with its buttons. `here` is the caption in the card's first field.
 #[component]
-fn CaptionRow(line: Line, caption: String) -> impl IntoView {
+fn CaptionRow(index: usize, caption: Caption, here: Memo<Caption>) -> impl IntoView {
     let page = use_page();
-    let is_edited = RwSignal::new(false);
-    let saved = Memo::new(move |_| authored(&caption));
-    let id = move || format!("caption-{}-{}", line.step, line.action);
+    let caption = Memo::new(move |_| caption.clone());
+    let is_opened = RwSignal::new(false);
+    let has_own_draft = move || caption.get() != here.get() && caption.get().draft(page).is_some();
+    let is_edited = move || is_opened.get() || has_own_draft();
+    let id = move || format!("caption-{index}");
     let toggle = move |_| {
-        is_edited.update(|is_edited| *is_edited = !*is_edited);
+        let cancels = untrack(is_edited);
+        if cancels {
+            caption.get_untracked().set_draft(page, None);
+        }
+        is_opened.set(!cancels);
         focus_in_card(&format!("#{} textarea", id()));
     };
+    let remove = move |_| save(page, caption.get_untracked(), String::new());
     view! {
         <li>
             <div id=id()>
-                <When
-                    holds=move || is_edited.get()
-                    fallback=move || view! { <span>{move || verbatim(saved.get())}</span> }
-                >
-                    <WritingField
-                        name="Edit caption"
-                        words="Save caption"
-                        saved
-                        save=move |typed: &str| edit(page, line, typed)
-                    />
+                <When holds=is_edited fallback=move || view! { <span>{move || authored(caption.get().text())}</span> }>
+                    <CaptionField name="Edit caption" caption />
                 </When>
             </div>
             <button class="small quiet" aria-describedby=id() on:click=toggle>
-                {move || t(if is_edited.get() { "Cancel" } else { "Edit caption" })}
+                {move || t(if is_edited() { "Cancel" } else { "Edit caption" })}
             </button>
-            <button class="small quiet" aria-describedby=id() on:click=move |_| edit(page, line, "")>
+            <button class="small quiet" aria-describedby=id() on:click=remove>
                 {t("Remove")}
             </button>
         </li>
     }
 }
 
-fn edit(page: Page, line: Line, typed: &str) {
-    let typed = typed.to_owned();
+/// Undo and Redo, and the sign that the story is saved.
+#[component]
+fn HistoryRow() -> impl IntoView {
+    let page = use_page();
+    let button = move |words: String, is_possible: fn(&Editor) -> bool, edit: fn(&mut Editor)| {
+        let is_disabled = move || (!session::ask(page, is_possible)).to_string();
+        view! {
+            <button class="small quiet" aria-disabled=is_disabled on:click=move |_| session::edit(page, edit)>
+                {words}
+            </button>
+        }
+    };
+    view! {
+        <div class="caption-history">
+            {button(t(common::UNDO), Editor::can_undo, Editor::undo)} {button(t("Redo"), Editor::can_redo, Editor::redo)}
+            <StoriesButton />
+        </div>
+    }
+}
+
+fn save(page: Page, caption: Caption, typed: String) {
     // The click must leave its row before the list is built again.
     scheduler::soon(move || {
-        let now = page.now();
-        if let Err(why) = page.change(|playback| playback.edit_caption(line, &typed)) {
-            page.refuse(why);
-        }
-        if page.now() < now {
-            page.seek(now);
-        }
-        focus_in_card("h3 button");
+        caption.save(page, &typed);
+        // After a removal, the focus scrolls Undo into view.
+        focus_in_card(if typed.trim().is_empty() { ".caption-history button" } else { "h3 button" });
     });
 }
 

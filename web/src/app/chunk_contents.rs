@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::bars::OpenCard;
 use super::chunks::{BOARD, Board, COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools};
 use super::dialogs::{self, OpenDialog};
-use super::{board, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url};
+use super::{board, captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url};
 use crate::dom::loading::split_functions;
 use crate::learn::chunks::{LearnCourse, LearnTools};
 use crate::learn::{answer_view, course_view, lesson_view};
@@ -17,6 +17,7 @@ split_functions! {
         dialog = |dialog| view! { <OpenDialog dialog /> }.into_any();
         card = |popover| view! { <OpenCard popover /> }.into_any();
         panel = side_panel::tool_panel;
+        story_session = || captions_view::StorySession().into_any();
         lens_panel = || lenses::view::LensPanel().into_any();
         library_parts = || library::LibraryParts().into_any();
         answer_parts = || answer_view::AnswerParts().into_any();

@@ -24,6 +24,7 @@ split_points! {
         dialog: fn(Dialog) -> AnyView;
         card: fn(Popover) -> AnyView;
         panel: fn(PanelId) -> &'static Panel;
+        story_session: fn() -> AnyView;
         lens_panel: fn() -> AnyView;
         library_parts: fn() -> AnyView;
         answer_parts: fn() -> AnyView;

@@ -4,12 +4,14 @@
 //! stored at this moment, so a tab that has missed an event loses nothing either. Texts cannot be merged: `versions`
 //! has their change. A setting needs none of this, because the last choice counts (`browser::store`).
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 
+use js_sys::Promise;
 use leptos::web_sys::Storage;
+use wasm_bindgen_futures::JsFuture;
 
-use super::browser;
 use super::events::on_window;
+use super::{browser, js};
 
 /// The reason why the browser does not store a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,6 +35,7 @@ type Change = Box<dyn Fn(&str) -> String>;
 thread_local! {
     /// The changes that the browser has not stored yet, each with the name of its value.
     static WAITING: RefCell<Vec<(String, Change)>> = const { RefCell::new(Vec::new()) };
+    static HAS_ASKED_TO_PERSIST: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Returns a value. The changes that wait are applied to it, and stored if there is room now.
@@ -69,6 +72,17 @@ pub fn watch(look: impl Fn() + Copy + 'static) {
     for event in ["storage", "pageshow", "visibilitychange", "focus"] {
         on_window(event, move |_| look());
     }
+}
+
+/// Asks the browser not to evict the storage. It may ask the user in turn, so call this only for a deliberate save.
+pub fn ask_to_persist() {
+    if HAS_ASKED_TO_PERSIST.replace(true) {
+        return;
+    }
+    let manager = js::get(&js::get(&browser::window(), "navigator"), "storage");
+    let answer = JsFuture::from(Promise::resolve(&js::call(&manager, "persist", &[])));
+    // The list of saved runs advises an export whatever the answer is, but a rejection must be handled.
+    leptos::task::spawn_local(async move { _ = answer.await });
 }
 
 fn storage() -> Result<Storage, Refusal> {

@@ -13,9 +13,9 @@ use crate::state::playback::Playback;
 use crate::state::quiz::Asked;
 use crate::text::language::t;
 
-/// A text field with its button, which is active while the text differs from the saved one.
+/// A [`DraftField`] that keeps its own draft.
 #[component]
-pub fn WritingField(
+fn WritingField(
     /// Its name for screen readers.
     #[prop(into)]
     name: Text,
@@ -34,14 +34,30 @@ pub fn WritingField(
             kept.set(saved);
         }
     });
-    let too_long = Memo::new(move |_| typed.with(|typed| words::too_long(typed)));
-    let is_saved = move || typed.with(|typed| kept.with(|kept| typed.trim() == kept.trim()));
-    let is_spent = move || is_saved() || too_long.with(Option::is_some);
-    let press = move |_| {
-        let text = typed.get_untracked();
+    let save = move |text: String| {
         save(&text);
         kept.set(text);
     };
+    view! { <DraftField name placeholder words typed saved=kept input=move |text| typed.set(text) save /> }
+}
+
+/// A text field with its button, which is active while the text differs from the saved one.
+#[component]
+pub fn DraftField(
+    /// Its name for screen readers.
+    #[prop(into)]
+    name: Text,
+    placeholder: Option<&'static str>,
+    /// The text of its button.
+    words: &'static str,
+    #[prop(into)] typed: Signal<String>,
+    #[prop(into)] saved: Signal<String>,
+    input: impl Fn(String) + 'static,
+    save: impl Fn(String) + 'static,
+) -> impl IntoView {
+    let too_long = Memo::new(move |_| typed.with(|typed| words::too_long(typed)));
+    let is_spent = move || typed.get().trim() == saved.get().trim() || too_long.with(Option::is_some);
+    let press = move |_| save(typed.get_untracked());
     view! {
         <div class="writing">
             <textarea
@@ -49,7 +65,7 @@ pub fn WritingField(
                 placeholder=placeholder.map(t)
                 rows="2"
                 prop:value=move || typed.get()
-                on:input=move |event| typed.set(event_target_value(&event))
+                on:input=move |event| input(event_target_value(&event))
             />
             <button class=move || if is_spent() { "primary spent" } else { "primary" } disabled=is_spent on:click=press>
                 {t(words)}

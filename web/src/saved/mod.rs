@@ -7,6 +7,8 @@ pub(crate) mod saved_branch;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod autosave;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod offer_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod store;
@@ -49,7 +51,7 @@ pub struct SavedRun {
     pub branch: String,
     /// The other branches, as many as [`fitting`] returns.
     pub branches: Vec<SavedBranch>,
-    /// The id of a story that the whiteboard saves with each edit.
+    /// The id of a story that is saved with each edit.
     pub id: Option<String>,
     /// The unfinished work on such a story.
     pub draft: Vec<String>,

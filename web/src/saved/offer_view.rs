@@ -9,7 +9,7 @@ use leptos::web_sys::Event;
 use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
 use raft_sim_scenario::text::Text;
 
-use super::text as says;
+use super::{autosave, text as says};
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
@@ -18,8 +18,6 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
-
-const LAST: &str = "last";
 
 /// A notice that the page shows without a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,13 +40,6 @@ fn offered(page: Page) -> RwSignal<Option<Offer>> {
     page.state::<Offers>().current
 }
 
-/// Stores the run for the next visit. The library shows none, and stores the one behind it when it opens.
-pub fn remember_shown_run(page: Page) {
-    if !page.embed && untrack(|| page.activity()).library().is_none() {
-        remember(page);
-    }
-}
-
 /// After the reader's first action, stores the last moment of the visit, and announces new versions of the page.
 pub fn follow(page: Page) {
     if page.embed || page.state::<Offers>().follows.replace(true) {
@@ -56,7 +47,7 @@ pub fn follow(page: Page) {
     }
     // On a phone, closing the browser only hides the page.
     for event in ["pagehide", "visibilitychange"] {
-        on_window(event, move |_| remember_shown_run(page));
+        on_window(event, move |_| autosave::store(page));
     }
     let news = move || {
         if update().is_some() {
@@ -67,28 +58,10 @@ pub fn follow(page: Page) {
     news();
 }
 
-fn remember(page: Page) {
-    if page.with(|model| !model.untouched && !model.playback.is_recording) && !page.has_level() {
-        let story = untrack(|| page.saved_story()).map(|id| format!("&story={id}"));
-        // Release 0.1.4 kept a drawing only here, and a saved story does not need this place.
-        let is_only_copy = |link: String| link.contains("&in=board") && !link.contains("&story=");
-        if story.is_none() || !browser::stored(LAST).is_some_and(is_only_copy) {
-            // If this fails, the next visit starts like the first one.
-            browser::store(LAST, &(fragment(page) + &story.unwrap_or_default()));
-        }
-    }
-}
-
-/// Returns the link to the present moment, from `#` on.
-pub(super) fn fragment(page: Page) -> String {
-    let link = page.link();
-    link.find('#').map_or_else(String::new, |at| link[at..].to_owned())
-}
-
 /// Offers a visitor without a link to continue the last run.
 pub fn begin(page: Page) {
     if browser::fragment().is_empty()
-        && let Some(link) = browser::stored(LAST)
+        && let Some(link) = autosave::link()
         && decode_ignoring_labels(&link).is_ok()
     {
         offered(page).set(Some(Offer::Continue(link)));

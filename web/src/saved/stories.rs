@@ -1,4 +1,4 @@
-//! The saved runs that are stories of the whiteboard. Each has an id, under which every edit replaces it.
+//! The saved runs that are stories of the whiteboard or the sandbox. Each has an id, under which every edit replaces it.
 
 use raft_sim_classroom::whiteboard::StoredStory;
 use raft_sim_scenario::hasher::Digest;
@@ -40,12 +40,13 @@ impl SavedRun {
         let Some(id) = &self.id else { return };
         out.push_str(", \"id\": ");
         quote(out, id);
-        out.push_str(", \"draft\": [");
-        for (n, line) in self.draft.iter().enumerate() {
-            out.push_str(if n == 0 { "" } else { ", " });
-            quote(out, line);
+        // Release 0.1.5, which can still run in another tab, refuses the whole list for an unknown line in `draft`.
+        let first_note = self.draft.iter().position(|line| line.starts_with("note "));
+        let (draft, notes) = self.draft.split_at(first_note.unwrap_or(self.draft.len()));
+        write_lines(out, "draft", draft);
+        if !notes.is_empty() {
+            write_lines(out, "noteDrafts", notes);
         }
-        out.push(']');
     }
 
     /// Reads these fields; `None` if they are damaged.
@@ -55,12 +56,27 @@ impl SavedRun {
         let run = match (item.field("id"), item.field("draft")) {
             (None, None) => return Some(self),
             (Some(id), Some(Value::List(lines))) => {
-                SavedRun { id: text(id).filter(is_id), draft: lines.iter().map(text).collect::<Option<_>>()?, ..self }
+                let notes = match item.field("noteDrafts") {
+                    None => &[][..],
+                    Some(Value::List(notes)) => notes,
+                    Some(_) => return None,
+                };
+                let draft = lines.iter().chain(notes).map(text).collect::<Option<_>>()?;
+                SavedRun { id: text(id).filter(is_id), draft, ..self }
             }
             _ => return None,
         };
         run.story()?.is_readable().then_some(run)
     }
+}
+
+fn write_lines(out: &mut String, field: &str, lines: &[String]) {
+    out.extend([", \"", field, "\": ["]);
+    for (n, line) in lines.iter().enumerate() {
+        out.push_str(if n == 0 { "" } else { ", " });
+        quote(out, line);
+    }
+    out.push(']');
 }
 
 impl Book {

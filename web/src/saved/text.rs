@@ -30,6 +30,9 @@ pub const COPY: &str = "Make a copy";
 pub const DELETE: &str = "Delete";
 /// The button that exports all runs to a file.
 pub const EXPORT: &str = "Export all to a file";
+/// The reason to export.
+pub const MAY_BE_CLEARED: &str =
+    "A browser can clear saved work, for example if you do not visit for a while. Export it to keep a copy.";
 /// The button that imports a file.
 pub const IMPORT: &str = "Import a file";
 /// The message if the browser refuses to store data.

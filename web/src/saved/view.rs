@@ -9,7 +9,7 @@ use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
-use super::offer_view::fragment;
+use super::autosave::fragment;
 use super::store::{SAVED, set_aside};
 use super::stories_view::time_of;
 use super::text as says;
@@ -19,6 +19,7 @@ use crate::dom::fields::{Labelled, on_file};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::storage::{self, Refusal, Value};
+use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::modal::Modal;
 use crate::state::progress::{self, Done};
@@ -111,6 +112,7 @@ impl SavedRunsDesk {
         let (branch, all) = self.page.read(|playback| {
             (clean(playback.name()), playback.branches().iter().map(SavedBranch::of).collect::<Vec<_>>())
         });
+        storage::ask_to_persist();
         let count = all.len();
         let branches = fitting(&link, all);
         let left = count - branches.len();
@@ -129,6 +131,7 @@ impl SavedRunsDesk {
             let Some(text) = text else { return self.tell(says::NO_FILE) };
             match Book::read(&text) {
                 Ok(mut file) => {
+                    storage::ask_to_persist();
                     let marked = progress::take_in(&std::mem::take(&mut file.done));
                     self.change(move |book| Status::of(says::merged(book.merge(file.clone()), marked)));
                 }
@@ -166,8 +169,8 @@ pub fn SavedRuns(can_save: bool) -> impl IntoView {
         renames: RwSignal::new(None),
     };
     storage::watch(move || desk.follow());
-    // The whiteboard saves its story by itself.
-    let is_drawing = untrack(|| page.saved_story()).is_some();
+    // The whiteboard saves its story by itself. So does the sandbox, but without the other branches.
+    let is_drawing = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
     let begin_story = move |_| page.leave_dialog(move || _ = page.go(Place::Board(String::new())));
     view! {
         <p>{t(if is_drawing { says::ABOUT_STORIES } else { says::ABOUT })}</p>
@@ -379,6 +382,9 @@ fn SavedRunFiles(desk: SavedRunsDesk) -> impl IntoView {
         })
     };
     view! {
+        <When holds=move || desk.book.with(|book| !book.runs.is_empty())>
+            <p>{t(says::MAY_BE_CLEARED)}</p>
+        </When>
         <div class="with kept-files">
             <Anew view=export />
             <Labelled name=says::IMPORT class="button">

@@ -60,7 +60,7 @@ pub struct Sandbox {
     pub answer: Option<ShownAnswer>,
     /// The rule that the user has typed in a step of "Write Raft".
     pub typed_rule: Option<String>,
-    /// The id of the saved story that the whiteboard or the viewer shows.
+    /// The id of the saved story that the run is.
     pub saved_story: Option<String>,
     /// The place that the user left to experiment.
     pub back: Option<Box<Route>>,
@@ -256,7 +256,7 @@ impl Activity {
         let with_tools = Activity::from(Sandbox {
             is_by_hand,
             typed_rule: route.typed_rule.clone(),
-            saved_story: route.saved_story.clone().filter(|_| is_by_hand),
+            saved_story: route.saved_story.clone(),
             back: route.back.clone(),
             ..sandbox
         });

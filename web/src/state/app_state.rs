@@ -191,6 +191,8 @@ pub struct Model {
     pub playback: Playback,
     /// The link that opened the run.
     pub(crate) origin: Option<Origin>,
+    /// The run as the user found it in this place; `None` if it counts as edited anyway.
+    pub(crate) unedited: Option<Labelled>,
     /// The picture of the cluster.
     pub(crate) stage: Screen,
     /// The picture of the logs, beside a ring.
@@ -510,6 +512,7 @@ impl Page {
             model.stay();
             model.origin = None;
             model.playback = Playback::new(run);
+            model.unedited = Some(model.playback.labelled());
             model.painter.forget();
             model.stage.settle();
             model.logs.settle();

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Cursor, caption_of};
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Frame, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
+use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
@@ -64,7 +65,8 @@ impl Page {
     /// Stops the clock, and puts the run on the whiteboard.
     pub fn go_by_hand(&self) {
         let left = self.state::<ByHand>().left.take();
-        if let Some(left) = left.filter(|it| it.visit == self.visit.get_untracked() && it.copy == self.labelled()) {
+        let left = left.filter(|it| it.visit == self.visit.get_untracked() && it.copy == self.labelled());
+        if let Some(left) = left.or_else(|| self.story_of_way_back()) {
             return self.return_to(left);
         }
         let (activity, was_playing) = (untrack(|| self.activity()), self.playing.get_untracked());
@@ -76,12 +78,33 @@ impl Page {
         self.change(|_| ());
     }
 
+    /// Returns the story to which the URL leads back, if the run is its unchanged copy. A reload leaves nothing else.
+    fn story_of_way_back(&self) -> Option<LeftStory> {
+        let mut sandbox = untrack(|| self.activity()).sandbox()?.clone();
+        let back = sandbox.back.take().filter(|back| back.frame == Some(Frame::Board))?;
+        let story = match back.place {
+            Place::Scenario(story) => story,
+            Place::Text(text) => Document::parse(&text).ok()?.first_run().labelled(),
+            _ => return None,
+        };
+        let mut replay = Playback::new(story.clone());
+        replay.show_moment(Scenario::clone(&story.scenario), back.view.at?, back.view.event?.min(MAX_LINKED_EVENT));
+        let cursor = Cursor::of(replay.run());
+        replay.let_flow();
+        if replay.labelled().format() != self.text() {
+            return None;
+        }
+        let sandbox = Sandbox { is_by_hand: true, is_story: false, saved_story: back.saved_story, ..sandbox };
+        Some(LeftStory { sandbox, story, cursor, copy: self.labelled(), visit: self.visit.get_untracked() })
+    }
+
     fn return_to(&self, left: LeftStory) {
         let reached = (self.now() > left.cursor.now).then(|| self.route_to_board());
         self.enter(left.sandbox.into());
         self.forget_choices();
         self.change(|playback| playback.show_cursor(&left.story.scenario, left.cursor));
         self.edit_labels(left.story.labels);
+        self.mark_unedited();
         self.state::<ByHand>().reached.set(reached.map(|route| (route, self.visit.get_untracked())));
     }
 
@@ -95,11 +118,14 @@ impl Page {
         let cursor = self.read(|playback| Cursor::of(playback.run()));
         let way_back = Route { saved_story: sandbox.saved_story.clone(), ..self.route_to_board() };
         let back = if is_story && unchanged.is_none() { Some(Box::new(way_back)) } else { sandbox.back.clone() };
-        self.enter(Sandbox { is_by_hand: false, saved_story: None, back, ..Sandbox::clone(&sandbox) }.into());
+        // Without a move, Auto needs no copy, and the sandbox goes on saving the story itself.
+        let saved_story = if unchanged.is_some() { sandbox.saved_story.clone() } else { None };
+        self.enter(Sandbox { is_by_hand: false, saved_story, back, ..Sandbox::clone(&sandbox) }.into());
         self.forget_choices();
         if unchanged.is_none() {
             self.keep_way_to_later_steps();
             self.change(Playback::let_flow);
+            self.mark_unedited();
             let has_lost_steps = !self.scenario().steps.starts_with(&story.scenario.steps);
             let visit = self.visit.get_untracked();
             let left = LeftStory { sandbox: *sandbox, story, cursor, copy: self.labelled(), visit };

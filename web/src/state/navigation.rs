@@ -46,8 +46,24 @@ impl Page {
             self.lens.set_if_new(None);
         }
         self.update(|model| release(&mut model.playback));
+        self.mark_unedited();
         self.advance(activity);
         self.choose_pace();
+    }
+
+    /// Returns true if the user has changed the run in this place. Moving through time or a lesson is no change.
+    pub fn is_edited(&self) -> bool {
+        !self.has_lesson() && self.with(|model| model.unedited != Some(model.playback.labelled()))
+    }
+
+    /// Notes an edit that the run does not show, such as a half-typed caption.
+    pub fn mark_edited(&self) {
+        self.update(|model| model.unedited = None);
+    }
+
+    /// Notes that the page, and not the user, has made the run what it is.
+    pub fn mark_unedited(&self) {
+        self.update(|model| model.unedited = Some(model.playback.labelled()));
     }
 
     /// Goes on within the same place, such as to the next stop of a lesson. This replaces the entry of the history.
@@ -79,6 +95,7 @@ impl Page {
         let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
         self.load(self.labelled().with_scenario(scenario), at, playing);
         self.update(|model| model.playback.is_recording = is_of_logs);
+        self.mark_edited();
     }
 
     /// Shows the same run with all tools, because the user has asked for one of them.
@@ -155,7 +172,8 @@ impl Page {
             Place::Src(_) => route.place = Place::Scenario(self.labelled().with_scenario(scenario)),
             _ => {}
         }
-        if has_moment(&route.view) && route.frame.is_none() && route.back.is_none() {
+        // The link of a saved story opens its latest version, so it leads nowhere else.
+        if has_moment(&route.view) && route.frame.is_none() && route.back.is_none() && route.saved_story.is_none() {
             self.change_sandbox(|sandbox| sandbox.back = Some(Box::new(Route { overlay: None, ..route })));
         }
     }

@@ -52,6 +52,7 @@ pub fn BackLink() -> impl IntoView {
         let words = match route.place {
             _ if route.overlay == Some(Overlay::Practice) => text!("Back to the question"),
             _ if route.frame == Some(Frame::Board) || is_stop_of_story(&route) => text!("Back to the story"),
+            _ if route.saved_story.is_some() => text!("Back to the story"),
             _ if has_moment(&route.view) => text!("Back to the original run"),
             Place::Level(_) | Place::Text(_) if route.stop.is_none() => text!("Back to the level"),
             _ => text!("Back to the lesson"),

@@ -166,6 +166,7 @@ fn keep_stop(page: Page, stop: Option<usize>, caption: &str, selected: Option<&P
         match page.change(|playback| keep(playback, caption)) {
             Ok(()) => {
                 editor.keep_stop(page.labelled(), session::cursor(page), pointer);
+                session::ask_to_persist(page);
                 browser::focus_soon("kept-caption");
             }
             Err(why) => page.refuse(why),

@@ -10,13 +10,15 @@ pub(crate) mod story;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod session;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod sandbox;
+#[cfg(target_arch = "wasm32")]
 mod pointer_view;
 #[cfg(target_arch = "wasm32")]
 mod caption_view;
 #[cfg(target_arch = "wasm32")]
 mod revise_view;
 #[cfg(target_arch = "wasm32")]
-mod notes_view;
+pub(crate) mod notes_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod draft;
 #[cfg(target_arch = "wasm32")]

@@ -20,11 +20,11 @@ pub(super) fn is_flagged(page: Page, step: usize) -> bool {
     has_flag && !page.embed
 }
 
-/// All such lines.
+/// The warning about a story that is not saved.
 #[component]
-pub(super) fn StoryNotes() -> impl IntoView {
+pub fn UnsavedNote() -> impl IntoView {
     let page = use_page();
-    let failure = Memo::new(move |_| session::read(page, |it| it.failure.clone()));
+    let failure = Memo::new(move |_| session::read(page, session::Session::why_unsaved));
     let unsaved = move || {
         let why = failure.get()?;
         let download =
@@ -32,10 +32,20 @@ pub(super) fn StoryNotes() -> impl IntoView {
         Some(view! {
             <p class="board-note" role="alert">
                 <span>{t("This story is not saved.")} " " {t(why)}</span>
+                <button hidden=move || !session::read(page, |it| it.is_deleted) on:click=move |_| session::save_again(page)>
+                    {t("Save it again")}
+                </button>
                 <button on:click=download>{t("Save it as a file")}</button>
             </p>
         })
     };
+    view! { <Anew view=unsaved /> }
+}
+
+/// All such lines.
+#[component]
+pub(super) fn StoryNotes() -> impl IntoView {
+    let page = use_page();
     // A refused start is the cause, and has its own message.
     let failed_move = Memo::new(move |_| {
         story(page).strip.with(|strip| strip.impossible.clone()).filter(|_| draft::draft(page).problem.get().is_none())
@@ -85,7 +95,7 @@ pub(super) fn StoryNotes() -> impl IntoView {
         })
     };
     view! {
-        <Anew view=unsaved />
+        <UnsavedNote />
         <Anew view=impossible />
         <Anew view=flagged />
         <Anew view=reached />

@@ -1,24 +1,31 @@
 //! The editor of the open story. It follows the run, the run follows its edits, and each edit is saved.
+//!
+//! The whiteboard and the sandbox share it, so a story keeps its id, drafts and history from one to the other.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Cursor, Editor, Setup, StoredStory, caption_of};
-use raft_sim_engine::share_link::route::Place;
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
-use super::text as words;
-use crate::dom::signal::SetIfNew as _;
+use super::{sandbox, text as words};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::storage;
 use crate::state::activity::{Layout, Sandbox};
-use crate::state::app_state::Page;
+use crate::state::app_state::{Dialog, Page};
 use crate::state::mode::{ByHand, Move};
+use crate::state::scenarios;
 use crate::text::language::{in_language, t};
 
 /// The end of an id in the URL while the story is not saved. A reload must not prefer the stored, older version.
 const UNSAVED: &str = "-unsaved";
+/// The same after the story was deleted. A reload keeps the warning, and does not save the story again.
+const DELETED: &str = "-deleted";
 
 /// The access to the saved runs, which are another feature.
 #[derive(Clone, Copy)]
@@ -33,9 +40,13 @@ pub struct StoryStore {
 pub(super) struct Session {
     pub editor: Editor,
     /// The reason why the last edit is not saved.
-    pub failure: Option<Text>,
+    failure: Option<Text>,
+    /// True if the store no longer has the story. The next edit saves it again.
+    pub is_deleted: bool,
     /// The version that this tab has last loaded or saved.
-    pub stored: Option<StoredStory>,
+    stored: Option<StoredStory>,
+    /// True if the sandbox has left the story for another branch of its run.
+    is_branch: bool,
     /// `None` until the first edit that is worth saving.
     id: Option<String>,
 }
@@ -56,7 +67,17 @@ fn sessions(page: Page) -> &'static Sessions {
 
 impl Session {
     fn of(editor: Editor) -> Session {
-        Session { editor, failure: None, stored: None, id: None }
+        Session { editor, failure: None, is_deleted: false, is_branch: false, stored: None, id: None }
+    }
+
+    /// Returns true if the store has the story with its last edit.
+    pub fn is_saved(&self) -> bool {
+        self.stored.is_some() && self.why_unsaved().is_none()
+    }
+
+    /// Returns the reason why the store lacks a story that is worth saving.
+    pub fn why_unsaved(&self) -> Option<Text> {
+        if self.is_deleted { Some(text!("It was deleted from this browser.")) } else { self.failure.clone() }
     }
 
     /// Returns the version that is stored at this moment.
@@ -71,46 +92,86 @@ impl Session {
             page.inform(text!("Another tab has changed this story."), text!("Both versions are under “My stories”."));
         }
         let name = name_of(&self.editor);
-        let version = self.editor.stored();
-        let id = self.id.get_or_insert_with(|| format!("{:x}", (js_sys::Math::random() * 1e14) as u64));
+        let version = if is_on_board(page) { self.editor.stored() } else { self.editor.stored_for_sandbox() };
+        self.is_deleted = false;
+        let id = self.id.get_or_insert_with(new_id);
         self.failure = (store.save)(page, id, &name, &version).err();
         if self.failure.is_none() {
             self.stored = Some(version);
         }
     }
 
-    /// Takes a stored version that is newer, such as one with another name, or tries again to save.
-    fn catch_up(&mut self, page: Page) {
+    /// Notes a deletion by another tab, or tries again to save, because that tab may have made room.
+    fn check_store(&mut self, page: Page) {
         if self.failure.is_some() {
             return self.save(page);
         }
+        self.is_deleted = self.id.is_some() && self.load(page).is_none();
+    }
+
+    /// Takes a stored version that is newer, such as one with another name, or tries again to save.
+    fn catch_up(&mut self, page: Page) {
+        self.check_store(page);
         let found = self.load(page);
-        if found != self.stored {
+        if self.failure.is_none() && found.is_some() && found != self.stored {
             found.iter().filter_map(|it| Editor::reopen(it, in_language)).for_each(|it| self.editor.adopt(it));
             self.stored = found;
         }
     }
 
     fn id_in_url(&self) -> Option<String> {
-        self.id.clone().map(|id| if self.failure.is_some() { id + UNSAVED } else { id })
+        let mut id = self.id.clone()?;
+        if self.is_deleted {
+            id += DELETED;
+        } else if self.failure.is_some() {
+            id += UNSAVED;
+        }
+        Some(id)
+    }
+
+    /// Returns the route to the author's moment in the sandbox.
+    fn route_to_sandbox(&self) -> Route {
+        let Cursor { now, event, .. } = self.editor.cursor();
+        let view = View { at: Some(now), event: Some(event), ..View::default() };
+        let place = Place::of_run(self.editor.story());
+        Route { view, frame: Some(Frame::Tools), saved_story: self.id_in_url(), ..place.into() }
     }
 }
 
 /// Returns the title, or else the last caption, so that two stories without titles differ in a list.
 fn name_of(editor: &Editor) -> String {
     let captions = editor.strip().stops.iter().rev().map(|stop| &stop.caption);
-    let mut names = [&editor.story().scenario.title].into_iter().chain(captions);
+    // Every new sandbox has the same title.
+    let title = Some(&editor.story().scenario.title).filter(|title| **title != scenarios::first().title);
+    let mut names = title.into_iter().chain(captions);
     names.find(|name| name.contains(char::is_alphanumeric)).cloned().unwrap_or_else(|| t(words::UNTITLED))
 }
 
-/// Returns false in an embed, in an exercise, and for a run that needs a program.
+/// Returns false in an embed, in an exercise, for a recording, and for a run that needs a program.
 pub(super) fn can_save(page: Page) -> bool {
-    !page.embed && page.scenario().goals.is_empty() && !page.scenario().programs.are_needed()
+    let fits_link = !page.scenario().programs.are_needed() && !page.read(|playback| playback.is_recording);
+    !page.embed && page.scenario().goals.is_empty() && fits_link
+}
+
+/// Asks the browser to keep its storage, because the author has saved a caption on purpose.
+pub(super) fn ask_to_persist(page: Page) {
+    if can_save(page) {
+        storage::ask_to_persist();
+    }
+}
+
+fn is_on_board(page: Page) -> bool {
+    page.layout.get_untracked() == Layout::Board
 }
 
 /// Reads the open session, and subscribes to its edits.
 pub(super) fn read<T: Default>(page: Page, read: impl FnOnce(&Session) -> T) -> T {
     sessions(page).open.with(|open| open.as_ref().map(read).unwrap_or_default())
+}
+
+/// Asks the open editor, and subscribes to its edits.
+pub fn ask(page: Page, question: fn(&Editor) -> bool) -> bool {
+    read(page, |session| question(&session.editor))
 }
 
 /// Returns the present moment of the run.
@@ -120,7 +181,8 @@ pub(super) fn cursor(page: Page) -> Cursor {
 
 /// Returns true if the run belongs to the open session. An effect can still run after the user has gone elsewhere.
 pub(super) fn is_current(page: Page) -> bool {
-    sessions(page).visit.get() == Some(page.visit.get_untracked()) && page.layout.get_untracked() == Layout::Board
+    let is_editable = is_on_board(page) || untrack(|| sandbox::is_open(page));
+    sessions(page).visit.get() == Some(page.visit.get_untracked()) && is_editable
 }
 
 /// Opens the session for a new visit: one that this tab has left, a saved one, or a new one with a link's start.
@@ -129,22 +191,57 @@ pub(super) fn begin(page: Page, store: StoryStore, start: Option<Setup>) {
     sessions(page).store.set(Some(store));
     visit.set(Some(page.visit.get_untracked()));
     left.borrow_mut().extend(open.try_update(Option::take).flatten().filter(|session| session.id.is_some()));
-    let resume = |id: String| {
-        let position = left.borrow().iter().position(|it| it.id.as_deref() == Some(id.trim_end_matches(UNSAVED)));
-        position.map(|position| left.borrow_mut().remove(position)).or_else(|| {
-            let stored = (store.load)(page, &id)?;
-            let editor = Editor::reopen(&stored, in_language)?;
-            Some(Session { stored: Some(stored), id: Some(id), ..Session::of(editor) })
-        })
+    let mut session = match page.saved_story() {
+        Some(id) if can_save(page) => resume(page, store, &id),
+        _ => of_run(page),
     };
-    let resumed = page.saved_story().filter(|_| can_save(page)).and_then(resume);
-    let mut session = resumed.unwrap_or_else(|| Session::of(Editor::new(page.labelled(), cursor(page), in_language)));
     start.into_iter().for_each(|start| session.editor.assume_start(start));
     session.catch_up(page);
     if is_shown(page, session.editor.story()) {
         session.editor.look_at(cursor(page));
     }
+    let was_edited = page.is_edited();
     show(page, session);
+    // Opening a version that is newer than the link is no edit.
+    if !was_edited {
+        page.mark_unedited();
+    }
+}
+
+fn of_run(page: Page) -> Session {
+    Session::of(Editor::new(page.labelled(), cursor(page), in_language))
+}
+
+/// Takes a session out of those that this tab has left.
+fn take_left(page: Page, is_wanted: &dyn Fn(&Session) -> bool) -> Option<Session> {
+    let mut left = sessions(page).left.borrow_mut();
+    let position = left.iter().rposition(is_wanted)?;
+    Some(left.remove(position))
+}
+
+/// Returns the session for the id in a URL. An unknown id, such as one of another browser, opens the URL's run.
+fn resume(page: Page, store: StoryStore, id_in_url: &str) -> Session {
+    let id = id_in_url.trim_end_matches(UNSAVED).trim_end_matches(DELETED);
+    if let Some(session) = take_left(page, &|left| left.id.as_deref() == Some(id)) {
+        return session;
+    }
+    if id_in_url.ends_with(UNSAVED) {
+        // Only the URL has this version. Another attempt saves it, or brings the warning back.
+        let mut session = of_run(page);
+        session.save(page);
+        return session;
+    }
+    if let Some(stored) = (store.load)(page, id)
+        && let Some(editor) = Editor::reopen(&stored, in_language)
+    {
+        return Session { stored: Some(stored), id: Some(id.into()), ..Session::of(editor) };
+    }
+    // The id of a URL can be any text, which must not get into the store.
+    Session { id: id_in_url.ends_with(DELETED).then(new_id), ..of_run(page) }
+}
+
+fn new_id() -> String {
+    format!("{:x}", (js_sys::Math::random() * 1e14) as u64)
 }
 
 /// Returns true if the run is this story. The answers of a program are no change.
@@ -158,7 +255,12 @@ fn is_shown(page: Page, story: &Labelled) -> bool {
 fn show(page: Page, mut session: Session) {
     let story = session.editor.story().clone();
     if !is_shown(page, &story) || cursor(page) != session.editor.cursor() {
-        page.change(|playback| playback.show_cursor(&story.scenario, session.editor.cursor()));
+        let target = session.editor.cursor();
+        if is_on_board(page) {
+            page.change(|playback| playback.show_cursor(&story.scenario, target));
+        } else {
+            page.change(|playback| playback.show_version(Scenario::clone(&story.scenario), target.now, target.event));
+        }
         page.edit_labels(story.labels);
         session.editor.look_at(cursor(page));
     }
@@ -186,9 +288,10 @@ fn apply(page: Page, is_caption: bool, change: &mut dyn FnMut(&mut Editor)) {
     update(page, &mut |session| {
         let before = session.editor.drawing().clone();
         change(&mut session.editor);
-        let is_drawn = session.editor.story().is_drawn() && !is_experiment(page);
+        let is_drawn = is_on_board(page) && session.editor.story().is_drawn() && !is_experiment(page);
         if *session.editor.drawing() != before && (is_caption || is_drawn || session.id.is_some()) {
             page.state::<ByHand>().reached.set_if_new(None);
+            page.mark_edited();
             session.save(page);
         }
     });
@@ -201,21 +304,73 @@ pub(super) fn follow_run(page: Page) {
     }
     if untrack(|| read(page, |session| is_shown(page, session.editor.story()))) {
         sessions(page).open.update_untracked(|open| open.iter_mut().for_each(|it| it.editor.look_at(cursor(page))));
-    } else {
+    } else if is_on_board(page) {
         apply(page, false, &mut |editor| editor.record(page.labelled(), cursor(page)));
+    } else {
+        follow_sandbox(page);
     }
 }
 
-/// Takes the changes of the dialog with the saved runs.
-pub(super) fn follow_store(page: Page) {
+/// Takes a change of the sandbox. An action in the past replaces all later steps, and the saved story must not lose
+/// their captions, so it stays as it is while the run goes on without it.
+fn follow_sandbox(page: Page) {
+    let loses_captions = untrack(|| read(page, |it| it.id.is_some() && sandbox::loses_captions(page, &it.editor)));
+    // The author can return to the branch of such a story.
+    let returns = take_left(page, &|left| left.is_branch && is_shown(page, left.editor.story()));
+    if !loses_captions && returns.is_none() {
+        return apply(page, false, &mut |editor| editor.record_run(page.labelled(), cursor(page), None));
+    }
+    let Some(old) = sessions(page).open.try_update_untracked(Option::take).flatten() else { return };
+    let mut new = returns.unwrap_or_else(|| {
+        let mut new = of_run(page);
+        new.editor.type_caption(None, old.editor.drawing().typed(None).map(String::from));
+        new
+    });
+    new.editor.look_at(cursor(page));
+    new.catch_up(page);
+    page.change_sandbox(|sandbox| sandbox.back = loses_captions.then(|| Box::new(old.route_to_sandbox())));
+    if loses_captions {
+        page.inform(text!("This run continues without some captions."), words::way_to_captions(old.is_saved()));
+    } else {
+        page.notice.set(None);
+    }
+    if old.id.is_some() {
+        sessions(page).left.borrow_mut().push(Session { is_branch: true, ..old });
+    }
+    show(page, new);
+}
+
+/// Keeps the session in step with the run and with the store, while the current owner exists.
+pub(super) fn follow(page: Page) {
+    react(move || {
+        page.version.track();
+        page.moment.track();
+        untrack(|| follow_run(page));
+    });
+    let mut last_dialog = None;
+    react(move || {
+        if std::mem::replace(&mut last_dialog, page.dialog.get()) == Some(Dialog::SavedRuns) {
+            untrack(|| sync_with_store(page, Session::catch_up));
+        }
+    });
+    // Another tab's edits must not change the story under its author's hands. The next save keeps both versions.
+    storage::watch(move || sync_with_store(page, Session::check_store));
+}
+
+fn sync_with_store(page: Page, sync: fn(&mut Session, Page)) {
     follow_run(page);
     if is_current(page) {
-        update(page, &mut |session| session.catch_up(page));
+        update(page, &mut |session| sync(session, page));
     }
+}
+
+/// Saves a deleted story again.
+pub(super) fn save_again(page: Page) {
+    sync_with_store(page, Session::save);
 }
 
 /// Edits the story.
-pub(super) fn edit(page: Page, mut change: impl FnMut(&mut Editor)) {
+pub fn edit(page: Page, mut change: impl FnMut(&mut Editor)) {
     follow_run(page);
     apply(page, false, &mut change);
 }
@@ -232,7 +387,7 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
         return page.change(change);
     }
     follow_run(page);
-    let ask = |question: fn(&Editor) -> bool| untrack(|| read(page, |session| question(&session.editor)));
+    let ask = |question: fn(&Editor) -> bool| untrack(|| ask(page, question));
     if ask(|editor| editor.drawing().refusal.is_some()) {
         return Err(text!("correct the start first"));
     }
@@ -246,7 +401,7 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
         apply(page, false, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));
     } else if ask(|editor| editor.later_steps().iter().any(|step| caption_of(step).is_some())) {
         // The saved version keeps the stops that this move replaces.
-        sessions(page).open.update(|open| open.iter_mut().for_each(|it| (it.id, it.stored) = (None, None)));
+        sessions(page).open.update(|open| *open = open.take().map(|it| Session::of(it.editor)));
     }
     follow_run(page);
     result

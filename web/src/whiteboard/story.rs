@@ -126,11 +126,7 @@ pub fn follow(page: Page, store: StoryStore) {
     draft::follow(page, store);
     page.state::<ByHand>().make_move.set(Some(session::make_move));
     page.state::<ByHand>().caption_warning.set(Some(|page| session::read(page, |it| it.editor.caption_warning())));
-    react(move || {
-        page.version.track();
-        page.moment.track();
-        untrack(|| session::follow_run(page));
-    });
+    session::follow(page);
     react(move || strip.set_if_new(session::read(page, |it| it.editor.strip().clone())));
     // The number of a message means something else at another moment.
     let position = position(page);
@@ -139,12 +135,8 @@ pub fn follow(page: Page, store: StoryStore) {
         let pointed = page.read(|playback| playback.pointed().and_then(Pointed::message));
         card.set_if_new(pointed.map_or(OpenCard::Delivered, OpenCard::Waiting));
     });
-    let mut last_dialog = None;
     react(move || {
         let dialog = page.dialog.get();
-        if std::mem::replace(&mut last_dialog, dialog) == Some(Dialog::SavedRuns) {
-            untrack(|| session::follow_store(page));
-        }
         if let Some(why) = draft::draft(page).problem.get_untracked().filter(|_| dialog == Some(Dialog::Share)) {
             page.dialog.set(None);
             page.inform(text!("Correct the start before you share it."), why);

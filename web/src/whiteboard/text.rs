@@ -49,3 +49,14 @@ pub fn use_stops(count: usize) -> Text {
 pub fn entry(server: ServerId, index: usize) -> Text {
     text!("{server}, entry {index}", server, index)
 }
+
+/// Returns the places of a story whose captions the run no longer has.
+pub fn way_to_captions(is_saved: bool) -> Text {
+    if is_saved {
+        text!(
+            "The version with them stays saved. Open it with “Back to the story”, or in the library under “Your runs”."
+        )
+    } else {
+        text!("The version with them is not saved. Open it with “Back to the story”.")
+    }
+}

@@ -120,7 +120,7 @@ pub fn StoryTitle() -> impl IntoView {
 #[component]
 pub fn StoriesButton() -> impl IntoView {
     let page = use_page();
-    let is_saved = move || session::read(page, |it| it.stored.is_some() && it.failure.is_none());
+    let is_saved = move || session::read(page, session::Session::is_saved) && session::can_save(page);
     view! {
         <span class="my-stories">
             <small hidden=move || !is_saved()>{t("Saved")}</small>

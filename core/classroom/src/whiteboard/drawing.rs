@@ -10,7 +10,7 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::{Pointer, Pointers, caption_of};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{End, Scenario, Step, Who};
+use raft_sim_scenario::{Action, End, Scenario, Step, Who};
 
 use super::setup::Setup;
 use super::strip::{Strip, StripStop, with_caption};
@@ -47,6 +47,8 @@ pub struct Drawing {
     pub(super) typed: Option<String>,
     /// In the order of their steps.
     pub(super) stops: Vec<StopState>,
+    /// The half-typed replacements of notes, each with the digest of the note's text, which no other edit moves.
+    pub(super) typed_notes: Vec<(u64, String)>,
 }
 
 /// The things that the whiteboard remembers about a stop.
@@ -75,12 +77,26 @@ impl StopState {
 
 impl Drawing {
     pub(super) fn of(story: Labelled) -> Drawing {
-        Drawing { story, start: None, refusal: None, typed: None, stops: Vec::new() }
+        Drawing { story, start: None, refusal: None, typed: None, stops: Vec::new(), typed_notes: Vec::new() }
     }
 
     /// Returns the half-typed caption of the stop in a step, or for `None` that of a new stop.
     pub fn typed(&self, stop: Option<usize>) -> Option<&str> {
         stop.map_or(self.typed.as_deref(), |step| self.state(step)?.typed.as_deref())
+    }
+
+    /// Returns the half-typed replacement of a `note`, or of a step's second `stop`. Only the sandbox edits these.
+    pub fn typed_note(&self, note: &str) -> Option<&str> {
+        let digest = Digest::of(&note);
+        self.typed_notes.iter().find(|(of, _)| *of == digest).map(|(_, typed)| typed.as_str())
+    }
+
+    /// Returns the text of each `note` and `stop`.
+    pub fn captions(&self) -> impl Iterator<Item = &str> {
+        self.story.scenario.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
+            Action::Note(text) | Action::Stop(text) if action.reason().is_none() => Some(text.as_str()),
+            _ => None,
+        })
     }
 
     /// Returns true if the picture of a stop has changed since its author typed or confirmed the caption.
@@ -121,6 +137,8 @@ impl Drawing {
             self.story.set_pointer(state.step, pointer);
             caption_of(&after[state.step]).is_some()
         });
+        let digests: Vec<u64> = self.captions().map(|text| Digest::of(&text)).collect();
+        self.typed_notes.retain(|(digest, _)| digests.contains(digest));
         // An emptied field gets the next proposal.
         self.typed.take_if(|typed| typed.is_empty());
     }

@@ -7,6 +7,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::Time;
+use raft_sim_engine::share_link::route::Frame;
+use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
@@ -88,7 +90,12 @@ impl Editor {
 
     /// Returns its saved form.
     pub fn stored(&self) -> StoredStory {
-        StoredStory::of(&self.drawing, self.cursor)
+        StoredStory::of(&self.drawing, self.cursor, Frame::Board)
+    }
+
+    /// Returns the same with a link that opens the sandbox.
+    pub fn stored_for_sandbox(&self) -> StoredStory {
+        StoredStory::of(&self.drawing, self.cursor, Frame::Tools)
     }
 
     /// Returns the moment at which the next edit happens.
@@ -109,6 +116,20 @@ impl Editor {
         if let Some(start) = self.drawing.start.clone().filter(|_| self.drawing.refusal.is_some()) {
             self.set_start(start);
         }
+    }
+
+    /// Takes a run of the sandbox with its own pointers, which its text can change. `reworded` is the step of a stop
+    /// whose caption the author has just saved or removed.
+    pub fn record_run(&mut self, run: Labelled, cursor: Cursor, reworded: Option<usize>) {
+        self.edit(cursor, |drawing| {
+            drawing.stops.retain(|state| Some(state.step) != reworded);
+            drawing.set_story(run.clone(), reworded.unwrap_or(usize::MAX));
+            drawing.story = run;
+            // The text can have another start than the one that was drawn.
+            if drawing.refusal.is_none() {
+                drawing.start = None;
+            }
+        });
     }
 
     /// Takes the version of another editor as one edit.
@@ -173,16 +194,30 @@ impl Editor {
         if self.drawing.typed(stop) == typed.as_deref() {
             return;
         }
-        // Replacing or deleting a selection is an edit of its own, so that Undo returns the words.
-        let length = |text: Option<&str>| text.map_or(0, |text| text.chars().count());
-        if !self.is_typing || length(typed.as_deref()) + 1 < length(self.drawing.typed(stop)) {
-            self.remember(self.drawing.clone());
-        }
-        self.is_typing = typed.is_some();
+        self.remember_typing(length(self.drawing.typed(stop)), typed.as_deref());
         match stop.and_then(|step| self.drawing.state_mut(step)) {
             Some(state) => state.typed = typed,
             None => self.drawing.typed = typed,
         }
+    }
+
+    /// Does the same for the field of a note.
+    pub fn type_note(&mut self, note: &str, typed: Option<String>) {
+        if self.drawing.typed_note(note) == typed.as_deref() {
+            return;
+        }
+        self.remember_typing(length(self.drawing.typed_note(note)), typed.as_deref());
+        let digest = Digest::of(&note);
+        self.drawing.typed_notes.retain(|(of, _)| *of != digest);
+        self.drawing.typed_notes.extend(typed.map(|typed| (digest, typed)));
+    }
+
+    fn remember_typing(&mut self, length_before: usize, typed: Option<&str>) {
+        // Replacing or deleting a selection is an edit of its own, so that Undo returns the words.
+        if !self.is_typing || length(typed) + 1 < length_before {
+            self.remember(self.drawing.clone());
+        }
+        self.is_typing = typed.is_some();
     }
 
     /// Takes a story with a new or reworded stop right before `cursor`.
@@ -297,4 +332,8 @@ impl Editor {
         self.earlier.push((before, self.cursor));
         self.undone.clear();
     }
+}
+
+fn length(typed: Option<&str>) -> usize {
+    typed.map_or(0, |text| text.chars().count())
 }

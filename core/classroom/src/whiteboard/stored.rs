@@ -5,6 +5,7 @@
 //! | `cursor STEPS` | the finished steps at the link's moment |
 //! | `stop STEP proposed DIGEST`, or `typed` | the origin of a caption, and the picture that it was written for |
 //! | `caption STEP TEXT`, or `new` for the step | a half-typed caption |
+//! | `note DIGEST TEXT` | a half-typed replacement of the note whose text has this digest |
 //! | `start no-op`, or `plain` | a refused start |
 //! | `server ID ROLE TERM VOTE COMMIT ENTRY…` | a row of this start, with `-` for a value that was not typed |
 
@@ -45,13 +46,13 @@ impl StoredStory {
         StoredStory { link, draft }
     }
 
-    pub(super) fn of(drawing: &Drawing, cursor: Cursor) -> StoredStory {
+    pub(super) fn of(drawing: &Drawing, cursor: Cursor, frame: Frame) -> StoredStory {
         let mut draft = Vec::from([format!("cursor {}", cursor.steps)]);
         for StopState { step, is_proposed, written_for, .. } in &drawing.stops {
             draft.push(format!("stop {step} {} {written_for}", if *is_proposed { "proposed" } else { "typed" }));
         }
         draft.extend(drawing.unfinished_lines());
-        StoredStory { link: link_to(&drawing.story, cursor), draft }
+        StoredStory { link: link_to(&drawing.story, cursor, frame), draft }
     }
 
     /// Returns false if the link or a line is damaged, or exceeds a limit. A file can come from anyone.
@@ -63,7 +64,8 @@ impl StoredStory {
     pub fn link_with_title(&self, title: &str) -> Option<String> {
         let (Drawing { story, .. }, cursor) = self.parse()?;
         let scenario = Scenario { title: title.into(), ..Scenario::clone(&story.scenario) };
-        Some(link_to(&story.with_scenario(scenario), cursor))
+        let frame = Route::parse(&self.link).ok()?.frame.unwrap_or(Frame::Board);
+        Some(link_to(&story.with_scenario(scenario), cursor, frame))
     }
 
     pub(super) fn read(&self) -> Option<(Drawing, Cursor)> {
@@ -90,6 +92,7 @@ impl StoredStory {
                 }
                 ["caption", "new", text] => drawing.typed = Some(text.into()),
                 ["caption", step, text] => drawing.state_mut(step.parse().ok()?)?.typed = Some(text.into()),
+                ["note", digest, text] => drawing.typed_notes.push((digest.parse().ok()?, text.into())),
                 ["start", kind] => {
                     let labels = Labels::clone(&drawing.story.labels);
                     drawing.start = Some(Setup { rows: Vec::new(), labels, has_no_op: kind == "no-op" });
@@ -123,14 +126,17 @@ impl Drawing {
             lines.push(format!("start {}", if start.has_no_op { "no-op" } else { "plain" }));
             lines.extend(start.rows.iter().map(row_line));
         }
+        for (digest, typed) in &self.typed_notes {
+            lines.push(format!("note {digest} {}", typed.replace(char::is_control, " ")));
+        }
         lines
     }
 }
 
 /// Returns a deflated link. The shorter form is too slow for each key.
-fn link_to(story: &Labelled, cursor: Cursor) -> String {
+fn link_to(story: &Labelled, cursor: Cursor, frame: Frame) -> String {
     let view = View { at: Some(cursor.now), event: Some(cursor.event), ..View::default() };
-    Route { view, frame: Some(Frame::Board), ..Place::Text(story.format()).into() }.to_string()
+    Route { view, frame: Some(frame), ..Place::Text(story.format()).into() }.to_string()
 }
 
 fn row_line(row: &SetupRow) -> String {

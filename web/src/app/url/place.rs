@@ -54,6 +54,11 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     if route.place == Place::Start || route.place == Place::Home && page.embed {
         route.place = start(page, None);
     }
+    // The sandbox must not take an action before it can save the story.
+    let is_in_sandbox = route.frame.map_or(route.view.at.is_some(), |frame| frame == Frame::Tools);
+    if route.saved_story.is_some() && is_in_sandbox && !page.embed {
+        code(&TOOLS)?;
+    }
     // A share link has no frame, and opens with the built-in Raft. So does the tab that has the program in its editor.
     let has_program = program::script::key().is_some() || request.arrival == Arrival::Url && history::is_own_entry();
     let lacks_program = route.needs_program && route.frame.is_some() && !has_program;
@@ -90,7 +95,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
 fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle> {
     let section = Section::named(name).ok_or_else(|| Obstacle::Refused(Refusal::Topic(name.into())))?;
     code(&TOOLS)?;
-    saved::offer_view::remember_shown_run(page);
+    saved::autosave::store(page);
     let last_story = page.library_scenario.get_untracked();
     // After Back, the last place lies ahead in the history, and is none to return to.
     if arrival == Arrival::Url && page.layout.get_untracked() != Layout::Library {

@@ -1,5 +1,6 @@
 //! The captions of a whole run, which the sandbox lists. A change keeps all other steps and the present moment.
 
+use raft_core::Time;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_explain::storyboard::Line;
 use raft_sim_scenario::text::Text;
@@ -28,19 +29,24 @@ impl Playback {
         // Each step is an event.
         let loses_event = edited.steps.len() < self.scenario().steps.len() && line.step < self.run().steps_done();
         let event = self.timeline.events() - u64::from(loses_event);
-        let end = self.end();
+        self.labels = self.labelled().reworded(edited.clone()).labels;
+        self.show_version(edited, self.now(), event);
+        Ok(())
+    }
+
+    /// Shows another version of the run at a moment. The branch keeps its name, and the scrub bar its length.
+    pub fn show_version(&mut self, scenario: Scenario, now: Time, event: u64) {
+        let end = self.end().max(now);
         let name = self.name().to_owned();
         let was_waiting = self.waits.is_some();
         self.playing = false;
-        self.labels = self.labelled().reworded(edited.clone()).labels;
-        self.show_moment(edited, self.now(), event.min(MAX_LINKED_EVENT));
+        self.show_moment(scenario, now, event.min(MAX_LINKED_EVENT));
         self.rename(None, &name);
         self.simulate_again(end);
         // The text of an earlier event would take the clock back.
         if was_waiting && self.records().last().is_some_and(|record| record.at == self.now()) {
             self.halt_at_event();
         }
-        Ok(())
     }
 }
 
@@ -65,7 +71,6 @@ fn with_text(scenario: &Scenario, line: Line, text: String) -> Scenario {
 
 #[cfg(test)]
 mod tests {
-    use raft_core::Time;
     use raft_sim_scenario::{format, parse};
 
     use super::*;
