@@ -1,6 +1,6 @@
 //! `raftlab check`: runs scenarios to their last step and prints the expectations that failed.
 
-pub mod header;
+mod header;
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -11,7 +11,6 @@ use raft_core::Time;
 use raft_sim_classroom::game::Game;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_classroom::mistake::LineMistake;
-use raft_sim_classroom::possible_logs::Logs;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::verdict::Unexpected;
@@ -136,17 +135,22 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     let checked = OpenDocument::read(file).and_then(|open| match open.document.kind() {
         DocumentKind::Level => Ok((check_level(&open.game()?), Vec::new())),
         DocumentKind::Lesson => Ok(check_lesson(&open.unchecked_lesson()?)),
-        _ => Loaded::of_scenario(&open).map(|loaded| check_scenario(loaded, header::warnings(&open.document))),
+        _ => Loaded::of_scenario(&open).map(|loaded| check_scenario(&open, loaded)),
     });
     checked.unwrap_or_else(|errors| {
         (FileVerdict::Error { errors: errors.lines().map(str::to_owned).collect() }, Vec::new())
     })
 }
 
-fn check_scenario(loaded: Loaded, mut warnings: Vec<Warning>) -> (FileVerdict, Vec<Warning>) {
+/// Returns the warnings that need no simulation. `raftlab run` prints them, too.
+pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
+    let mut warnings = header::warnings(&open.document, &loaded.labelled);
     warnings.extend(texts_that_name_servers(&loaded.parsed()));
-    let impossible = Logs::of_start(&loaded.labelled.scenario).and_then(|logs| logs.objection());
-    warnings.extend(impossible.map(|reason| Warning { line: None, text: reason.at_start().into() }));
+    warnings
+}
+
+fn check_scenario(open: &OpenDocument, loaded: Loaded) -> (FileVerdict, Vec<Warning>) {
+    let mut warnings = warnings_of_text(open, &loaded);
     let (run, is_over) = Run::played(loaded.scenario(), MOST_EVENTS);
     let lines = loaded.lines;
     let (world, mut failures) = (run.world(), failures(&run, &lines));
@@ -197,7 +201,7 @@ fn check_lesson(script: &LessonScript) -> (FileVerdict, Vec<Warning>) {
 }
 
 /// Warns of lines such as `stop S1`. They show a text to the reader, and many people expect that they stop a server.
-pub fn texts_that_name_servers(parsed: &Parsed) -> impl Iterator<Item = Warning> {
+fn texts_that_name_servers(parsed: &Parsed) -> impl Iterator<Item = Warning> {
     let is_server = |word: &str| {
         let number = word.strip_prefix(['S', 's']);
         matches!(word, "leader" | "follower") || number.is_some_and(|number| number.parse::<u32>().is_ok())

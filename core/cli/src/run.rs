@@ -23,8 +23,7 @@ use raft_sim_explain::state::State;
 use raft_sim_scenario::{ParseError, Scenario, read_condition};
 
 use crate::arguments::{self, count, time};
-use crate::check::header::rules_without_setting;
-use crate::check::{MOST_EVENTS, Warning, texts_that_name_servers};
+use crate::check::{MOST_EVENTS, Warning, warnings_of_text};
 use crate::input::Input;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note, note_late_start};
@@ -87,11 +86,14 @@ pub struct Run {
 impl Run {
     /// Runs the scenario and prints what the options ask for.
     pub fn run(self, out: &mut Output) -> Outcome {
-        let loaded = self.of_lesson.load(&self.input.open()?)?;
-        for Warning { line, text } in texts_that_name_servers(&loaded.parsed()) {
-            note(format!("line {}: {text}", line.unwrap_or_default()));
+        let open = self.input.open()?;
+        let loaded = self.of_lesson.load(&open)?;
+        for Warning { line, text } in warnings_of_text(&open, &loaded) {
+            match line {
+                Some(line) => note(format!("line {line}: {text}")),
+                None => note(text),
+            }
         }
-        rules_without_setting(&loaded.labelled.scenario).for_each(|(_, warning)| note(warning));
         if let Some(seeds) = self.seeds.clone() {
             return self.run_seeds(loaded, seeds, out);
         }

@@ -1,36 +1,47 @@
 //! The warnings about a header that is valid, and probably not what its author meant.
 
 use raft_core::ServerId;
-use raft_sim_scenario::Scenario;
+use raft_sim_classroom::possible_logs::Logs;
 use raft_sim_scenario::document::Document;
-use raft_sim_scenario::rule::Rule;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{Action, MAX_SERVER_NUMBER};
 
 use super::Warning;
 
-/// Returns the warnings about the names and rules of a scenario.
-pub fn warnings(document: &Document) -> Vec<Warning> {
-    let run = document.first_run();
-    let labels = &run.extras.labels;
-    let servers = [&run.scenario.servers[..], &run.scenario.learners, &run.scenario.spares].concat();
-    let about_name = |server: &ServerId| {
-        let name = labels.own_name(*server)?;
-        let text = match servers.iter().find(|other| *other != server && labels.name(**other) == name) {
-            Some(other) => format!("{server} and {other} both appear as \"{name}\": choose another name"),
-            None if has_comment(name) => {
-                format!("the name of {server} is \"{name}\": write a comment on a line of its own")
-            }
-            None => return None,
-        };
-        Some(Warning { line: line_of(document, "name", &server.to_string()), text })
-    };
-    let about_rule = |(rule, text): (Rule, String)| Warning { line: line_of(document, "rule", rule.name()), text };
-    servers.iter().filter_map(about_name).chain(rules_without_setting(&run.scenario).map(about_rule)).collect()
+/// Returns the warnings about the names, rules and `start` logs of one run of a document.
+pub fn warnings(document: &Document, run: &Labelled) -> Vec<Warning> {
+    let mut warnings = Vec::new();
+    for server in (1..=MAX_SERVER_NUMBER).map(ServerId) {
+        if let Some(text) = name_warning(run, server) {
+            warnings.push(Warning { line: line_of(document, "name", &server.to_string()), text });
+        }
+    }
+    for rule in run.scenario.rules.iter().map(|edited| edited.rule) {
+        if let Some(advice) = rule.missing_setting(&run.scenario) {
+            let text = format!("rule {}: {advice}", rule.name());
+            warnings.push(Warning { line: line_of(document, "rule", rule.name()), text });
+        }
+    }
+    if let Some(reason) = Logs::of_start(&run.scenario).and_then(|logs| logs.objection()) {
+        warnings.push(Warning { line: None, text: reason.at_start().into() });
+    }
+    warnings
 }
 
-/// Returns each edited rule that lacks the setting that it needs, with its warning.
-pub fn rules_without_setting(scenario: &Scenario) -> impl Iterator<Item = (Rule, String)> {
-    let rules = scenario.rules.iter().map(|edited| edited.rule);
-    rules.filter_map(|rule| Some((rule, format!("rule {}: {}", rule.name(), rule.missing_setting(scenario)?))))
+fn name_warning(run: &Labelled, server: ServerId) -> Option<String> {
+    let Labelled { scenario, labels, .. } = run;
+    let name = labels.own_name(server)?;
+    let mut servers = [&scenario.servers[..], &scenario.learners, &scenario.spares].concat();
+    servers.extend(scenario.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers));
+    if !servers.contains(&server) {
+        return Some(format!(
+            "\"{name}\" names {server}, which is never in this run: name another server, or remove the line"
+        ));
+    }
+    if let Some(other) = servers.iter().find(|other| **other != server && labels.name(**other) == name) {
+        return Some(format!("{server} and {other} both appear as \"{name}\": choose another name"));
+    }
+    has_comment(name).then(|| format!("the name of {server} is \"{name}\": write a comment on a line of its own"))
 }
 
 /// Returns true for `Ann # leads`, and false for `Node #1`.
@@ -41,6 +52,10 @@ fn has_comment(name: &str) -> bool {
 
 /// Returns the number of the line that starts with these two words.
 fn line_of(document: &Document, statement: &str, subject: &str) -> Option<u32> {
+    // In a lesson, the first such line can belong to another run.
+    if document.runs().len() > 1 {
+        return None;
+    }
     let is_meant =
         |line: &str| line.split([' ', '\t', '=']).filter(|word| !word.is_empty()).take(2).eq([statement, subject]);
     document.source().lines().zip(1..).find_map(|(line, number)| is_meant(line).then_some(number))

@@ -19,7 +19,7 @@ fn a_misleading_name_gets_a_warning_or_its_correction() {
     ] {
         assert!(check(lines).contains(expected), "{lines}: {}", check(lines));
     }
-    for lines in ["name S1 S2\nname S2 S1", "name S1 Node #1"] {
+    for lines in ["name S1 S2\nname S2 S1", "name S1 Node #1", "name S4 Dee\nwhen leader add S4"] {
         assert!(check(lines).starts_with("ok") && !check(lines).contains("warning"), "{lines}");
     }
 }
@@ -58,4 +58,17 @@ fn a_verdict_says_when_the_simulator_applies_the_rule() {
     let answer = raftlab(&["rule", "grants-pre-vote = false"], "");
     assert!(answer.out.contains("For hears-leader = false, its answer is false instead of true."), "{}", answer.out);
     assert!(answer.out.contains("only while a server hears from a leader"), "{}", answer.out);
+}
+
+#[test]
+fn run_warns_of_the_same_headers_as_check() {
+    for (lines, expected) in [
+        ("start S1 log 1 3\nstart S2 log 2 3", "Raft never produces the logs of the \"start\" lines"),
+        ("name S4 Dee", "3: \"Dee\" names S4, which is never in this run"),
+        ("name S1 S2", "3: S1 and S2 both appear as \"S2\""),
+    ] {
+        assert!(check(lines).contains(expected), "{lines}: {}", check(lines));
+        let run = raftlab(&["run", "--state", "-"], &format!("raft 1\nservers 3\n{lines}\n"));
+        assert!(run.code == 0 && run.out.starts_with('{') && run.err.contains(expected), "{lines}: {}", run.err);
+    }
 }
