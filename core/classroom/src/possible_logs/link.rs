@@ -55,7 +55,10 @@ impl LogTable {
             let linked = LogTable::from_link(&link);
             linked.is_some_and(|linked| (&linked.names, linked.leader) == (&self.names, self.leader))
         };
-        if self.names.is_empty() || self.names.iter().all(|name| is_plain_name(name)) && keeps_names() {
+        // Markdown and chat tools can drop the last sign of `vote.(a)`.
+        let ends_safely = link.ends_with(|c: char| c.is_ascii_alphanumeric());
+        let has_plain_names = self.names.iter().all(|name| is_plain_name(name));
+        if self.names.is_empty() || (has_plain_names && ends_safely && keeps_names()) {
             return link;
         }
         let names: Vec<String> = self.names.iter().map(|name| percent_encode(name)).collect();

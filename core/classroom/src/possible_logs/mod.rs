@@ -52,6 +52,7 @@ mod read_question;
 mod read;
 mod decoration;
 mod edges;
+mod entry;
 mod pairs;
 mod line_kinds;
 mod row;

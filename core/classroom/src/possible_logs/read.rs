@@ -69,6 +69,7 @@ impl LogTable {
         if texts.len() == 1 {
             edges::check(&lines, &rows, head.is_some())?;
         }
+        check_prefixes(&rows)?;
         let first = pairs::resolve(&mut rows, head)?;
         number_followers(&mut rows, &lines);
         (0..rows.len()).try_for_each(|place| check_against(&rows[place], &rows[..place], first))?;
@@ -134,6 +135,29 @@ fn check_quotes(lines: &[&str]) -> Result<(), ReadError> {
         let text = format!("\"{word}\" has no log: write \"S1: 1 1 2\" with quotation marks, or \"S1: none\"");
         Err(error(place, word, text))
     })
+}
+
+/// Refuses a `t` with two readings. Among plain terms, `t3` can be a current term, a name or a command.
+fn check_prefixes(rows: &[PrintedRow]) -> Result<(), ReadError> {
+    let has_plain_terms = rows.iter().any(|row| row.prefixed.len() < row.log.len());
+    let is_write_to_t = |command: &String| bare(command).strip_prefix("t=").and_then(units::number).is_some();
+    let only_writes_to_t = rows.iter().all(|row| row.pairs.is_empty() && row.commands.iter().all(is_write_to_t));
+    for (place, row) in rows.iter().enumerate() {
+        if has_plain_terms && let Some(word) = row.prefixed.first() {
+            let text = format!(
+                "only some terms are written like \"{word}\": write all in one form, such as \"S1: 1 1 2 term 3\""
+            );
+            return Err(error(place, word, text));
+        }
+        if has_plain_terms
+            && only_writes_to_t
+            && let Some(word) = row.commands.first()
+        {
+            let text = format!("\"{word}\" can be a term or a write: write \"S1: (1,t2) (2,t2)\", or only the terms");
+            return Err(error(place, word, text));
+        }
+    }
+    Ok(())
 }
 
 /// Compares a row with the rows before it.

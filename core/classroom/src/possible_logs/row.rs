@@ -9,6 +9,7 @@ use raft_sim_scenario::characters::is_forbidden;
 use raft_sim_scenario::labels::MAX_NAME;
 use raft_sim_scenario::units;
 
+use super::entry::{PrintedEntry, is_term_and_command, prefixed_term};
 use super::vocabulary::Keyword;
 use super::{MOST_ENTRIES, MOST_TERMS};
 
@@ -25,7 +26,7 @@ const FORMER: [&str; 5] = ["old", "former", "previous", "stale", "deposed"];
 pub(super) struct Pair {
     pub word: String,
     numbers: [u64; 2],
-    /// True for `5@2`, whose index always comes first.
+    /// True for `5@2` and `(t2,5)`, which show which number is the index. It then comes first.
     is_ordered: bool,
 }
 
@@ -44,6 +45,8 @@ pub(super) struct PrintedRow {
     /// The term of a pair is 0 until the whole table is read.
     pub log: Vec<Term>,
     pub pairs: Vec<Pair>,
+    /// The entries whose term is written like `t2`.
+    pub prefixed: Vec<String>,
     /// False if only the lack of entries says that the log is empty.
     pub has_log: bool,
     /// The command of each entry; empty if the line has none for it.
@@ -73,13 +76,14 @@ pub(super) fn label_and_cells(line: &str) -> (&str, Vec<&str>) {
     };
     // An address has a colon of its own: `db:8300: 1 2`.
     let address = word.strip_suffix(':').and_then(|name| Some((name, first.strip_prefix(word)?)));
-    let before_colon = address.or(first.split_once([':', '='])).filter(|(label, _)| is_label(label));
+    let before_colon = address.or(split_before_entries(first)).filter(|(label, _)| is_label(label));
     // `Term 1 1 2` below the indexes is a log with a name.
     let starts_log =
         |keyword: Keyword| keyword == Keyword::Gap || keyword.is_fact() && word.starts_with(char::is_lowercase);
     let is_name = starts_with_name && !word.contains(',') && !Keyword::of(word).is_some_and(starts_log);
     let (label, rest) = match before_colon {
         Some(both) => both,
+        None if starts_with_prefixed_entry(&cells) => ("", first),
         None if is_name && cells.len() > 1 && !first.contains(['[', ':']) => (first, ""),
         None if is_name => first.split_at(word.len()),
         None => ("", first),
@@ -91,19 +95,41 @@ pub(super) fn label_and_cells(line: &str) -> (&str, Vec<&str>) {
     (label.trim(), cells)
 }
 
+/// Splits a text at its first `:` or `=`, unless this sign is inside an entry such as `2:x=1`.
+fn split_before_entries(text: &str) -> Option<(&str, &str)> {
+    let (before, after) = text.split_once([':', '='])?;
+    let is_in_entry = is_term_and_command(before.rsplit(ends_word).next()?, after.split(ends_word).next()?);
+    (!is_in_entry).then_some((before, after))
+}
+
+/// Returns true for `t1 t2` and `t1:x`. In `t1 1 2`, `t1 none` and `T1 t1`, the first word names a server.
+pub(super) fn starts_with_prefixed_entry(cells: &[&str]) -> bool {
+    let mut rest = cells.iter().flat_map(|cell| words(cell)).filter(|word| !is_role(word));
+    let Some(first) = rest.next() else { return false };
+    if prefixed_term(first.trim_matches(['(', ')'])).is_none() {
+        return PrintedEntry::of(first).has_prefix;
+    }
+    let Some(next) = rest.next() else { return !cells[0].contains("[]") };
+    let is_alike = PrintedEntry::of(next).has_prefix && next.chars().next() == first.chars().next();
+    is_alike || Keyword::of(next).is_some_and(Keyword::is_fact)
+}
+
+fn ends_word(c: char) -> bool {
+    c.is_whitespace() || ",[]".contains(c)
+}
+
 fn is_open(text: &str) -> bool {
     text.matches('(').count() > text.matches(')').count()
 }
 
 /// Splits a text at spaces, commas and square brackets. A part in round brackets is one word.
 pub(super) fn words(text: &str) -> Vec<&str> {
-    let parts = |c: char| c.is_whitespace() || ",[]".contains(c);
-    let (mut all, mut rest) = (Vec::new(), text.trim_start_matches(parts));
+    let (mut all, mut rest) = (Vec::new(), text.trim_start_matches(ends_word));
     while !rest.is_empty() {
-        let end = if rest.starts_with('(') { rest.find(')').map(|at| at + 1) } else { rest.find(parts) };
+        let end = if rest.starts_with('(') { rest.find(')').map(|at| at + 1) } else { rest.find(ends_word) };
         let (word, after) = rest.split_at(end.unwrap_or(rest.len()));
         all.push(word);
-        rest = after.trim_start_matches(parts);
+        rest = after.trim_start_matches(ends_word);
     }
     all
 }
@@ -270,13 +296,14 @@ impl PrintedRow {
         Ok(true)
     }
 
-    /// Reads a term, alone or with its command and its index: `2`, `(2,x=3)`, `(5,2)`, `5@2` or `2.5`.
+    /// Reads a term, alone or with its command and its index: a [`PrintedEntry`], or `2.5`.
     pub fn read_entry(&mut self, word: &str, index: u64) -> Result<(), Mistake> {
-        let (numbers, command) = numbers_and_command(word.strip_suffix(&format!(".{index}")).unwrap_or(word));
+        let PrintedEntry { numbers, has_prefix, command } =
+            PrintedEntry::of(word.strip_suffix(&format!(".{index}")).unwrap_or(word));
         match numbers[..] {
             [term @ 1..=MOST_TERMS] => self.log.push(Term(term)),
             [first, second] => {
-                let is_ordered = word.contains(&format!("{first}@{second}"));
+                let is_ordered = has_prefix || word.contains(&format!("{first}@{second}"));
                 self.pairs.push(Pair { word: word.into(), numbers: [first, second], is_ordered });
                 self.log.push(Term(0));
             }
@@ -288,6 +315,9 @@ impl PrintedRow {
             }
         }
         self.commands.push(command);
+        if has_prefix {
+            self.prefixed.push(word.into());
+        }
         match index > MOST_ENTRIES as u64 {
             true => Err(mistake(word, format!("a log can have at most {MOST_ENTRIES} entries"))),
             false => Ok(()),
@@ -300,26 +330,7 @@ impl PrintedRow {
     }
 }
 
-/// Splits an entry into its numbers and the rest.
-fn numbers_and_command(word: &str) -> (Vec<u64>, String) {
-    let inside = word.strip_prefix('(').and_then(|word| word.strip_suffix(')'));
-    let mut numbers = Vec::new();
-    let mut command = String::new();
-    let mut parts_after_numbers = 0;
-    for part in inside.unwrap_or(word).split(',') {
-        match part.trim().split('@').map(units::number).collect::<Option<Vec<u64>>>() {
-            // A command can contain commas and numbers, as in `(2,put,x,5)`. In `(5,x=1,2)`, it is between two numbers.
-            Some(more) if parts_after_numbers < 2 => numbers.extend(more),
-            _ => {
-                command += part;
-                parts_after_numbers += usize::from(!numbers.is_empty());
-            }
-        }
-    }
-    (numbers, command.split_whitespace().collect())
-}
-
 /// Returns true for the record that many programs keep at index 0.
 fn is_placeholder(word: &str) -> bool {
-    word.starts_with('(') && matches!(numbers_and_command(word).0[..], [0] | [0, 0])
+    word.starts_with('(') && matches!(PrintedEntry::of(word).numbers[..], [0] | [0, 0])
 }

@@ -8,7 +8,7 @@ use raft_sim_scenario::units;
 
 use crate::possible_logs::line_kinds::{is_head, is_prose};
 use crate::possible_logs::read_error::{ReadError, error};
-use crate::possible_logs::row::{is_keyword, words};
+use crate::possible_logs::row::{is_keyword, starts_with_prefixed_entry, words};
 use crate::possible_logs::vocabulary::Keyword;
 
 /// The deepest brackets that are rewritten. Each level reads its content again.
@@ -67,7 +67,8 @@ fn with_colon(line: &str) -> Option<String> {
     let before_arrow = || ["->", "=>", "→"].into_iter().find_map(|arrow| line.split_once(arrow));
     let before_list = || {
         let (name, list) = line.split_at(line.find('[')?);
-        let starts_with_entry = list[1..].starts_with(|c: char| c.is_ascii_digit() || "[]({".contains(c));
+        let starts_with_entry = list[1..].starts_with(|c: char| c.is_ascii_digit() || "[]({".contains(c))
+            || starts_with_prefixed_entry(&[list]);
         (words(name).len() == 2 && starts_with_entry && !name.contains('\t')).then_some((name, list))
     };
     let (name, log) =
@@ -76,7 +77,8 @@ fn with_colon(line: &str) -> Option<String> {
     let id =
         name.split_once(' ').filter(|(noun, _)| Keyword::of(noun) == Some(Keyword::Name)).map_or(name, |(_, id)| id);
     let is_name = name.starts_with(char::is_alphabetic) && id.chars().all(char::is_alphanumeric) && !is_keyword(name);
-    (is_name && !log.trim().is_empty()).then(|| format!("{name}: {}", log.trim_start_matches([':', ' '])))
+    let is_entry = line.trim_start().starts_with('[') && starts_with_prefixed_entry(&[line]);
+    (is_name && !is_entry && !log.trim().is_empty()).then(|| format!("{name}: {}", log.trim_start_matches([':', ' '])))
 }
 
 /// Rewrites each pair of brackets, from the inside out. Braces and angle brackets become square ones.

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use raft_sim_scenario::characters::shown;
 use raft_sim_scenario::units;
 
+use crate::possible_logs::entry::PrintedEntry;
 use crate::possible_logs::line_kinds::{counts_up, is_caption, is_head, is_named_log, is_prose};
 use crate::possible_logs::read_error::{ReadError, error};
 use crate::possible_logs::row::words;
@@ -69,7 +70,8 @@ pub(super) fn is_heading(cells: &[&str]) -> bool {
     let numbers: Vec<&str> = others.iter().map(|cell| &cell[title_and_number(cell).0.len()..]).collect();
     let has_same_title = |cell: &&str| {
         let title = title_and_number(cell).0;
-        title.starts_with(char::is_alphabetic) && title == title_and_number(others[0]).0
+        let is_entry = PrintedEntry::of(cell).has_prefix;
+        !is_entry && title.starts_with(char::is_alphabetic) && title == title_and_number(others[0]).0
     };
     !others.is_empty() && is_title(first) && Column::of(first, true).is_some()
         || words(cells[0]).len() <= 2 && cells[1..].iter().any(is_known)

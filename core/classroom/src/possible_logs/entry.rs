@@ -1,0 +1,96 @@
+//! One entry in a table of logs: `2`, `t2`, `2:x=1`, `(2,x=1)`, `(5,t2)` or `5@2`.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_sim_scenario::units;
+
+use super::vocabulary::Keyword;
+
+/// The parts of a word that may be an entry.
+#[derive(Default)]
+pub(super) struct PrintedEntry {
+    /// A valid entry has its term, or its term and its index.
+    pub numbers: Vec<u64>,
+    /// True if the term is written like `t2`. It is then the last number.
+    pub has_prefix: bool,
+    /// The rest, without spaces.
+    pub command: String,
+}
+
+impl PrintedEntry {
+    pub fn of(word: &str) -> PrintedEntry {
+        let inside = word.strip_prefix('(').and_then(|word| word.strip_suffix(')'));
+        let parts: Vec<&str> = inside.unwrap_or(word).split(',').flat_map(split_part).collect();
+        let has_prefixed_part = parts.iter().any(|part| prefixed_term(part).is_some());
+        let mut entry = PrintedEntry::default();
+        let mut term = None;
+        let mut parts_after_numbers = 0;
+        for part in parts {
+            let count = entry.numbers.len() + usize::from(term.is_some());
+            // A command can contain commas and numbers, as in `(2,put,x,5)`. In `(5,x=1,2)`, it is between two numbers.
+            if parts_after_numbers < 2 {
+                if let Some(numbers) = part.split('@').map(units::number).collect::<Option<Vec<u64>>>() {
+                    entry.numbers.extend(numbers);
+                    continue;
+                }
+                if count < 2 && term.is_none() && prefixed_term(part).is_some() {
+                    term = prefixed_term(part);
+                    continue;
+                }
+                if has_prefixed_part && let Some(index) = prefixed(part, "i", Keyword::Index) {
+                    entry.numbers.push(index);
+                    continue;
+                }
+            }
+            entry.command.extend(part.split_whitespace());
+            parts_after_numbers += usize::from(count > 0);
+        }
+        entry.has_prefix = term.is_some();
+        entry.numbers.extend(term);
+        entry
+    }
+}
+
+/// Splits `2:x=1` into its term and its command, and `5:t2` or `5@t2` into its index and its term.
+fn split_part(part: &str) -> Vec<&str> {
+    let mut rest = part.trim();
+    let mut parts = Vec::new();
+    if let Some((index, after)) = rest.split_once([':', '@'])
+        && units::number(index).is_some()
+        && starts_with_prefixed_term(after)
+    {
+        parts.push(index);
+        rest = after;
+    }
+    match rest.split_once(':') {
+        Some((term, command)) if is_term_and_command(term, command) => parts.extend([term, command]),
+        _ => parts.push(rest),
+    }
+    parts
+}
+
+/// Returns true for the two sides of the colon in `2:x=1`. In `2:none`, `2:1` and `2:t1`, a server has the name 2.
+pub(super) fn is_term_and_command(before: &str, after: &str) -> bool {
+    let is_term = units::number(before).is_some() || prefixed_term(before).is_some();
+    let is_row = Keyword::of(after).is_some() || starts_with_prefixed_term(after);
+    // After `2:x=`, the value would become an entry.
+    is_term && after.starts_with(char::is_alphabetic) && !after.ends_with('=') && !is_row
+}
+
+fn starts_with_prefixed_term(text: &str) -> bool {
+    text.split(':').next().and_then(prefixed_term).is_some()
+}
+
+/// Returns the number in `t2`, `T2` or `term 2`.
+pub(super) fn prefixed_term(part: &str) -> Option<u64> {
+    prefixed(part, "t", Keyword::Term)
+}
+
+/// Returns the number after a keyword or its initial. `t=2` has none, because it can be a write.
+fn prefixed(part: &str, initial: &str, keyword: Keyword) -> Option<u64> {
+    let prefix = part.trim_end_matches(|c: char| c.is_ascii_digit());
+    let is_known = prefix.trim_end().eq_ignore_ascii_case(initial)
+        || Keyword::of(prefix.trim_end_matches([' ', '=', ':'])) == Some(keyword);
+    if is_known { units::number(&part[prefix.len()..]) } else { None }
+}
