@@ -9,6 +9,8 @@
 //!
 //! `&at=1.2s` and the other parts of a [`View`] can follow. The reader accepts the changes that chat tools make to
 //! links. It limits the size of its input and output, and distinguishes a link that was cut from a corrupt one.
+//!
+//! A new link ends in a letter or a digit, because Markdown and chat tools take a final `_` or `-` for punctuation.
 
 #[doc(hidden)]
 pub mod exam;
@@ -219,7 +221,12 @@ fn shortened(text: &str) -> String {
 #[doc(hidden)]
 pub fn deflated(text: &str) -> String {
     const TIGHTEST: u8 = 10;
-    format!("#s1.{}", BASE64.encode(compress_to_vec(text.as_bytes(), TIGHTEST)))
+    let mut link = format!("#s1.{}", BASE64.encode(compress_to_vec(text.as_bytes(), TIGHTEST)));
+    // Only a full group of four letters can end like this. "AA" is one more byte, which DEFLATE never reads.
+    if link.ends_with(['-', '_']) {
+        link.push_str("AA");
+    }
+    link
 }
 
 impl Link {
@@ -571,14 +578,16 @@ pub fn percent_decode(text: &str) -> Option<String> {
     String::from_utf8(out).ok()
 }
 
-/// Encodes all characters that are not allowed in a fragment as `%41`.
+/// Encodes all characters that are not allowed in a fragment as `%41`, and also a sign at the end.
 #[doc(hidden)]
 pub fn percent_encode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        match byte {
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b'~' | b'/' | b':' => out.push(byte.into()),
-            byte => out.push_str(&format!("%{byte:02X}")),
+    for (place, byte) in text.bytes().enumerate() {
+        let is_inner_sign = b"-_.~/:".contains(&byte) && place + 1 < text.len();
+        if byte.is_ascii_alphanumeric() || is_inner_sign {
+            out.push(byte.into());
+        } else {
+            out.push_str(&format!("%{byte:02X}"));
         }
     }
     out

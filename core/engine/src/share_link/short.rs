@@ -40,7 +40,11 @@ pub fn pack(text: &str) -> Option<String> {
     if !ScenarioCoder::new().write(&mut writer, text) {
         return None;
     }
-    let letters = writer.finish();
+    let mut letters = writer.finish();
+    // A link must not end in `-` or `_`. Every release reads zeros after the end, so one more changes nothing.
+    if letters.last().is_some_and(|last| !ALPHABET[usize::from(*last)].is_ascii_alphanumeric()) {
+        letters.push(0);
+    }
     let mut out = String::with_capacity(letters.len() + 8);
     let mut put = |number: usize| out.push(char::from(ALPHABET[number & 63]));
     let mut count = letters.len();

@@ -233,3 +233,34 @@ fn a_link_contains_the_reason_for_a_right_answer() {
     let link = decode(&encode(&scenario, &View::default())).expect("a link");
     assert!(matches!(link.source, Source::Scenario(linked, _) if *linked == scenario));
 }
+
+#[test]
+fn a_link_ends_in_a_letter_or_a_digit() {
+    let text = |seed: u64| format!("raft 1\nseed {seed}\nat 1s\n  write x=1\n  note Write {seed} is on its way.\n");
+    for (seed, end) in [(72, "-A"), (122, "_A")] {
+        let link = shortened(&text(seed));
+        assert!(link.ends_with(end), "{link}");
+        assert_eq!(decode(&link), decode(&encode_text(&text(seed), &View::default())));
+    }
+    // The last letter of DEFLATE is rarely a sign, so the texts have all lengths and many letters.
+    let mut padded = 0;
+    for line in include_str!("short/known.txt").lines() {
+        let text = [TEXT, line].concat();
+        let link = super::deflated(&text);
+        assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric()), "{link}");
+        padded += usize::from(link != deflated(text.as_bytes()));
+        assert_eq!(inflate(&link["#s1.".len()..]), Ok(text));
+    }
+    assert!(padded > 0);
+    for sign in "-_.~/:".chars() {
+        let file = Link { source: Source::Src(format!("https://example.org/a{sign}")), view: View::default() };
+        let written = encode_text(&format!("raft 1\ntitle a{sign}"), &View::default());
+        for link in [&file.fragment(), &written] {
+            assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric()), "{link}");
+        }
+        assert_eq!(decode(&file.fragment()), Ok(file));
+        assert!(
+            matches!(decode(&written).expect(&written).source, Source::Scenario(it, _) if it.title.ends_with(sign))
+        );
+    }
+}
