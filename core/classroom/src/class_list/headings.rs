@@ -97,6 +97,8 @@ pub fn kind(heading: &str) -> ColumnKind {
         true if has(NAMES) && has("digits") => ColumnKind::Id,
         _ if has(NOT_STUDENTS) => ColumnKind::Other,
         _ if has(EMAILS) => ColumnKind::Email,
+        // `github_id` belongs to an account, and no gradebook knows it.
+        true if has("github gitlab") => ColumnKind::Login,
         _ if has(STUDENT_NUMBERS) => ColumnKind::StudentNumber,
         // `SIS User ID`, `ID number`
         true if has(NAMES) || has("user") || has("id") && has("number nummer") => ColumnKind::StudentNumber,
@@ -114,6 +116,13 @@ pub fn name_columns(header: &[&str], filled: impl Fn(usize) -> usize) -> Vec<usi
         let columns = (0..headings.len()).rev().filter(|column| fits(&headings[*column]));
         columns.max_by_key(|column| filled(*column)).filter(|column| filled(*column) > 0)
     };
+    // In GitHub Classroom, `identifier` is the teacher's name for a student, and `name` is from the student's profile.
+    let is_from_github = headings.iter().any(|heading| heading.has_word("github"));
+    let is_identifier =
+        |heading: &Heading| heading.0.trim_start_matches("roster").trim_start_matches(['_', ' ']) == "identifier";
+    if is_from_github && let Some(identifier) = find(&is_identifier) {
+        return vec![identifier];
+    }
     let given = find(&|heading| heading.is(GIVEN) && !heading.is(FAMILY));
     let family = find(&|heading| heading.is(FAMILY) && !heading.is(GIVEN));
     let whole = find(&|heading| heading.is(NAMES) && !heading.is(GIVEN) && !heading.is(FAMILY));

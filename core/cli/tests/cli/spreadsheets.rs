@@ -143,6 +143,13 @@ fn rows_with_different_numbers_are_never_merged_silently() {
             "Ada (21-1-1017)|21-1-1017||solved Ada (21-1-1042)|21-1-1042||missing",
             "separately",
         ),
+        (
+            "identifier,github_username,github_id,name,link\nAda L,al,880011,,WIN\n70012,bn,880012,Zed,\nc@x.org,,,,\n,dee,880013,,WIN",
+            "Ada L|||solved 70012|||missing c@x.org|||missing dee|||solved",
+            "",
+        ),
+        ("github_username,roster_identifier,student_repository_name,link\nal,Ada,raft-al,WIN", "Ada|||solved", ""),
+        ("Name,GitHub user ID,ID,Link\nAda,880011,70011,WIN", "Ada|70011||solved", ""),
         ("Name,User role,Link\nAda,Student,WIN\nBen,Student,", "Ada|||solved Ben|||missing", ""),
         ("Name,ID,Link\nAda,,\nAda,70011,WIN\nAda,70012,", &format!("Ada|||missing {two}"), "separately"),
         ("Name,Xyz,Link\nAda,70011,WIN\n,70012,WIN", "Ada|70011||solved 70012|70012||solved", ""),
