@@ -29,8 +29,9 @@ struct Version {
 
 const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
 
-const VERSIONS: [Version; 5] = [
-    // The programs of these two use `#[doc(hidden)]` items.
+const VERSIONS: [Version; 6] = [
+    // The programs of these three use `#[doc(hidden)]` items.
+    Version { programs: &[], documents: DOCUMENTS, ..version("0.1.5", "38223537") },
     Version { programs: &[], documents: DOCUMENTS, ..version("0.1.4", "871f2d4d") },
     Version { programs: &[], documents: DOCUMENTS, ..version("0.1.3", "9dc169ba") },
     version("0.1.2", "9cbdee12"),

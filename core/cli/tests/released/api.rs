@@ -5,6 +5,7 @@
 
 mod v0_1_3;
 mod v0_1_4;
+mod v0_1_5;
 
 use std::fmt::{Debug, Display};
 use std::hash::Hash;

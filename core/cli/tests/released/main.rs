@@ -1,4 +1,4 @@
-//! Versions 0.1.2 to 0.1.4: their API, and links and files that they wrote.
+//! Versions 0.1.2 to 0.1.5: their API, and links and files that they wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
@@ -9,6 +9,7 @@ mod items;
 #[rustfmt::skip]
 #[allow(deprecated, unused, clippy::all, reason = "it names each item, and never runs")]
 mod api;
+mod urls;
 
 use std::fs;
 use std::path::Path;
@@ -113,6 +114,23 @@ fn a_link_to_a_lesson_keeps_its_choices() {
     let lesson = LessonScript::read(&text).expect("a lesson");
     let detours: Vec<_> = lesson.detours().map(|(_, detour)| (&*detour.name, &*detour.words)).collect();
     assert_eq!(detours, [("faster-disk", "Buy a much faster disk")]);
+}
+
+#[test]
+fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
+    for name in ["story-with-pointers", "lesson-with-price", "own-level"] {
+        let link = format!("tests/released/files/{name}.txt");
+        let text = fs::read_to_string(Path::new(&link).with_extension("raft")).expect(name);
+        assert_eq!(raftlab(["text", &link]), text);
+        assert!(raftlab(["check", &link]).starts_with("ok"), "{name}");
+    }
+}
+
+#[test]
+fn a_price_makes_a_choice_a_trade_off() {
+    let lesson = LessonScript::read(include_str!("files/lesson-with-price.raft")).expect("a lesson");
+    let prices: Vec<_> = lesson.detours().map(|(_, detour)| detour.price.as_deref()).collect();
+    assert_eq!(prices, [Some("One crash stops the cluster.")]);
 }
 
 /// Returns the output of a command that accepts its input. A wrong answer on a sheet has the exit code 1.

@@ -1,0 +1,62 @@
+//! The forms of URLs that version 0.1.5 wrote.
+
+use raft_library::stories::TOPICS;
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
+use serde_json::Value;
+
+use super::raftlab;
+
+const STORY: &str = include_str!("files/story-with-pointers.txt").trim_ascii();
+
+#[test]
+fn a_link_to_a_stop_opens_the_same_state() {
+    for (stop, digest) in [("1", "d1b501d43fd0bae2"), ("2", "a733643582cdca46"), ("end", "55870f8b43484fcf")] {
+        let link = format!("{STORY}&stop={stop}");
+        let state: Value = serde_json::from_str(&raftlab(["run", "--state", &link])).expect("JSON");
+        assert_eq!(state["digest"], digest, "stop {stop}");
+    }
+}
+
+#[test]
+fn a_url_has_the_same_route() {
+    let story = Route::parse(STORY).expect("a story");
+    let saved_story = format!("{STORY}&in=board&story=1f3a");
+    for (url, route) in [
+        ("#practice", Overlay::Practice.into()),
+        ("#tools&dialog=practice", Route { overlay: Some(Overlay::Practice), ..Place::FreePlay.into() }),
+        ("#library", Place::Library(String::new()).into()),
+        ("#demo=terms&stop=end", Route { stop: Some("end".into()), ..Place::Demo("terms".into()).into() }),
+        ("#src=a.raft&stop=2", Route { stop: Some("2".into()), ..Place::Src("a.raft".into()).into() }),
+        (saved_story.as_str(), Route { frame: Some(Frame::Board), saved_story: Some("1f3a".into()), ..story }),
+    ] {
+        assert_eq!(Route::parse(url), Ok(route), "{url}");
+    }
+}
+
+#[test]
+fn each_topic_of_the_library_keeps_its_url() {
+    for name in [
+        "running-a-cluster",
+        "elections",
+        "log-consistency",
+        "commitment",
+        "network-faults",
+        "clients-and-reads",
+        "persistence",
+        "snapshots",
+        "membership-changes",
+        "replication-modes",
+        "raft-and-paxos",
+    ] {
+        assert_eq!(Route::parse(&format!("#library={name}")), Ok(Place::Library(name.into()).into()));
+        assert!(TOPICS.iter().any(|topic| topic.name == name), "{name}");
+    }
+}
+
+#[test]
+fn a_link_that_ends_in_an_underscore_opens() {
+    assert_eq!(
+        raftlab(["text", "#s2.Z8l2rAU0WO9LQx8M6CuZfft_UQMJC_"]),
+        "raft 1\nseed 122\nat 1s\n  write x=1\n  note Write 122 is on its way.\n"
+    );
+}
