@@ -201,7 +201,9 @@ fn wrong_starts() {
     );
     check_refused("raft 1\nstart S1 term 1 term 2", "2:17: the word \"term\" is given twice");
     check_refused("raft 1\nstart S1 tern 1", "2:10: unknown part of a start \"tern\"; did you mean \"term\"?");
-    check_refused("raft 1\nstart S1 log 1:x", "2:17: a write such as 2:x=1 is missing");
+    check_refused("raft 1\nstart S1 log 1:x", "2:14: expected a write such as 2:x=1, found \"1:x\"");
+    check_refused("raft 1\nstart S1 log 1:A 2:x=1", "2:14: expected a write such as 2:x=1, found \"1:A\"");
+    check_refused("raft 1\nstart S1 log 1:x= 2:y=1", "2:14: expected a write such as 2:x=1, found \"1:x=\"");
     check_refused(
         "raft 1\nstart S1 term 1000000000001",
         "2:15: a term must be from 0 to 1000000000000, not \"1000000000001\"",

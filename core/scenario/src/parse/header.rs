@@ -74,7 +74,7 @@ pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
     Statement {
         word: "learners",
         takes: "S6 …",
-        does: "Servers that receive the log and do not vote.",
+        does: "Servers that receive the log and count for no majority.",
         example: "learners S6",
         parse: read_already,
     },
@@ -447,6 +447,15 @@ fn log(scenario: &Scenario, line: &mut Line<'_>, start: &mut Start) -> Result<()
 
 fn write(line: &mut Line<'_>, word: Word<'_>, key: &str) -> Result<Operation> {
     let key = line.key_of(word, key)?;
-    line.want_word("=", "a write such as 2:x=1")?;
-    Ok(Operation::Set { key, value: line.value()? })
+    // In `1:x 2:y=1` and `1:x= 2:y=1`, the mistake is in the first entry, although only the second one shows it.
+    let incomplete = |line: &Line<'_>| line.error_from(word, Problem::Expected("a write such as 2:x=1"));
+    if !line.take_if("=") {
+        return Err(incomplete(line));
+    }
+    let before_value = *line;
+    let value = line.value()?;
+    if value.contains(':') && line.peek().is_some_and(|next| next.text == "=") {
+        return Err(incomplete(&before_value));
+    }
+    Ok(Operation::Set { key, value })
 }
