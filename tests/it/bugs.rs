@@ -101,6 +101,7 @@ fn without_its_bug_the_same_scenario_breaks_nothing() {
 }
 
 #[test]
+#[ignore = "long: a link for each bug"]
 fn a_link_carries_the_bug_and_its_digest_knows_it() {
     for bug in Bug::all() {
         let scenario = shipped(bug);

@@ -14,9 +14,8 @@ use raft_sim::world::node_host::{Condition, Server};
 /// The longest election timeout of the default settings.
 const TIMEOUT: Time = Time::millis(300);
 
-/// The number of runs: 100, or `RUNS=…`.
 fn runs() -> u64 {
-    std::env::var("RUNS").ok().and_then(|n| n.parse().ok()).unwrap_or(100)
+    effort::runs(100)
 }
 
 /// Ten seconds of changes and faults. At the end the network is healed, and few servers are down.
@@ -123,5 +122,7 @@ fn a_cluster_that_changes_under_load_is_safe_and_finds_a_leader() {
     let led = led.into_inner();
     println!("{} runs, {led} of them with a majority at the end", runs());
     assert!(wrong.is_empty(), "{} of {} runs:\n{}", wrong.len(), runs(), wrong.join("\n"));
-    assert!(led > runs() / 2, "{led} of {} runs say something of leaders", runs());
+    if effort::is_thorough() {
+        assert!(led > runs() / 2, "{led} of {} runs say something of leaders", runs());
+    }
 }

@@ -96,6 +96,7 @@ fn golden_links_replay_to_the_digest_that_they_carry() {
 }
 
 #[test]
+#[ignore = "long: a statistic of many runs"]
 fn dice_give_the_same_election_whatever_happened_before_it() {
     // One more write long before the crash changes neither who is elected nor when.
     let run = |seed: u64, write: &str| {

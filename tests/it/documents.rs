@@ -63,7 +63,7 @@ fn check_reads_back(text: &str) -> Document {
 
 #[test]
 fn any_document_reads_back() {
-    for seed in 0..300 {
+    for seed in 0..effort::runs(300) {
         let chance = &mut Chance::new(seed);
         let text = any_scenario(chance);
         let (document, parsed) = (check_reads_back(&text), scenario::parse(&text).unwrap());
@@ -92,7 +92,7 @@ fn shipped_lessons_and_levels_read_back_and_survive_a_mail() {
 #[test]
 fn a_damaged_document_is_refused_or_reads_back() {
     let mut accepted = 0;
-    for seed in 0..2_000 {
+    for seed in 0..effort::runs(2_000) {
         let chance = &mut Chance::new(seed);
         let text = mangled(chance, [LESSON, LEVEL][seed as usize % 2]);
         assert!(text.get(Document::complete(&text, chance.below(text.len())).word).is_some());
@@ -105,7 +105,7 @@ fn a_damaged_document_is_refused_or_reads_back() {
             Err(mistakes) => assert!(!mistakes.is_empty()),
         }
     }
-    assert!((100..1_900).contains(&accepted), "{accepted}");
+    assert!((effort::runs(100)..effort::runs(1_900)).contains(&accepted), "{accepted}");
 }
 
 #[test]

@@ -79,6 +79,7 @@ fn what_is_handed_in_gets_its_verdict_and_its_reason() {
 
 /// A class and its noise: right ones, wrong ones, cut off ones and ones that were changed on their way.
 #[test]
+#[ignore = "long: hundreds of links"]
 fn two_hundred_links_are_graded_and_each_gets_a_reason() {
     let exercise = exercise("two-leaders");
     let all: Vec<String> = shipped().iter().flat_map(|(name, _)| handed_in(name)).map(|(link, _)| link).collect();

@@ -47,6 +47,7 @@ fn promises_broken(scenario: &Scenario) -> Vec<SafetyProperty> {
 }
 
 #[test]
+#[ignore = "long: searches with the explorer"]
 fn it_finds_what_is_broken_and_hands_it_back_as_a_scenario() {
     for name in ["double-vote", "no-uptodate-check", "uptodate-by-length", "truncate-always", "commit-old-term"] {
         let minimiser = short(&Start::Anywhere(vec![bug(name)]), Budget::default());
@@ -65,6 +66,7 @@ fn it_finds_what_is_broken_and_hands_it_back_as_a_scenario() {
 }
 
 #[test]
+#[ignore = "long: searches with the explorer"]
 fn no_single_op_can_be_left_out() {
     for name in ["no-prev-check", "uptodate-by-length", "joint-new-majority-only"] {
         let scenario = short(&Start::Anywhere(vec![bug(name)]), Budget::default()).scenario();
@@ -82,6 +84,7 @@ fn no_single_op_can_be_left_out() {
 
 /// The schedule was found with five servers. Three are enough, because one server can do the work of two.
 #[test]
+#[ignore = "long: searches with the explorer"]
 fn what_three_servers_can_show_needs_no_five() {
     for (name, most) in [("commit-old-term", 50), ("no-uptodate-check", 5), ("truncate-always", 15), ("no-dedup", 5)] {
         let minimiser = short(&Start::Anywhere(vec![bug(name)]), Budget::default());
@@ -93,7 +96,7 @@ fn what_three_servers_can_show_needs_no_five() {
 
 #[test]
 fn it_finds_nothing_where_nothing_is_wrong() {
-    for seed in 0..12 {
+    for seed in 0..effort::runs(12) {
         let mut explorer = Explorer::new(Start::Anywhere(Vec::new()), Budget::default(), seed);
         let progress = explorer.run(150_000);
         let text = explorer.minimiser().map(|mut minimiser| {

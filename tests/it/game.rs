@@ -97,6 +97,7 @@ fn delivering_everything_in_order_wins_no_level_with_a_broken_rule() {
 }
 
 #[test]
+#[ignore = "long: 300 games in each level"]
 fn random_play_wins_at_most_one_game_in_ten_and_none_against_raft() {
     for level in &levels::all()[2..] {
         let mut dice = Dice(2);
@@ -166,6 +167,7 @@ fn facts(world: &World) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "long: many games in each level"]
 fn the_replay_of_100_wins_is_safe_and_stops_with_a_true_sentence() {
     // A candidate's votes are no reason to stop.
     let plain = |world: &World| {
@@ -212,6 +214,7 @@ fn the_replay_of_100_wins_is_safe_and_stops_with_a_true_sentence() {
 }
 
 #[test]
+#[ignore = "long: many games in each level"]
 fn after_each_lost_write_a_client_reads_and_finds_no_value() {
     let mut reads = 0;
     for game in broken_levels().flat_map(|level| wins(&level)) {
@@ -332,6 +335,7 @@ fn any_position(level: &Arc<Level>, dice: &mut Dice) -> Game {
 }
 
 #[test]
+#[ignore = "long: a search for each move"]
 fn following_the_hints_wins_each_level_from_20_random_positions() {
     let (mut all, mut back) = (0, 0);
     for level in &levels::all()[..15] {
@@ -358,6 +362,7 @@ fn following_the_hints_wins_each_level_from_20_random_positions() {
 }
 
 #[test]
+#[ignore = "long: many games in each level"]
 fn within_two_moves_of_a_win_the_hint_is_a_move() {
     for game in levels::all()[..15].iter().flat_map(|level| wins(level).into_iter().step_by(10)) {
         for left in [1, 2] {
@@ -368,6 +373,7 @@ fn within_two_moves_of_a_win_the_hint_is_a_move() {
 }
 
 #[test]
+#[ignore = "long: many games in each level"]
 fn a_hint_goes_back_no_further_than_necessary() {
     let level = Level::read(levels::source("forgotten-vote").unwrap()).unwrap();
     let game = Game::read(level.into(), "t1s12w11s12c2r2t3s23").unwrap();
@@ -394,6 +400,7 @@ fn a_level_without_a_solution_gets_hints_too() {
 }
 
 #[test]
+#[ignore = "long: many games in each level"]
 fn no_win_passes_a_dead_end_and_no_play_leaves_one() {
     let (mut dice, mut dead_ends) = (Dice(5), 0);
     for level in broken_levels() {

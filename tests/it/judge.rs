@@ -342,9 +342,11 @@ fn kinds_in(files: &[(String, String)]) -> BTreeSet<String> {
 
 #[test]
 fn no_sentence_is_false_and_the_former_ones_are_found() {
-    let judge = Judge::of_runs(600);
+    let judge = Judge::of_runs(effort::runs(600));
     judge.must_be_silent();
-    assert_eq!(judge.mistakes.len(), former::MISTAKES, "{:#?}", judge.mistakes);
+    if effort::is_thorough() {
+        assert_eq!(judge.mistakes.len(), former::MISTAKES, "{:#?}", judge.mistakes);
+    }
 }
 
 #[test]

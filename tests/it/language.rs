@@ -279,7 +279,7 @@ fn any_view(chance: &mut Chance) -> View {
 
 #[test]
 fn any_scenario_reads_back() {
-    for seed in 0..5_000 {
+    for seed in 0..effort::runs(5_000) {
         let text = any_scenario(&mut Chance::new(seed));
         let scenario = parse(&text).unwrap_or_else(|error| panic!("seed {seed}: {error}\n{text}")).scenario;
         let canonical = format(&scenario);
@@ -312,7 +312,7 @@ fn a_copied_scenario_keeps_its_meaning() {
 
 #[test]
 fn any_link_reads_back() {
-    for seed in 0..500 {
+    for seed in 0..effort::runs(500) {
         let mut chance = Chance::new(seed);
         let text = any_scenario(&mut chance);
         let (scenario, view) = (parse(&text).expect("it reads").scenario, any_view(&mut chance));
@@ -328,6 +328,7 @@ fn any_link_reads_back() {
 /// Forty actions at random microseconds and the view are a link that a chat takes: what a visitor
 /// of the page does, and the most varied that one could do.
 #[test]
+#[ignore = "long: hundreds of links"]
 fn forty_actions_are_a_short_link() {
     check_lengths("a visitor's", visitors_action);
     check_lengths("varied", varied_action);
@@ -405,7 +406,7 @@ impl Seedlings {
                 let scenario = parse(text).expect("it reads").scenario;
                 share_link::encode(&scenario, &any_view(&mut Chance::new(seed)))
             })
-            .take(60)
+            .take(effort::runs(60) as usize)
             .collect();
         links.extend(texts.iter().take(20).map(|text| share_link::encode_text(text, &View::default())));
         links.extend(crate::digests::golden_links("v1").into_iter().map(|(_, link)| link));
@@ -529,6 +530,9 @@ fn give_a_run_or_a_typed_error(inputs: Range<u64>) {
         *ends.entry(read(&any_input(&mut Chance::new(seed), seedlings))).or_default() += 1;
     });
     println!("{count} inputs: {ends:?}");
+    if !effort::is_thorough() {
+        return;
+    }
     for end in ["a text", "a run", "cut", "corrupt", "no scenario", "no link"] {
         assert!(ends.get(end).is_some_and(|found| found * 100 >= count), "too few inputs end as {end}: {ends:?}");
     }
@@ -536,7 +540,7 @@ fn give_a_run_or_a_typed_error(inputs: Range<u64>) {
 
 #[test]
 fn every_input_gives_a_run_or_a_typed_error() {
-    give_a_run_or_a_typed_error(0..INPUTS[0]);
+    give_a_run_or_a_typed_error(0..effort::runs(INPUTS[0]));
 }
 
 #[test]
@@ -548,6 +552,7 @@ fn every_further_input_gives_a_run_or_a_typed_error() {
 /// Reads texts and links of the maximum size that consist of the most expensive parts. A test in `raft-sim` counts the
 /// characters that the parser reads.
 #[test]
+#[ignore = "long: inputs of the maximum size"]
 fn the_largest_inputs_are_read_to_their_end() {
     let lines = [
         "\n",

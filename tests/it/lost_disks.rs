@@ -76,7 +76,7 @@ fn failure(text: &str) -> Option<String> {
 #[test]
 fn after_the_faults_each_server_has_the_whole_log() {
     for replication in ["stop-and-wait", "pipelined", "streaming"] {
-        hang::each(0..RUNS, (), move |(), seed| {
+        hang::each(0..effort::runs(RUNS), (), move |(), seed| {
             let text = schedule(replication, seed);
             assert_eq!(failure(&text), None, "{text}");
         });
@@ -86,7 +86,7 @@ fn after_the_faults_each_server_has_the_whole_log() {
 /// Late, doubled and reordered messages look like lost entries, and are none.
 #[test]
 fn no_loss_is_found_where_no_disk_loses_anything() {
-    hang::each(0..120, (), |(), seed| {
+    hang::each(0..effort::runs(120), (), |(), seed| {
         let mut trace = Trace::new();
         let mut run = Run::new(Arc::new(chaos::scenario(seed)), &mut trace);
         while !run.advance(Time::seconds(20), 1_000, &mut trace) {

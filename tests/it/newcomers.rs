@@ -23,7 +23,7 @@ fn digests(timeline: &mut Timeline, events: u64) -> Vec<u64> {
 
 #[test]
 fn a_new_server_or_client_changes_no_earlier_digest_and_its_text_replays() {
-    for seed in 0..20 {
+    for seed in 0..effort::runs(20) {
         for words in ["add S6", "reconfigure S1 S2 S3 S6 S9", "write y=1 by C2"] {
             // The client tries one server after another, so a late `spares` line would change its way.
             let mut timeline = Timeline::new(scenario(&format!("seed {seed}\nat 0ms write x=1")));

@@ -51,6 +51,7 @@ fn the_explorer_finds_each_bug_and_its_run_is_safe_without_the_bug() {
 }
 
 #[test]
+#[ignore = "long: searches with the explorer"]
 fn the_explorer_finds_nothing_without_a_bug() {
     let explorer = Explorer::new(Start::Anywhere(Vec::new()), Budget::default(), 1);
     assert!(!explorer.with_protocol(Protocol::MultiPaxos).run(2_000_000).found);

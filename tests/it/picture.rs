@@ -38,6 +38,12 @@ impl Findings {
         }
     }
 
+    /// Concludes random runs, of which a quick test makes too few to reach everything.
+    #[track_caller]
+    fn conclude_random(self, expected: &[&str]) {
+        self.conclude(if effort::is_thorough() { expected } else { &[] });
+    }
+
     /// Fails if a claim has failed, or if the runs have not reached one of these things.
     #[track_caller]
     fn conclude(self, expected: &[&str]) {

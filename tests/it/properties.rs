@@ -86,11 +86,12 @@ fn sources(folder: &Path, found: &mut String) {
     }
 }
 
-/// The names of all tests, those that are switched off left out.
+/// The names of all tests, also the long ones, but none that needs another program.
 fn tests() -> BTreeSet<String> {
     let mut text = String::new();
     ["core", "tests/it", "tests/peers"].iter().for_each(|folder| sources(&root().join(folder), &mut text));
     let lines: Vec<&str> = text.lines().map(str::trim).collect();
+    let lines: Vec<_> = lines.into_iter().filter(|line| !line.starts_with("#[ignore = \"long")).collect();
     let pairs = lines.windows(2).filter(|pair| pair[0] == "#[test]");
     pairs.filter_map(|pair| Some(pair[1].strip_prefix("fn ")?.split_once('(')?.0.to_owned())).collect()
 }

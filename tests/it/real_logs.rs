@@ -252,7 +252,7 @@ fn a_correct_cluster_is_never_accused_whoever_wrote_and_collected_its_log() {
         .map(|seed| changes(&raft_sim::scenario::format(&chaos::scenario(seed)), Some(Time::seconds(5))))
         .collect();
     let (mut read, mut wrong) = (0, BTreeMap::new());
-    for nth in 0..1_000_u64 {
+    for nth in 0..effort::runs(1_000) {
         let below = |what: u64, most: usize| {
             (random.roll(Purpose::Schedule, [what, 0], Time::ZERO, nth) % most.max(1) as u64) as usize
         };
@@ -289,7 +289,9 @@ fn a_correct_cluster_is_never_accused_whoever_wrote_and_collected_its_log() {
         }
     }
     assert!(wrong.is_empty(), "{} kinds: {wrong:#?}", wrong.len());
-    assert!(read > 1_500, "{read}");
+    if effort::is_thorough() {
+        assert!(read > 1_500, "{read}");
+    }
 }
 
 #[test]

@@ -34,6 +34,7 @@ fn seeds_that_lose_the_leader(fsync: &str) -> usize {
 }
 
 #[test]
+#[ignore = "long: a statistic of many runs"]
 fn a_slow_disk_of_the_leader_alone_unseats_it_as_in_etcd() {
     let (slow, fast) = (seeds_that_lose_the_leader("1.5s"), seeds_that_lose_the_leader("5ms"));
     println!("of 200 seeds, S1 loses its leadership in {slow} with writes of 1.5 s, and in {fast} with writes of 5 ms");
@@ -145,6 +146,7 @@ fn time_to_a_new_leader(preset: &str) -> (u64, u64) {
 }
 
 #[test]
+#[ignore = "long: a statistic of many runs"]
 fn presets_behave_as_their_systems_document() {
     let elections = [
         ("etcd-3.6", 1_000, 2_000, 100),

@@ -165,6 +165,7 @@ fn solutions(places: &str, texts: &[&str]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "long: hundreds of links"]
 fn each_exercise_accepts_ten_different_right_solutions() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/library/scenarios/exercises");
     let files = fs::read_dir(&folder).expect("the exercises").count();

@@ -65,7 +65,7 @@ fn end(rules: Range<u64>) {
 
 #[test]
 fn no_rule_stops_the_simulator() {
-    end(0..RULES[0]);
+    end(0..effort::runs(RULES[0]));
 }
 
 #[test]

@@ -52,6 +52,7 @@ fn the_next_event_of_a_kind_is_the_next_and_the_one_before_is_found_again() {
 }
 
 #[test]
+#[ignore = "long: a run that outgrows its records"]
 fn an_election_long_ago_is_found_though_its_records_are_not_kept() {
     let mut timeline = Timeline::new(scenario("raft 1\nservers 3\nset heartbeat 2ms\nset latency 500us\n"));
     timeline.seek(Time::seconds(60));

@@ -68,6 +68,7 @@ fn run_with(chance: &mut Chance, captions: &[String], action: fn(&mut Chance) ->
 const PROMISED: usize = 700;
 
 #[test]
+#[ignore = "long: hundreds of links"]
 fn forty_actions_with_ten_captions_are_a_short_link() {
     let captions = unknown_captions();
     type Act = fn(&mut Chance) -> String;

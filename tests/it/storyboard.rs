@@ -33,6 +33,7 @@ fn arrivals(step: &Move) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "long: each event of each story"]
 fn the_moves_of_an_event_have_its_records_and_lead_to_its_world() {
     let random = (0..6).map(|seed| ("chaos", Labelled::plain(chaos::scenario(seed))));
     for (name, story) in shipped().chain(random) {

@@ -80,6 +80,7 @@ fn loaded(way: &str, rate: u32, ordered: &str) -> String {
 }
 
 #[test]
+#[ignore = "long: a statistic of many runs"]
 fn throughput_and_latency_with_and_without_order_are_in_the_docs() {
     let mut rows = Vec::new();
     for rate in [100, 1_000, 20_000] {

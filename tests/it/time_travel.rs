@@ -27,12 +27,12 @@ fn fresh(scenario: &raft_sim::scenario::Scenario, at: Time) -> (u64, u64) {
 }
 
 #[test]
-fn seek_equals_a_fresh_run_at_300_random_times() {
+fn seek_equals_a_fresh_run_at_random_times() {
     let random = Random::new(42);
     for seed in 0..6 {
         let scenario = chaos::scenario(seed);
         let mut timeline = Timeline::new(scenario.clone());
-        for n in 0..50 {
+        for n in 0..effort::runs(50) {
             let at = Time(random.roll(Purpose::Schedule, [seed, n], Time::ZERO, 0) % 20_000_000);
             timeline.seek(at);
             assert_eq!(digest(timeline.run().world()), fresh(&scenario, at), "seed {seed} at {at}");
@@ -42,7 +42,7 @@ fn seek_equals_a_fresh_run_at_300_random_times() {
 
 #[test]
 fn a_hundred_events_back_and_forward_again_is_the_same_world() {
-    for seed in 0..20 {
+    for seed in 0..effort::runs(20) {
         let mut timeline = Timeline::new(chaos::scenario(seed));
         timeline.seek(Time::seconds(7));
         assert!(timeline.step());
@@ -56,7 +56,7 @@ fn a_hundred_events_back_and_forward_again_is_the_same_world() {
 
 #[test]
 fn an_action_in_the_past_forks_and_its_scenario_replays_to_the_same_world() {
-    for seed in 0..20 {
+    for seed in 0..effort::runs(20) {
         let mut timeline = Timeline::new(chaos::scenario(seed));
         timeline.seek(Time::seconds(9));
         (0..1 + seed as usize * 3).for_each(|_| assert!(timeline.back()));
@@ -125,6 +125,7 @@ fn records_are_the_same_whichever_way_one_came() {
 }
 
 #[test]
+#[ignore = "long: a run that outgrows its records"]
 fn in_a_long_run_what_is_known_of_anywhere_is_what_happened_there() {
     let text = "raft 1\nservers 3\nclients 1\nset load 20/s\nset heartbeat 2ms\nset latency 500us..900us\nat 5s crash S1\nat 7s restart S1\nat 20s write x=1\n";
     let scenario = parse(text).expect("a scenario").scenario;

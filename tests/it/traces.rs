@@ -51,6 +51,7 @@ fn long(lines: usize) -> String {
 }
 
 #[test]
+#[ignore = "long: inputs of the maximum size"]
 fn a_log_of_a_hundred_thousand_events_is_checked() {
     let text = long(100_000);
     let report = check(&text, None).unwrap_or_else(|error| panic!("{error}"));
@@ -138,7 +139,7 @@ fn mangled_traces_are_checked_or_refused() {
             .repeat(9),
         "{:src \"n1\", :dest \"n2\", :body {:type \"append_entries\", :term 3, :entries [{:op 1}]}}\n".repeat(9),
     ];
-    hang::each(0..4_000, kinds, move |kinds, nth| {
+    hang::each(0..effort::runs(4_000), kinds, move |kinds, nth| {
         let below = |what, most: usize| {
             (random.roll(Purpose::Schedule, [what, 0], Time::ZERO, nth) % most.max(1) as u64) as usize
         };

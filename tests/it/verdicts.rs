@@ -289,6 +289,7 @@ fn search(edited: &EditedRule) -> Option<u64> {
 }
 
 #[test]
+#[ignore = "long: each mutation of each rule"]
 fn mutated_rules_get_the_right_verdict() {
     let all = mutated();
     let wrong: Vec<String> = all.iter().filter_map(|edited| check_verdict(edited, &edited.compare()).err()).collect();

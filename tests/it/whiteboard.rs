@@ -94,7 +94,7 @@ fn cards_of_random_run(seed: u64, bug: Option<Bug>) -> Vec<MessageFacts> {
 
 #[test]
 fn the_verdict_of_a_card_is_what_the_server_did() {
-    let cards: Vec<MessageFacts> = (0..60).flat_map(|seed| cards_of_random_run(seed, None)).collect();
+    let cards: Vec<MessageFacts> = (0..effort::runs(60)).flat_map(|seed| cards_of_random_run(seed, None)).collect();
     let mut outcomes = BTreeSet::new();
     for check in cards.iter().flat_map(|card| &card.checks) {
         let answer = check.answer.to_string();
@@ -104,10 +104,13 @@ fn the_verdict_of_a_card_is_what_the_server_did() {
         outcomes.insert((check.question.to_string().replace(char::is_numeric, ""), check.passes == Some(true)));
     }
     let questions = outcomes.iter().filter(|(_, passes)| *passes).count();
-    assert_eq!((questions, outcomes.len()), (14, 28), "each check has passed and has not: {outcomes:#?}");
+    if effort::is_thorough() {
+        assert_eq!((questions, outcomes.len()), (14, 28), "each check has passed and has not: {outcomes:#?}");
+    }
 }
 
 #[test]
+#[ignore = "long: 12 runs for each bug"]
 fn the_verdict_is_also_true_with_each_bug_and_a_broken_rule_shows() {
     let shows = |bug: &Bug| {
         let cards: Vec<MessageFacts> = (0..12).flat_map(|seed| cards_of_random_run(seed, Some(*bug))).collect();

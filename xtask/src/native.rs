@@ -3,6 +3,7 @@
 use std::env;
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::run::{Outcome, beside, cargo, output_of, run, target_dir, with_path};
 use crate::tools::{BARE_TARGET, PAGE_TARGET};
@@ -17,6 +18,14 @@ const REAL_ETCD: &str = "real_etcd::";
 /// The module of the tests that need Go.
 const LAB: &str = "lab::";
 
+/// True if the quick packages are tested as all others are: optimised, and with all their random runs.
+static IS_THOROUGH: AtomicBool = AtomicBool::new(false);
+
+/// Makes [`library_tests`] thorough.
+pub fn test_thoroughly() {
+    IS_THOROUGH.store(true, Ordering::Relaxed);
+}
+
 /// The packages of the quick tests. They need no tool besides Rust, and no native build of Leptos.
 fn quick_packages() -> impl Iterator<Item = &'static str> {
     packages::CRATES.into_iter().filter(|name| *name != "raftlab").chain(["it", "xtask"])
@@ -25,7 +34,8 @@ fn quick_packages() -> impl Iterator<Item = &'static str> {
 /// Runs the tests of the quick packages. `tests/Cargo.toml` asks for the features of the whole workspace, so that the
 /// other parts reuse this build.
 pub fn library_tests() -> Outcome {
-    run(cargo_test().args(quick_packages().flat_map(|name| ["--package", name])))
+    let mut tests = if IS_THOROUGH.load(Ordering::Relaxed) { thorough_tests() } else { cargo_test() };
+    run(tests.args(quick_packages().flat_map(|name| ["--package", name])))
 }
 
 /// Runs the tests of all other packages.
@@ -80,14 +90,21 @@ pub fn raftlab() -> Outcome<PathBuf> {
 /// The command for the tests of all packages. With another choice of packages, cargo would choose other features, and
 /// build the simulator again. The two tools of xtask are tested by the pages that they build.
 fn workspace_tests() -> Command {
-    let mut cargo = cargo_test();
+    let mut cargo = thorough_tests();
     cargo.args(["--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
+    cargo
+}
+
+/// The optimised build takes minutes, which only the full number of random runs wins back: see `tests/effort`.
+fn thorough_tests() -> Command {
+    let mut cargo = cargo_test();
+    cargo.args(["--profile", CHECKED]).env("THOROUGH", env::var_os("THOROUGH").unwrap_or_else(|| "1".into()));
     cargo
 }
 
 fn cargo_test() -> Command {
     let mut cargo = cargo();
-    cargo.args(["test", "--no-fail-fast", "--profile", CHECKED]);
+    cargo.args(["test", "--no-fail-fast"]);
     cargo
 }
 

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
 use self::table::{PARTS, Part, Stage};
+use crate::native;
 use crate::run::{Outcome, beside};
 
 /// The arguments of the command.
@@ -18,6 +19,9 @@ pub struct Options {
     /// Run only the parts that need `--all`
     #[arg(long, conflicts_with = "parts")]
     rest: bool,
+    /// Make all random runs of `libraries`, in an optimised build, as `--all` does
+    #[arg(long)]
+    thorough: bool,
     /// Test the folder `dist` as it is, without a new build
     #[arg(long)]
     built: bool,
@@ -61,6 +65,9 @@ fn names() -> PossibleValuesParser {
 /// Runs the selected parts. A failure does not stop the parts after it.
 pub fn test(options: &Options) -> Outcome {
     let started = Instant::now();
+    if options.thorough || options.all {
+        native::test_thoroughly();
+    }
     let mut reports = vec![];
     let mut ready = vec![];
     // Tools come first, because two parts that run at once cannot both use the package manager.

@@ -22,7 +22,7 @@ use super::situations::PastEntries;
 use super::{Judge, MOMENTS, briefs, kinds_in, runs, situations};
 use crate::tidy;
 
-/// The number of random runs, unless `CAPTION_RUNS` has another one.
+/// The number of random runs.
 const RUNS: u64 = 600;
 
 /// The starts of runs with sentences that random runs seldom have.
@@ -147,6 +147,7 @@ impl Judge {
 }
 
 #[test]
+#[ignore = "long: each event of each story"]
 fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
     let mut judge = Judge::default();
     let shipped = [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten();
@@ -159,14 +160,15 @@ fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
         let mut actions = scenario.steps.remove(0).actions.into_iter();
         judge.captions_of_run(scenario, |_| actions.next());
     }
-    let runs = std::env::var("CAPTION_RUNS").map_or(RUNS, |count| count.parse().unwrap());
-    (0..runs).for_each(|seed| judge.captions_of_seed(seed));
+    (0..effort::runs(RUNS)).for_each(|seed| judge.captions_of_seed(seed));
     judge.must_be_silent();
     let mut sources = tidy::files("core/explain/src", &[".rs"]);
     sources.retain(|(path, _)| is_source(path));
     let all = kinds_in(&sources);
     println!("{} sentences of {} kinds", judge.sentences, all.len());
-    assert_eq!(Vec::from_iter(all.difference(&judge.kinds)), [""; 0], "no run has these sentences");
+    if effort::is_thorough() {
+        assert_eq!(Vec::from_iter(all.difference(&judge.kinds)), [""; 0], "no run has these sentences");
+    }
 }
 
 /// Returns runs, each with a false caption that its end once had, and with the true one.
@@ -220,7 +222,11 @@ fn former_mistakes() -> Vec<(Scenario, Text, &'static str)> {
         ),
         (
             led_by_s1("servers 3", "add S4\ncrash S4"),
-            text!("{server} is a learner: it catches up with {leader} before it may vote.", server = s4, leader = s1),
+            text!(
+                "{server} is a learner: it catches up with {leader} before its vote counts.",
+                server = s4,
+                leader = s1
+            ),
             "The learner S4 is down, so it cannot catch up with S1.",
         ),
     ]

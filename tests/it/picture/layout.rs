@@ -18,9 +18,9 @@ use super::{Findings, reading};
 const ROUNDING: f64 = 0.11;
 
 #[test]
-fn each_text_of_2000_moments_in_four_sizes_can_be_read() {
+fn each_text_of_random_moments_in_four_sizes_can_be_read() {
     let mut findings = Findings::default();
-    for seed in 0..200 {
+    for seed in 0..effort::runs(200) {
         let mut chance = Chance::new(seed);
         runs::visit(runs::random(seed), 10, &mut |played| {
             let moment = played.moment();
@@ -36,9 +36,9 @@ fn each_text_of_2000_moments_in_four_sizes_can_be_read() {
             }
         });
     }
-    assert_eq!(findings.seen["moment"], 2_000);
+    assert_eq!(findings.seen["moment"] as u64, 10 * effort::runs(200));
     #[rustfmt::skip]
-    findings.conclude(&[
+    findings.conclude_random(&[
         "1 server", "15 servers", "8 clients", "Multi-Paxos", "sites", "joint consensus", "three islands", "a cut link",
         "a stream", "a crowd", "a held message", "a lost message", "a snapshot in flight", "a client's message",
         "a replaced entry", "a log of 1,000 entries", "a term of 6 digits", "a text that is cut", "Chinese",

@@ -55,6 +55,7 @@ fn names(drawn: &Picture) -> Vec<&'static str> {
 }
 
 #[test]
+#[ignore = "long: each stop of each story, in three sizes"]
 fn each_mechanism_agrees_with_the_simulation_and_covers_nothing() {
     let (mut findings, mut chance) = (Findings::default(), Chance::new(1));
     for shipped in SHIPPED.iter().chain(BROKEN).chain(FIXES) {

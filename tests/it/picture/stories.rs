@@ -36,6 +36,7 @@ fn first_server(position: &Walk, view: &View<'_>) -> Rect {
 }
 
 #[test]
+#[ignore = "long: each event of each story"]
 fn a_server_keeps_its_size_through_a_story_and_only_a_partition_moves_it() {
     let mut findings = Findings::default();
     for shipped in SHIPPED.iter().chain(BROKEN) {

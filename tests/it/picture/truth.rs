@@ -29,6 +29,7 @@ use super::views::{self, Choices, SIZES};
 const RULES: [&str; 3] = ["rule majority = 1", "rule majority = voters / 2", "rule majority = voters"];
 
 #[test]
+#[ignore = "long: each bug and each story"]
 fn each_value_entry_count_and_commit_agrees_with_the_world_also_with_each_bug() {
     let (mut findings, mut chance) = (Findings::default(), Chance::new(1));
     let mut check = |name: &str, played: &Played| check_moment(&mut findings, &mut chance, name, played);

@@ -157,7 +157,7 @@ fn any_work(author: &mut Author, chance: &mut Chance, word: String, words: &mut 
 #[test]
 fn random_work_loses_no_stop_and_no_word_and_its_history_leads_to_both_ends() {
     let (mut refused, mut impossible, mut flagged) = (0, 0, 0);
-    for seed in 0..40 {
+    for seed in 0..effort::runs(40) {
         let chance = &mut Chance::new(seed);
         let mut author = Author::new();
         let mut words = BTreeSet::new();
@@ -192,7 +192,9 @@ fn random_work_loses_no_stop_and_no_word_and_its_history_leads_to_both_ends() {
             flagged += usize::from(author.captions().iter().any(|caption| caption.starts_with('!')));
         }
     }
-    assert!(refused.min(impossible).min(flagged) >= 3, "{refused} {impossible} {flagged}");
+    if effort::is_thorough() {
+        assert!(refused.min(impossible).min(flagged) >= 3, "{refused} {impossible} {flagged}");
+    }
 }
 
 /// Returns a story with a typed stop, an election, a proposed stop, a heartbeat and another typed stop.

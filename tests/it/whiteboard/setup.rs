@@ -48,7 +48,7 @@ fn each_template_starts_as_the_paper_draws_it() {
 #[test]
 fn a_random_start_is_reached_exactly_or_refused_and_reads_back_from_its_scenario() {
     let mut with_leader = 0;
-    for seed in 0..400 {
+    for seed in 0..effort::runs(400) {
         let (chance, mut setup) = (&mut Chance::new(seed), drawn("S1: none; S2: none; S3: none; S4: none; S5: none"));
         let longest: Vec<u64> = (1..=6).scan(1, |term, _| Some(*term).inspect(|_| *term += chance.below(2))).collect();
         for row in 0..5 {
@@ -74,7 +74,9 @@ fn a_random_start_is_reached_exactly_or_refused_and_reads_back_from_its_scenario
         );
         with_leader += usize::from(setup.leader().is_some());
     }
-    assert!(with_leader > 30, "{with_leader}");
+    if effort::is_thorough() {
+        assert!(with_leader > 30, "{with_leader}");
+    }
 }
 
 #[test]

@@ -145,6 +145,7 @@ fn check_run(scenario: &str) {
 }
 
 #[test]
+#[ignore = "long: an exhaustive search"]
 fn all_combinations_of_three_short_logs_agree_with_an_exhaustive_search() {
     for no_op in [false, true] {
         let known = Model { length: 3, no_op }.combinations(3, 4);

@@ -1,7 +1,7 @@
 //! The bugs of docs/injectable-bugs.md, in the core of this project behind the protocol: the test suite finds each of them.
 //!
 //! The servers run in this process, and not in one process each, so thousands of runs take seconds.
-//! `BUGS=all cargo test --profile checked -p raftlab bugs -- --nocapture` runs all bugs and prints a table.
+//! `BUGS=all cargo test --profile checked -p raftlab bugs -- --ignored --nocapture` runs all bugs and prints a table.
 //! `SEEDS` sets the number of seeds for each search. Without it, the test of the correct core uses one.
 
 #[path = "../../examples/raft_core/messages.rs"]
@@ -108,6 +108,7 @@ const HIDDEN: [(&str, &str); 11] = [
 ];
 
 #[test]
+#[ignore = "long: the whole suite"]
 fn the_suite_finds_each_bug() {
     let chosen = env::var("BUGS").unwrap_or_default();
     let is_chosen = |bug: &Bug| match &*chosen {
@@ -144,6 +145,7 @@ fn the_suite_finds_each_bug() {
 /// A check that accuses a correct program would make the whole suite worthless.
 /// Raft is correct with and without the empty entry of a new leader. `SEEDS=112` makes 2,016 random runs.
 #[test]
+#[ignore = "long: the whole suite"]
 fn the_core_without_a_bug_passes() {
     let seeds = env::var("SEEDS").ok().and_then(|seeds| seeds.parse().ok()).unwrap_or(1);
     thread::scope(|scope| {

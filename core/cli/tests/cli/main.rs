@@ -236,6 +236,7 @@ fn the_manual_and_the_completions_know_every_command_and_option() {
 }
 
 #[test]
+#[ignore = "long: each scenario of the library"]
 fn format_is_canonical_and_link_and_text_are_inverse() {
     for file in shipped() {
         let canonical = raftlab(&["format", &file], "").out;
@@ -343,6 +344,7 @@ fn explore_hands_back_a_scenario_that_check_passes() {
 }
 
 #[test]
+#[ignore = "long: searches with the explorer"]
 fn the_lowest_seed_that_finds_something_counts_however_many_threads_there_are() {
     let scenario = |jobs: &str| {
         let bug = ["explore", "--json", "--seeds", "0..40", "--each", "100k", "--bug", "commit-clamped-to-own-last"];
@@ -363,6 +365,7 @@ fn explore_says_that_there_is_none_and_what_it_took() {
 }
 
 #[test]
+#[ignore = "long: searches with the explorer"]
 fn with_every_rule_on_three_million_events_break_nothing() {
     let answer = raftlab(&["explore", "--events", "3M", "--jobs", "2"], "");
     assert_eq!(answer.code, 0, "{}{}", answer.out, answer.err);
@@ -381,6 +384,7 @@ fn a_time_box_ends_a_search_that_would_not_end() {
 }
 
 #[test]
+#[ignore = "long: a search for each rule"]
 fn a_table_has_a_row_for_each_rule_and_says_how_many_were_found() {
     let answer = raftlab(&["explore", "--table", "--seeds", "0..1", "--each", "2k"], "");
     assert_eq!(answer.code, 0, "{}", answer.err);
@@ -447,6 +451,7 @@ fn explore_names_a_slip() {
 }
 
 #[test]
+#[ignore = "long: several searches"]
 fn results_of_several_machines_are_merged() {
     let folder = std::env::temp_dir().join(format!("raftlab-merge-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("a folder");

@@ -59,6 +59,7 @@ fn the_link_of_a_slide_keeps_its_stop_and_a_missing_stop_is_an_error() {
 }
 
 #[test]
+#[ignore = "long: each scenario of the library"]
 fn each_shipped_scenario_has_slides_with_a_heading_and_large_type() {
     for file in shipped() {
         let text = fs::read_to_string(format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"))).expect("a file");

@@ -111,6 +111,7 @@ fn a_fixed_scenario_finds_each_typical_mistake() {
 
 /// The fixed scenarios run with any seeds.
 #[test]
+#[ignore = "long: the suite for each mistake"]
 fn fixed_scenarios_find_mistakes_that_random_faults_miss() {
     for (mistake, title, says) in [
         ("wins with half of the votes", "two votes of four are no majority", "2 of 3 necessary votes"),
@@ -141,6 +142,7 @@ fn a_stage_with_the_default_seeds_keeps_the_four_servers_that_its_failure_needs(
 }
 
 #[test]
+#[ignore = "long: the suite for each mistake"]
 fn a_failure_names_its_cause() {
     let early = "S2 answers S1 before its write is on disk. A server writes first";
     for (mistake, title, says) in [

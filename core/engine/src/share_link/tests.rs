@@ -112,6 +112,7 @@ fn a_link_survives_what_tools_do_to_it() {
 }
 
 #[test]
+#[ignore = "long: decodes many damaged links"]
 fn a_cut_link_is_distinguished_from_a_corrupt_one() {
     for link in links(&View::default()) {
         for end in 1..link.len() {

@@ -120,6 +120,7 @@ etcdserver: failed to send out heartbeat on time (exceeded the 250ms timeout for
     }
 
     #[test]
+    #[ignore = "long: many runs for each forecast"]
     fn a_stalling_disk_replaces_leaders_until_the_election_timeout_is_longer() {
         let changes = |cluster: Cluster| {
             let mut runs = Forecast::of(cluster);

@@ -33,6 +33,7 @@ fn the_defaults_of_etcd_keep_their_leader_and_replace_a_crashed_one() {
 }
 
 #[test]
+#[ignore = "long: many runs for each forecast"]
 fn the_loss_of_the_larger_of_two_sites_stops_the_cluster() {
     let found = all(Numbers { servers: 5, sites: 2, round_trip: Time::millis(30), ..Numbers::default() });
     let never: Vec<u64> = found.iter().map(|summary| summary.never).collect();

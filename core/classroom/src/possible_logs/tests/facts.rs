@@ -64,7 +64,7 @@ fn known_terms_and_votes_agree_with_an_exhaustive_search() {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (seed >> 33) % below
     };
-    for _ in 0..25 {
+    for _ in 0..effort::runs(25) {
         let facts: Commitments = core::array::from_fn(|_| {
             let (last, vote) = (draw(4) as u8 + 1, draw(5) as usize);
             (last, (vote < 3).then_some(vote))

@@ -124,6 +124,7 @@ fn nothing_is_dropped_in_silence() {
 }
 
 #[test]
+#[ignore = "long: all short texts"]
 fn no_short_text_stops_the_reader() {
     let pieces = ["", "1", " ", "|", "\t", "\n", ":", "(", ")", "é", "a", "index", "term", "-", "[", "leader"];
     for n in 0..pieces.len().pow(4) {

@@ -19,6 +19,7 @@ fn table(logs: &[Log], place: usize, more: &str) -> LogTable {
 }
 
 #[test]
+#[ignore = "long: an exhaustive search"]
 fn a_known_leader_agrees_with_an_exhaustive_search() {
     for (no_op, term) in [false, true].into_iter().flat_map(|no_op| (1..=4).map(move |term| (no_op, term))) {
         let model = Model { length: 3, no_op };
@@ -69,6 +70,7 @@ fn winning_logs(logs: &[Log], servers: usize) -> BTreeSet<Log> {
 }
 
 #[test]
+#[ignore = "long: an exhaustive search"]
 fn the_risks_agree_with_an_exhaustive_search_also_with_a_server_down() {
     let has = |log: &Log, at: Position| log.get(at.index.0 as usize - 1) == Some(&(at.term.0 as u8));
     let [three, five] =

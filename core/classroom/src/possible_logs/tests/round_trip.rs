@@ -23,7 +23,7 @@ const NAMES: [[&str; 4]; 9] = [
 ];
 
 /// The forms of an entry, with `$t` for its term and `$i` for its index.
-const ENTRIES: [&str; 17] = [
+const ENTRIES: [&str; 23] = [
     "$t",
     "[$t]",
     "($t,x=$i)",
@@ -37,6 +37,12 @@ const ENTRIES: [&str; 17] = [
     "{$t $i}",
     "{$t x}",
     "$i@$t",
+    "t$t",
+    "t$t:put",
+    "$t:x=$i",
+    "($i,t$t)",
+    "[$i, T$t]",
+    "(t$t, x=$i)",
     "{Term:$t Command:10$i}",
     "{\"index\": $i, \"term\": $t}",
     "Entry { term: $t, index: $i, command: Set(\"x\", 1) }",
@@ -157,6 +163,7 @@ impl Meant {
 }
 
 #[test]
+#[ignore = "long: each form of many tables"]
 fn random_logs_are_read_back_from_each_form_unless_they_have_two_readings() {
     let mut dice = Dice(Random::new(1), 0);
     let mut wrong = Vec::new();
@@ -186,7 +193,7 @@ fn random_logs_are_read_back_from_each_form_unless_they_have_two_readings() {
 #[test]
 fn a_damaged_table_is_refused_or_opens_on_the_whiteboard() {
     let mut dice = Dice(Random::new(2), 0);
-    for _ in 0..1000 {
+    for _ in 0..effort::runs(1000) {
         let meant = Meant::random(&mut dice, true);
         let printed = meant.printed(LAYOUTS[dice.below(LAYOUTS.len())], ENTRIES[dice.below(ENTRIES.len())]);
         let mut text: Vec<char> = printed.chars().collect();

@@ -175,6 +175,7 @@ fn the_shortest_broken_prefix_is_reported_without_irrelevant_reads() {
 
 /// Many concurrent writers and an impossible answer: the check tries all orders or gives up.
 #[test]
+#[ignore = "long: runs up to the limit"]
 fn the_work_is_bounded() {
     let mut text = String::from("C1 read x 2000 2010 never");
     for n in 0..24 {
@@ -200,6 +201,7 @@ fn the_work_grows_with_the_length_of_the_history() {
 
 /// Compares every history of three operations on one key with a search through all orders.
 #[test]
+#[ignore = "long: an exhaustive search"]
 fn it_agrees_with_trying_every_order() {
     let operations = ["x=1", "read x", "cas x 1 2", "append x 1"];
     let answers = ["done", "none", "1"];
@@ -236,7 +238,7 @@ fn it_agrees_with_trying_every_order_of_more() {
         random.roll(Purpose::Schedule, [0, 0], Time::ZERO, nth) % n
     };
     let (mut linearizable, mut broken) = (0, 0);
-    for _ in 0..20_000 {
+    for _ in 0..effort::runs(20_000) {
         let mut history = Vec::new();
         for client in 1..=7 {
             let operation =
@@ -253,7 +255,9 @@ fn it_agrees_with_trying_every_order_of_more() {
         assert_eq!(found, some_order(&history, &mut Vec::new(), None), "{history:?}");
         if found { linearizable += 1 } else { broken += 1 }
     }
-    assert!(linearizable > 1_000 && broken > 1_000, "{linearizable} and {broken}");
+    if effort::is_thorough() {
+        assert!(linearizable > 1_000 && broken > 1_000, "{linearizable} and {broken}");
+    }
 }
 
 /// The definition of linearizability: some order of some operations that contains all answered ones.

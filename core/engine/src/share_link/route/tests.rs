@@ -87,7 +87,7 @@ fn any_route(chance: &mut Chance) -> Route {
 
 #[test]
 fn a_printed_route_parses_to_the_same_value() {
-    for seed in 0..1_000 {
+    for seed in 0..effort::runs(1_000) {
         let route = any_route(&mut Chance::new(seed));
         let url = format!("https://example.org/raft/?lang=zh{route}");
         assert_eq!(Route::parse(&url).as_ref(), Ok(&route), "seed {seed}: {url}");

@@ -67,6 +67,7 @@ fn times_are_read_however_they_are_written() {
 }
 
 #[test]
+#[ignore = "long: decodes many damaged links"]
 fn a_changed_letter_is_reported() {
     let packed = packed(&lines(20));
     for at in 0..packed.len() {
@@ -97,6 +98,7 @@ fn framed(letters: &[u8]) -> String {
 
 /// A manipulated link with a correct checksum is either read or refused, and the reader always ends.
 #[test]
+#[ignore = "long: decodes many damaged links"]
 fn the_reader_ends_for_any_letters() {
     let mut state = 1_u32;
     let mut ends = [0; 4];
