@@ -43,6 +43,8 @@ describe("in a sandboxed frame on another site", () => {
     t.after(host.close);
     const page = await openPage(t, { url: host.url, wait: null });
     await page.waitForFunction(() => window.messages.some((m) => m.type === "ready" && m.channel === "a"));
+    const first = await page.waitForFunction(() => window.messages.find((m) => m.type === "state"));
+    assert.equal((await first.jsonValue()).channel, "a");
     const loaded = await ask(page, "load", { text: "raft 1\nservers 3\nseed 5\nat 1s crash leader\n" });
     assert.equal(loaded.ok, true);
     const sought = await ask(page, "seek", { t: 900_000 });

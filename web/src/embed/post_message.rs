@@ -30,8 +30,8 @@ use crate::text::common;
 /// The state of the conversation with the embedding page.
 #[derive(Default)]
 struct Conversation {
-    /// The name that the embedding page gave to the channel.
-    channel: RefCell<String>,
+    /// The name of the channel in the last command that had one. Until then, the URL names it.
+    channel: RefCell<Option<String>>,
     /// The last sent state: playing, time, version.
     sent: Cell<Option<(bool, u64, u64)>>,
     due: Cell<u64>,
@@ -42,7 +42,6 @@ struct Conversation {
 
 /// Starts to listen, and reports that the page is ready.
 pub fn listen(page: Page) {
-    page.state::<Conversation>().channel.replace(browser::query("channel").unwrap_or_default());
     on_window("message", move |event| receive(page, event.unchecked_ref()));
     // This does not wait for a frame, because an invisible page has none.
     scheduler::later(0, move || post(page, "ready", &[("version", JsValue::from(env!("CARGO_PKG_VERSION")))]));
@@ -69,7 +68,7 @@ fn receive(page: Page, event: &MessageEvent) {
         return;
     }
     if let Field::Text(channel) = field("channel") {
-        page.state::<Conversation>().channel.replace(channel);
+        page.state::<Conversation>().channel.replace(Some(channel));
     }
     let mut answer = vec![("id", value("id"))];
     let mut reply = move |outcome: Result<JsValue, String>| {
@@ -231,7 +230,8 @@ fn post(page: Page, kind: &str, fields: &[(&str, JsValue)]) {
 }
 
 fn send(page: Page, to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
-    let channel = JsValue::from(page.state::<Conversation>().channel.borrow().as_str());
+    let channel = page.state::<Conversation>().channel.borrow().clone();
+    let channel = JsValue::from(channel.or_else(|| browser::query("channel")).unwrap_or_default());
     let envelope = [("raftPlayground", 1.into()), ("channel", channel), ("type", kind.into())];
     let message = js::object(&[&envelope, fields].concat());
     // The messages contain no secret, and a sandboxed page has no origin that could be named.
