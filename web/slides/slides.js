@@ -7,7 +7,7 @@ import PptxGenJS from "pptxgenjs";
 import "../../www/film.js";
 
 /** @typedef {{left: number, top: number, width: number, height: number}} Area in pixels */
-/** @typedef {{words: string, isStrong: boolean}} Paragraph */
+/** @typedef {{words: string, isStrong: boolean, isRightToLeft: boolean}} Paragraph */
 /** @typedef {{role: string, area: Area, size: number, colour: string, paragraphs: Paragraph[]}} SlideText */
 /** @typedef {{area: Area, svg: string, description: string}} Picture */
 /** @typedef {{svg: string, link: string, notes: string, texts: SlideText[], picture?: Picture}} Slide */
@@ -87,9 +87,14 @@ class Presentation {
     const slide = this.#file.addSlide({ masterName: this.#layout(texts) });
     for (const text of texts) {
       const own = { ...type(text), lang: this.lang, breakLine: true, paraSpaceAfter: text.role === "body" ? text.size * POINTS_PER_PIXEL * 0.3 : 0 };
-      const runs = text.paragraphs.map(({ words, isStrong }) => ({
+      const runs = text.paragraphs.map(({ words, isStrong, isRightToLeft }) => ({
         text: words,
-        options: { ...own, bold: isStrong, ...(text.role === "link" && { hyperlink: { url: link } }) },
+        options: {
+          ...own,
+          bold: isStrong,
+          ...(isRightToLeft && { rtlMode: true, align: "right" }),
+          ...(text.role === "link" && { hyperlink: { url: link } }),
+        },
       }));
       slide.addText(runs, text.role in PLACEHOLDERS ? { placeholder: text.role } : box(text));
     }

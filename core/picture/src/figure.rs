@@ -9,6 +9,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_sim_scenario::characters::{in_direction_of, reads_right_to_left};
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
@@ -51,8 +52,13 @@ pub fn figure(
         for (column, (panel, (letter, caption))) in panels.iter().zip(captions).enumerate() {
             let mut block = Block { marks: grid.draw(panel, &mut signs), height: grid.height() + 6.0 };
             let indent = if letter.is_empty() { 0.0 } else { CAPTION.width(letter) + 4.0 };
-            block.put("letter", letter, 0.0, Font::bold(CAPTION.size), Colour::Ink);
-            block.write("caption", caption, indent..panel_width, CAPTION, Colour::Ink);
+            let (start, edges) = if reads_right_to_left(caption) {
+                ((panel_width, Anchor::End), 0.0..panel_width - indent)
+            } else {
+                ((0.0, Anchor::Start), indent..panel_width)
+            };
+            block.put("letter", letter, start, Font::bold(CAPTION.size), Colour::Ink);
+            block.write("caption", caption, edges, CAPTION, Colour::Ink);
             for fact in panel.moment.mechanisms.summary() {
                 block.write("mechanism", &view.say(fact), indent..panel_width, KEY, Colour::Soft);
             }
@@ -117,15 +123,16 @@ struct Block {
 
 impl Block {
     /// Adds words to the next line.
-    fn put(&mut self, name: &'static str, words: &str, left: f64, font: Font, colour: Colour) {
-        let label = Label::new(name, point(left, self.height + font.height() / 2.0), words.into(), font, colour);
-        self.marks.push(label.anchored(Anchor::Start).into());
+    fn put(&mut self, name: &'static str, words: &str, (x, anchor): (f64, Anchor), font: Font, colour: Colour) {
+        let label = Label::new(name, point(x, self.height + font.height() / 2.0), words.into(), font, colour);
+        self.marks.push(label.anchored(anchor).into());
     }
 
     /// Adds a paragraph between two edges.
     fn write(&mut self, name: &'static str, words: &str, edges: core::ops::Range<f64>, font: Font, colour: Colour) {
+        let start = if reads_right_to_left(words) { (edges.end, Anchor::End) } else { (edges.start, Anchor::Start) };
         for line in wrapped(words, font, edges.end - edges.start) {
-            self.put(name, line, edges.start, font, colour);
+            self.put(name, &in_direction_of(words, line), start, font, colour);
             self.height += font.height() + 1.0;
         }
     }

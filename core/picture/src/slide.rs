@@ -4,6 +4,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
+use raft_sim_scenario::characters::{in_direction_of, reads_right_to_left};
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
@@ -214,14 +215,14 @@ impl SlideText {
         text
     }
 
-    /// Returns its lines, each with the distance of its lower edge from the top, and true if it is bold.
-    fn lines(&self) -> Vec<(f64, &str, bool)> {
+    /// Returns its lines, each with the distance of its lower edge from the top, and its paragraph.
+    fn lines(&self) -> Vec<(f64, &str, &Paragraph)> {
         let (mut lines, mut bottom) = (Vec::new(), 0.0);
-        for Paragraph { words, is_strong } in &self.paragraphs {
+        for paragraph @ Paragraph { words, is_strong } in &self.paragraphs {
             let font = if *is_strong { Font::bold(self.size) } else { Font::regular(self.size) };
             for line in wrapped(words, font, self.area.width()) {
                 bottom += LINE * self.size;
-                lines.push((bottom, line, *is_strong));
+                lines.push((bottom, line, paragraph));
             }
             bottom += GAP * self.size;
         }
@@ -238,11 +239,14 @@ impl SlideText {
         let spare = if self.role == TextRole::Heading { (self.area.height() - self.height()).max(0.0) } else { 0.0 };
         let lines = self.lines();
         let fitting = lines.iter().filter(|line| line.0 <= self.area.height()).count();
-        let element = |(place, (bottom, words, is_bold)): (usize, &(f64, &str, bool))| {
+        let element = |(place, (bottom, words, paragraph)): (usize, &(f64, &str, &Paragraph))| {
             let y = self.area.top + spare / 2.0 + bottom - 0.27 * self.size;
-            let weight = if *is_bold { " font-weight=\"bold\"" } else { "" };
+            let weight = if paragraph.is_strong { " font-weight=\"bold\"" } else { "" };
             let more = if place + 1 == fitting && fitting < lines.len() { " …" } else { "" };
-            format!("<text x=\"{}\" y=\"{}\"{weight}>{}{more}</text>\n", tenths(x), tenths(y), escaped(words))
+            let (x, own_anchor) =
+                if reads_right_to_left(&paragraph.words) { (self.area.right, " text-anchor=\"end\"") } else { (x, "") };
+            let line = in_direction_of(&paragraph.words, &(escaped(words) + more));
+            format!("<text x=\"{}\" y=\"{}\"{weight}{own_anchor}>{line}</text>\n", tenths(x), tenths(y))
         };
         let lines: String = lines[..fitting].iter().enumerate().map(element).collect();
         format!(

@@ -18,6 +18,32 @@ pub(crate) fn is_right_to_left(c: char) -> bool {
         | '\u{10800}'..='\u{10FFF}' | '\u{1E800}'..='\u{1EFFF}')
 }
 
+/// Returns true if most words of a text are written from right to left; in a tie, the first word decides.
+///
+/// Unicode goes by the first letter, but a caption in any language can begin with `S1`, `x=1` or `RequestVote`. Such
+/// words do not count.
+#[doc(hidden)]
+pub fn reads_right_to_left(text: &str) -> bool {
+    if !text.contains(is_right_to_left) {
+        return false;
+    }
+    let is_identifier = |word: &str| {
+        word.is_ascii() && word.bytes().skip(1).any(|c| c.is_ascii_digit() || c.is_ascii_uppercase() || c == b'=')
+    };
+    let words = text.split(' ').filter(|word| word.contains(char::is_alphabetic) && !is_identifier(word));
+    let mut votes = words.map(|word| if word.contains(is_right_to_left) { 1 } else { -1 });
+    match votes.clone().sum::<i32>() {
+        0 => votes.next() == Some(1),
+        lead => lead > 0,
+    }
+}
+
+/// Gives a line the direction of its paragraph, for a format without a `dir` attribute.
+#[doc(hidden)]
+pub fn in_direction_of(paragraph: &str, line: &str) -> String {
+    if reads_right_to_left(paragraph) { ["\u{202B}", line, "\u{202C}"].concat() } else { line.into() }
+}
+
 /// Returns the output of a program without its colours and cursor movements (ECMA-48, §5.4). Each other forbidden
 /// character becomes U+FFFD, and the ends of lines stay.
 pub fn without_escape_codes(text: &str) -> String {
@@ -45,4 +71,21 @@ pub fn shown(text: &str) -> String {
     let mut short: String = text.chars().filter(visible).take(59).collect();
     short.push('…');
     short
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_and_values_do_not_decide_the_direction() {
+        for text in ["يطلب S1 الأصوات من S2.", "S1 שולח RequestVote", "x=1 محفوظ", "Ann تطلب الأصوات", "فازت Ann"]
+        {
+            assert!(reads_right_to_left(text), "{text}");
+        }
+        for text in ["", "S1 x=1", "S1 asks S2.", "سارة asks for votes.", "Crash سارة", "S1投票给 سارة"]
+        {
+            assert!(!reads_right_to_left(text), "{text}");
+        }
+    }
 }

@@ -6,6 +6,7 @@ use leptos::wasm_bindgen::JsValue;
 use leptos::wasm_bindgen::closure::Closure;
 use raft_sim_classroom::slides::{Deck, Paragraph, Slide, SlideText, TextRole};
 use raft_sim_picture::geometry::Rect;
+use raft_sim_scenario::characters::reads_right_to_left;
 
 use crate::dom::{js, lazy_script, take_away};
 use crate::text::language;
@@ -76,7 +77,13 @@ fn text(text: &SlideText) -> JsValue {
         TextRole::Link => "link",
         _ => "aside",
     };
-    let paragraph = |it: &Paragraph| js::object(&[("words", (&it.words).into()), ("isStrong", it.is_strong.into())]);
+    let paragraph = |it: &Paragraph| {
+        js::object(&[
+            ("words", (&it.words).into()),
+            ("isStrong", it.is_strong.into()),
+            ("isRightToLeft", reads_right_to_left(&it.words).into()),
+        ])
+    };
     js::object(&[
         ("role", role.into()),
         ("area", area(text.area)),

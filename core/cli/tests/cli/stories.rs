@@ -179,3 +179,22 @@ fn a_figure_has_the_chosen_stops_as_lettered_panels() {
         assert!(answer.code == 2 && answer.err.contains(error), "{}", answer.err);
     }
 }
+
+#[test]
+fn an_exported_caption_has_its_own_direction() {
+    let caption = "يطلب S1 من S2.";
+    let story = format!(
+        "raft 1\nservers 3\nset network manual\nat 0ms timeout S1\nstop {caption}\nat 0ms settle\nstop S1 leads.\n"
+    );
+    let export = |form: &str| {
+        let arguments: Vec<_> = ["export", "-", "--as"].into_iter().chain(form.split(' ')).collect();
+        raftlab(&arguments, &story).out
+    };
+    for form in ["figure", "svg --view moving", "svg --view spacetime", "mermaid", "plantuml"] {
+        let file = export(form);
+        let embedded: Vec<_> = file.split('\u{202B}').skip(1).filter_map(|rest| rest.split_once('\u{202C}')).collect();
+        assert!(matches!(embedded[..], [(line, _)] if line.ends_with(caption)), "{form}: {file}");
+    }
+    let report = export("report");
+    assert!(report.contains(&format!("<p dir=\"rtl\">{caption}</p>")) && report.contains("<p>S1 leads.</p>"));
+}

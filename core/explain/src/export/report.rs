@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::What;
+use raft_sim_scenario::characters::reads_right_to_left;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answers, Scenario};
@@ -60,11 +61,11 @@ impl HtmlReport {
         let title = escaped(title_of(&scenario));
         let html = format!(
             "<!doctype html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
-             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{title}</title>\n<style>{STYLE}</style>\n\
-             <h1>{title}</h1>\n"
+             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{title}</title>\n<style>{STYLE}</style>\n"
         );
         let mut report =
             HtmlReport { html, walk, marks: Vec::new(), warnings: Vec::new(), pictured_at: None, pictures: 0 };
+        report.add("h1", title_of(&scenario));
         scenario.author.iter().chain(&scenario.about).for_each(|text| report.add("p", text));
         for (rule, explanation) in report.walk.broken_rules() {
             report.html += &format!("<p><strong>{}</strong> {}</p>\n", escaped(&rule), escaped(&explanation));
@@ -117,7 +118,8 @@ impl HtmlReport {
     /// Adds an element, unless its text is empty.
     fn add(&mut self, tag: &str, text: &str) {
         if !text.is_empty() {
-            self.html += &format!("<{tag}>{}</{tag}>\n", escaped(text));
+            let dir = if reads_right_to_left(text) { " dir=\"rtl\"" } else { "" };
+            self.html += &format!("<{tag}{dir}>{}</{tag}>\n", escaped(text));
         }
     }
 

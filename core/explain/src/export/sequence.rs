@@ -11,6 +11,7 @@ use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::characters::in_direction_of;
 
 use super::{Excerpt, label};
 use crate::narration::{Weight, line_at};
@@ -171,5 +172,5 @@ fn escaped_with(text: &str, special: impl Fn(char) -> bool, code: impl Fn(char) 
             c => out.push(c),
         }
     }
-    out
+    in_direction_of(text, &out)
 }

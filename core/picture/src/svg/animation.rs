@@ -10,6 +10,7 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use raft_core::Time;
+use raft_sim_scenario::characters::{in_direction_of, reads_right_to_left};
 use raft_sim_scenario::labels::Labels;
 
 use super::file::{element, inheriting, shortened};
@@ -364,9 +365,11 @@ fn percent(tick: u32) -> String {
 /// Returns an element for each line of a caption. Their origin is the lower left corner of the picture.
 pub fn caption_elements(text: &str, view: &View<'_>) -> Vec<String> {
     let (font, step, _) = CAPTION;
-    let line = |(nth, words)| {
-        let label = Label::new("", point(8.0, 21.0 + step * nth as f64), words, font, Colour::Ink);
-        element(&label.anchored(Anchor::Start).into())
+    let (x, anchor) = if reads_right_to_left(text) { (view.width - 8.0, Anchor::End) } else { (8.0, Anchor::Start) };
+    let line = |(nth, words): (usize, String)| {
+        let label =
+            Label::new("", point(x, 21.0 + step * nth as f64), in_direction_of(text, &words), font, Colour::Ink);
+        element(&label.anchored(anchor).into())
     };
     lines(text, view.width - 16.0).into_iter().enumerate().map(line).collect()
 }

@@ -10,6 +10,7 @@ use raft_sim_engine::world::event_log::{Record, Trip};
 use raft_sim_picture::marks::{Colour, hue};
 use raft_sim_picture::svg::{escaped, light};
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::characters::in_direction_of;
 
 use super::super::Excerpt;
 use crate::narration::{Weight, line_at};
@@ -68,7 +69,8 @@ impl Canvas {
 
     /// Adds a text; `more` has further attributes.
     pub(super) fn text(&mut self, (x, y): (i64, i64), colour: &str, more: &str, text: &str) {
-        self.put(format_args!("<text x=\"{x}\" y=\"{y}\" fill=\"{colour}\"{more}>{}</text>\n", escaped(text)));
+        let text = in_direction_of(text, &escaped(text));
+        self.put(format_args!("<text x=\"{x}\" y=\"{y}\" fill=\"{colour}\"{more}>{text}</text>\n"));
     }
 
     /// Adds a heading or a name.

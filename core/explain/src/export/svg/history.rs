@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use raft_core::Time;
 use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::kv_store::Outcome;
+use raft_sim_scenario::characters::in_direction_of;
 
 use super::super::Excerpt;
 use super::super::excerpt::is_filler;
@@ -35,7 +36,8 @@ pub fn history(excerpt: &Excerpt) -> String {
     let height = TOP + ROW * rows.len().max(1) as i64 + 34;
     let what = format!("client requests until {}", canvas::clock(excerpt.to));
     let mut canvas = Canvas::new(LEFT + WIDE + 150, height, &what, excerpt);
-    canvas.bold((12, 22), &format!("{}: {what}", excerpt.title()));
+    let title = in_direction_of(excerpt.title(), excerpt.title());
+    canvas.bold((12, 22), &format!("{title}: {what}"));
     let span = paced.as_ref().unwrap_or(excerpt).to.since(excerpt.from).0.max(1);
     let at = |time: Time| {
         let passed = u128::from(time.since(excerpt.from).0.min(span)) * WIDE as u128 / u128::from(span);

@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
+use raft_sim_scenario::characters::in_direction_of;
 
 use super::super::Excerpt;
 use super::canvas::{self, Canvas, INK, LINE, SOFT};
@@ -41,7 +42,8 @@ pub fn metrics(excerpt: &Excerpt) -> String {
     let (from, to) = (Time(report.from), Time(report.to));
     let what = format!("metrics from {} to {}", canvas::clock(from), canvas::clock(to));
     let mut canvas = Canvas::new(LEFT + WIDE + 90, height, &what, excerpt);
-    canvas.bold((12, 22), &format!("{}: {what}", excerpt.title()));
+    let title = in_direction_of(excerpt.title(), excerpt.title());
+    canvas.bold((12, 22), &format!("{title}: {what}"));
     for (name, x) in ["count", "median", "90th percentile", "maximum"].into_iter().zip(0..) {
         canvas.text((LEFT + 150 * x, TOP - 16), SOFT, "", name);
     }
