@@ -8,6 +8,7 @@ use std::process::ExitCode;
 
 use clap::{Args, ValueHint};
 use raft_core::Time;
+use raft_library::variant::Variant;
 use raft_sim_classroom::game::Game;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_classroom::mistake::LineMistake;
@@ -135,6 +136,7 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
     let checked = OpenDocument::read(file).and_then(|open| match open.document.kind() {
         DocumentKind::Level => Ok((check_level(&open.game()?), Vec::new())),
         DocumentKind::Lesson => Ok(check_lesson(&open.unchecked_lesson()?)),
+        _ if let Some(variant) = &open.variant => Ok(check_variant(variant)),
         _ => Loaded::of_scenario(&open).map(|loaded| check_scenario(&open, loaded)),
     });
     checked.unwrap_or_else(|errors| {
@@ -165,6 +167,28 @@ fn check_scenario(open: &OpenDocument, loaded: Loaded) -> (FileVerdict, Vec<Warn
     };
     warnings.extend(warnings_of(&run, &lines));
     (verdict, warnings)
+}
+
+/// Checks the safety of a library story with another seed or size. The violation that it is about is no failure.
+fn check_variant(variant: &Variant) -> (FileVerdict, Vec<Warning>) {
+    let (run, _) = Run::played(variant.scenario.clone(), MOST_EVENTS);
+    let text =
+        format!("only safety is checked: the expectations of '#demo={}' need its own seed and size", variant.name);
+    let mut warnings = vec![Warning { line: None, text }];
+    let mut failures = Vec::new();
+    for Unexpected { property, at, facts } in run.unexpected_violations() {
+        let title = title(property);
+        if variant.original.expects_violation(property) {
+            warnings.push(Warning { line: None, text: format!("{title} is violated, as in the original story") });
+        } else {
+            failures.push(CheckFailure { line: None, text: format!("{title} is violated: {facts}"), at_us: at.0 });
+        }
+    }
+    if !failures.is_empty() {
+        return (FileVerdict::Failed { failures }, warnings);
+    }
+    let world = run.world();
+    (FileVerdict::Ok { steps: run.steps_done(), events: world.events(), simulated_us: world.now().0 }, warnings)
 }
 
 fn check_level(game: &Game) -> FileVerdict {

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use raft_core::Time;
+use raft_library::variant::Variant;
 use raft_library::{levels, scenarios};
 use raft_sim_classroom::game::Game;
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
@@ -28,6 +29,8 @@ pub struct OpenDocument {
     pub view: View,
     /// The start of its errors: the name of its file, or "link".
     pub name: String,
+    /// The story of the library that its link has turned into a plain run.
+    pub variant: Option<Variant>,
     detour: Option<String>,
     stop: Option<String>,
     moves: Option<String>,
@@ -61,23 +64,47 @@ impl OpenDocument {
     /// Reads the text of a file.
     pub fn of_text(file: &str, text: &str) -> Result<OpenDocument, String> {
         let document = Document::read(text).map_err(|mistakes| listed(file, &mistakes))?;
-        Ok(OpenDocument { document, view: View::default(), name: file.into(), detour: None, stop: None, moves: None })
+        Ok(OpenDocument {
+            document,
+            view: View::default(),
+            name: file.into(),
+            variant: None,
+            detour: None,
+            stop: None,
+            moves: None,
+        })
     }
 
     fn of_link(link: &str) -> Result<OpenDocument, String> {
-        let Route { place, view, detour, stop, moves, .. } = Route::parse(link).map_err(|error| error.to_string())?;
+        let Route { place, view, detour, mut stop, moves, .. } =
+            Route::parse(link).map_err(|error| error.to_string())?;
         let mut document = Document::parse(&text_at(place)?)
             .map_err(|mut mistakes| LinkError::Scenario(mistakes.swap_remove(0)).to_string())?;
         if view.compare.is_some() {
             note("the link compares two clusters: this is the run without `&compare`");
         }
-        if let Some((parsed, labels)) = document.labelled().filter(|_| view.seed.is_some() || view.servers.is_some()) {
-            let changed = view.apply(parsed.scenario).and_then(|scenario| {
-                Document::parse(&labels.format(&scenario)).map_err(|mut mistakes| mistakes.swap_remove(0))
+        let mut variant = None;
+        let changes_run = view.seed.is_some() || view.servers.is_some();
+        if changes_run && let Some((parsed, labels)) = document.labelled() {
+            let changed = view.apply(parsed.scenario.clone()).and_then(|changed| {
+                variant = Variant::find(&parsed.scenario, &changed);
+                let scenario = variant.as_ref().map_or(&changed, |variant| &variant.scenario);
+                Document::parse(&labels.format(scenario)).map_err(|mut mistakes| mistakes.swap_remove(0))
             });
             document = changed.map_err(|error| format!("with its `&servers`: {error}"))?;
         }
-        Ok(OpenDocument { document, view, name: "link".into(), detour, stop, moves })
+        if let Some(Variant { name, is_cut, .. }) = &variant {
+            note(format!(
+                "with another seed or size, this is a plain run without the captions and expectations of '#demo={name}'"
+            ));
+            if *is_cut {
+                note("its script ends early, before a step that is not possible in this run");
+            }
+            if let Some(stop) = stop.take() {
+                note(format!("`&stop={stop}` is left out: a plain run has no stops"));
+            }
+        }
+        Ok(OpenDocument { document, view, name: "link".into(), variant, detour, stop, moves })
     }
 
     /// Plays it as a lesson, whose claims may be false.

@@ -6,6 +6,7 @@
 //! - [`rule_topics`]: the rules that a scenario can switch off, by topic.
 //! - [`catalogue`]: each scenario with its title, topic and sections of the paper.
 //! - `stories`: the order of the stories, their key stops and their related items.
+//! - `variant`: the plain run that a story becomes with another seed or size.
 //! - [`symptoms`]: the words with which people look for a scenario.
 //! - [`answers`]: the answers to frequent questions, each with the moment of a run that shows it.
 //! - [`search`]: what fits a question, the best first.
@@ -20,6 +21,8 @@ pub mod rule_topics;
 pub mod catalogue;
 #[doc(hidden)]
 pub mod stories;
+#[doc(hidden)]
+pub mod variant;
 pub mod symptoms;
 pub mod answers;
 pub mod search;

@@ -10,6 +10,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use raft_core::Time;
+use raft_library::variant::ignore_story_expectations;
 use raft_sim_engine::metrics::seeds::{MEASURES, Plan, Sample, Summary, csv};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, decode_ignoring_labels};
@@ -50,7 +51,10 @@ impl Run {
             let run = |plan: &Plan| sample(|seed| plan.sample_with_next_commit(seed), seeds.clone(), threads);
             return super::protocols::compare(&plan, run, self.json, out);
         }
-        let samples = sample(|seed| plan.sample(seed), seeds, threads);
+        let mut samples = sample(|seed| plan.sample(seed), seeds, threads);
+        if ignore_story_expectations(plan.scenario(), &mut samples) {
+            note("the expectations of a library story are not checked: they are written for its own seed");
+        }
         let summary = plan.summary(&samples);
         note_what_is_missing(&plan, &samples, until);
         if self.csv {

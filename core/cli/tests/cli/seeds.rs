@@ -159,3 +159,30 @@ fn the_next_commit_comes_one_round_trip_after_the_election() {
         assert_eq!((median("leaderless"), median("longestUntilCommit")), (Some(90_000), Some(80_000)), "{protocol}");
     }
 }
+
+#[test]
+fn a_library_story_with_another_seed_or_size_is_a_plain_run() {
+    let shared = raftlab(&["link", "#demo=leader-crash"], "").out;
+    for link in ["#demo=leader-crash&seed=7&stop=3".into(), format!("{}&servers=7", shared.trim())] {
+        for command in [&["run"][..], &["text"], &["export", "--as", "report"]] {
+            let answer = raftlab(&[command, &[&link]].concat(), "");
+            assert!(answer.code == 0 && answer.err.contains("plain run"), "{command:?}: {}", answer.err);
+            assert!(!answer.out.contains("S4 replaces S3"), "{command:?}");
+        }
+        let answer = raftlab(&["check", &link], "");
+        assert!(answer.code == 0 && answer.out.contains("only safety is checked"), "{}", answer.out);
+    }
+    assert!(raftlab(&["run", "#demo=leader-crash&seed=3"], "").out.contains("S4 replaces S3"));
+    let broken = raftlab(&["check", "#demo=double-vote&seed=77"], "");
+    assert!(broken.code == 0 && broken.out.contains("violated, as in the original"), "{}", broken.out);
+    let many = raftlab(&["run", "--seeds", "5..9", "#demo=leader-crash"], "");
+    assert!(many.err.contains("are not checked") && !many.out.contains("expected"), "{}", many.out);
+}
+
+#[test]
+fn an_own_scenario_keeps_its_captions_and_expectations_with_another_seed() {
+    let own = raftlab(&["link", "-"], "raft 1\ntitle Leader crash\nat 1ms note Mine.\nexpect leader\n").out;
+    let link = format!("{}&seed=7", own.trim());
+    assert!(raftlab(&["run", &link], "").out.contains("Mine."));
+    assert_eq!(raftlab(&["check", &link], "").code, 1);
+}
