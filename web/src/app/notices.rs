@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::tastes::LanguageNotice;
+use super::variant_notice::VariantNotice;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
 use crate::learn::answer_view::AnswerNotice;
@@ -19,6 +20,7 @@ pub fn Notices() -> impl IntoView {
             <OfferNotice />
             <Anew view=move || page.notice.get().map(|notice| view! { <NoticeCard notice /> }) />
             <AnswerNotice />
+            <VariantNotice />
             {language::missing().map(|_| view! { <LanguageNotice /> })}
             <p class="unseen" role="status" aria-live="polite">
                 {move || t(page.live.get())}

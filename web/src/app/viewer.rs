@@ -6,6 +6,7 @@ use super::chunks::TOOLS;
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
 use super::stage::PictureArea;
 use super::{presentation, text as says};
+use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
 use crate::learn::own_cluster_view::OwnClusterCard;
@@ -99,7 +100,7 @@ fn SlimHeader() -> impl IntoView {
     let end = move || presentation::toggle(page);
     view! {
         <header class="viewer-title">
-            <h1 class:unseen=!page.figure.has_story_title>{move || authored(page.title_or(common::UNTITLED_STORY))}</h1>
+            <h1 class:unseen=!page.figure.has_story_title>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h1>
             {(page.embed && page.figure.links).then(|| view! { <PlaygroundLink /> })}
             {(!page.embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
         </header>

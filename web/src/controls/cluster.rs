@@ -1,7 +1,7 @@
 //! The cards that change the cluster: a new one of any size, and other voters for the running one.
 
 use leptos::prelude::*;
-use raft_core::{ServerId, Time};
+use raft_core::ServerId;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_SERVERS, Reconfiguration, Scenario, Who, text};
@@ -80,10 +80,8 @@ fn new_seed(page: Page) {
     let Ok(seed) = getrandom::u32() else {
         return page.tell("No new random seed.", "The browser does not provide random numbers for this page.", "");
     };
-    let mut scenario = page.scenario().as_ref().clone();
-    scenario.seed = seed.into();
     popover::close(page, Popover::Cluster);
-    page.load_variant(scenario, Time::ZERO, true);
+    page.load_with_seed(page.scenario_for_seeds(), seed.into(), None);
 }
 
 /// The card that changes several voters at once.

@@ -2,6 +2,8 @@
 #![cfg(target_arch = "wasm32")]
 
 pub(crate) mod browser;
+pub(crate) mod browser_translation;
+pub(crate) mod direction;
 pub(crate) mod js;
 pub(crate) mod events;
 pub(crate) mod scheduler;

@@ -57,10 +57,11 @@ pub fn tell_height(page: Page) {
         let is_staged = page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Board;
         let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
         let strip = if page.figure.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
+        let notice = browser::find(".variant-notice").map_or(0, |notice| js::number(&notice, "offsetHeight") as i32);
         let height = if is_staged {
             STAGED_HEIGHT as i32
         } else {
-            untrack(|| page.fitted_figure()).height(width as i32) + strip
+            untrack(|| page.fitted_figure()).height(width as i32) + strip + notice
         };
         post_message::resize(page, if page.has_story() { height.max(story_height(width as i32)) } else { height });
     }

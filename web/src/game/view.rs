@@ -11,6 +11,7 @@ use super::hint_view::{HintButton, HintLine};
 use super::table::{self, with_game};
 use super::{link, text as words};
 use crate::dom::browser;
+use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::WithSome as _;
@@ -83,7 +84,7 @@ pub fn LevelTask() -> impl IntoView {
             <div>
                 <b>{move || t(if with_game(page, Game::is_won) { words::SOLVED } else { words::YOUR_GOAL })}</b>
                 <h2 id="level-goal">
-                    {move || authored(about.with(|about| about.first().cloned().unwrap_or_default()))}
+                    {move || directed(authored(about.with(|about| about.first().cloned().unwrap_or_default())))}
                 </h2>
                 <p>{move || t(more())}</p>
             </div>

@@ -9,6 +9,7 @@ use raft_sim_scenario::text::Text;
 use super::course::Course;
 use super::course_view::{go_back, go_on, try_rule};
 use super::{lesson_text as words, library_text};
+use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
@@ -64,7 +65,7 @@ pub fn LessonHead() -> impl IntoView {
     let page = use_page();
     let name = move || {
         let of_course = page.lesson.with_some(|lesson| lesson.number.map(|_| lesson.title.clone()));
-        t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED).into()))
+        directed(t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED).into())))
     };
     if page.embed {
         return view! {
@@ -192,7 +193,7 @@ fn GoOnButton() -> impl IntoView {
                 <small>{t(words::NEW_RULE)}</small>
                 " "
             </When>
-            <span>{words}</span>
+            <span>{move || directed(words())}</span>
         </button>
     }
 }
@@ -271,7 +272,7 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
         };
         view! {
             <button disabled=is_tried on:click=choose>
-                {outcome.map_or_else(|| authored(rule), t)}
+                {directed(outcome.map_or_else(|| authored(rule), t))}
             </button>
         }
     };
@@ -288,13 +289,13 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
 fn Prediction(quiz: Quiz) -> impl IntoView {
     let page = use_page();
     let answer = |(place, answer): (usize, &raft_sim_scenario::Answer)| {
-        view! { <button on:click=move |_| go_on(page, Some(place))>{authored(&answer.text)}</button> }
+        view! { <button on:click=move |_| go_on(page, Some(place))>{directed(authored(&answer.text))}</button> }
     };
     view! {
         <p id="stop-asks">
             <b>{t(words::PREDICT)}</b>
             " "
-            <span>{authored(&quiz.question)}</span>
+            <span>{directed(authored(&quiz.question))}</span>
         </p>
         <div class="answers">{quiz.answers.listed().iter().enumerate().map(answer).collect_view()}</div>
     }

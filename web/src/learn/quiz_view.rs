@@ -6,6 +6,7 @@ use raft_sim_scenario::text::Text;
 use super::counterfactual::CounterfactualOffer;
 use super::exercise_text;
 use super::writing_view::WrittenAnswer;
+use crate::dom::direction::directed;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
@@ -154,7 +155,7 @@ fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
             on:click=move |_| page.answer(place)
         >
             {move || verbatim(turn().map(words::turn).unwrap_or_default())}
-            {move || verbatim(text())}
+            {move || directed(verbatim(text()))}
         </button>
     }
 }

@@ -1,6 +1,7 @@
 //! Many runs of one scenario as the page shows them: their progress, and a histogram of one metric. Plain data.
 
 use raft_core::Time;
+use raft_library::variant::ignore_story_expectations;
 use raft_sim_engine::metrics::seeds::{Measure, Plan, Sample, Summary};
 use raft_sim_scenario::Scenario;
 
@@ -35,6 +36,7 @@ impl Comparison {
     pub fn add(&mut self, found: &[Sample]) {
         if found.len() > self.samples.len() {
             self.samples.extend_from_slice(&found[self.samples.len()..]);
+            ignore_story_expectations(self.plan.scenario(), &mut self.samples);
             self.summary = self.plan.summary(&self.samples);
         }
     }

@@ -44,8 +44,8 @@ fn known(page: Page) -> RwSignal<Option<Comparison>> {
 
 fn begin(page: Page, count: u64) {
     let until = page.now();
-    let text = page.read(|playback| scenario::format(playback.scenario()));
-    // The lines of problems are those of the text that the editor shows.
+    let text = scenario::format(&page.scenario_for_seeds());
+    // The lines of problems are those of the text that the editor shows, or for a variant those of its story.
     let Ok(parsed) = scenario::parse(&text) else { return };
     let plan = Plan::new(parsed, Time::ZERO, Some(until));
     known(page).set(Some(Comparison::new(plan.clone(), until, count)));
@@ -78,10 +78,10 @@ fn go_on(page: Page, runs: &mut Samples) -> bool {
 fn open(page: Page, seed: u64) {
     let run = known(page).with_untracked(|known| {
         let known = known.as_ref()?;
-        Some((known.plan.of_seed(seed), Time(known.run(seed)?.to)))
+        Some((known.plan.scenario().clone(), Time(known.run(seed)?.to)))
     });
     if let Some((scenario, end)) = run {
-        page.load_variant(scenario, end, false);
+        page.load_with_seed(scenario, seed, Some(end));
     }
 }
 
@@ -140,8 +140,11 @@ fn SeedProgress() -> impl IntoView {
     let said = move |running: bool| {
         known.with_some(|known| if known.is_running == running { says::progress(known) } else { Text::default() })
     };
-    let outdated =
-        Memo::new(move |_| known.with_some(|known| page.watch(|playback| known.is_outdated(playback.scenario()))));
+    let outdated = Memo::new(move |_| {
+        page.version.track();
+        page.last_variant().track();
+        known.with_some(|known| known.is_outdated(&page.scenario_for_seeds()))
+    });
     view! {
         <div class="counted">
             <p>{move || t(said(true))}</p>

@@ -8,6 +8,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::browser;
+use crate::dom::direction::directed;
 use crate::dom::widgets::OuterLink;
 use crate::scene::still::StillPicture;
 use crate::scene::translated;
@@ -86,8 +87,8 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
         <div class="link-preview" role="group" aria-label=t("What the recipient gets")>
             <StillPicture picture=Box::new(move || shown.clone()) />
             <div>
-                <b>{authored(title)}</b>
-                <p>{t(words)}</p>
+                <b>{directed(authored(title))}</b>
+                <p>{directed(t(words))}</p>
                 <OuterLink href=link>{t("Open as the recipient")}</OuterLink>
             </div>
         </div>

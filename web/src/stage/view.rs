@@ -11,6 +11,7 @@ use super::log_tools::LogTools;
 use super::menu::ActionMenu;
 use super::{text as words, wall_gesture};
 use crate::dom::browser;
+use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
 use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
@@ -234,7 +235,7 @@ pub fn Poster() -> impl IntoView {
             <span class="disc">
                 <PlayIcon />
             </span>
-            <b>{move || if page.figure.shows(Part::Title) { t("Play") } else { authored(title()) }}</b>
+            <b>{move || directed(if page.figure.shows(Part::Title) { t("Play") } else { authored(title()) })}</b>
         </button>
     }
 }

@@ -65,6 +65,8 @@ pub(crate) mod tasks;
 pub(crate) mod time;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod turns;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod variant;
 
 /// Removes an item from a selection, or adds it at the end.
 pub fn toggle<T: PartialEq>(selection: &mut Vec<T>, item: T) {

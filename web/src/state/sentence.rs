@@ -5,9 +5,11 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use leptos::prelude::*;
 use raft_core::Term;
 use raft_sim_picture::marks::hue;
-use raft_sim_picture::mentions::{Look, mentions, stressed};
+use raft_sim_picture::mentions::{Look, Mention, mentions, stressed};
 use raft_sim_picture::moment::ShownParts;
 
+use crate::dom::direction::direction;
+use crate::dom::flow::Anew;
 use crate::dom::signal::react;
 use crate::scene::highlight::Fact;
 use crate::state::app_state::{Page, use_page};
@@ -80,6 +82,8 @@ struct Piece {
     words: String,
     class: Option<String>,
     fact: Option<Fact>,
+    /// True for a name or a value, which must match the picture even if the browser translates the page.
+    is_verbatim: bool,
 }
 
 /// A translated sentence whose words look like their things.
@@ -87,14 +91,27 @@ struct Piece {
 pub fn Words(said: Memo<String>) -> impl IntoView {
     let page = use_page();
     let pieces = Memo::new(move |_| said.with(|said| pieces(page, said)));
-    let piece = |Piece { words, class, fact }| {
+    let piece = |Piece { words, class, fact, is_verbatim }| {
         view! {
-            <span class=class.unwrap_or_default() data-fact=fact.map(|fact| fact.to_string())>
+            <span
+                class=class.unwrap_or_default()
+                data-fact=fact.map(|fact| fact.to_string())
+                translate=is_verbatim.then_some("no")
+            >
                 {words}
             </span>
         }
     };
-    view! { <span class="sentence">{move || pieces.get().into_iter().map(piece).collect_view()}</span> }
+    // A browser's translation can move words between the pieces, so another sentence reuses none of them.
+    let content = move || {
+        said.with(|_| ());
+        move || pieces.get().into_iter().map(piece).collect_view()
+    };
+    view! {
+        <span class="sentence" dir=move || said.with(|said| direction(said))>
+            <Anew view=content />
+        </span>
+    }
 }
 
 /// Splits a sentence at the names of things that the present moment has.
@@ -111,7 +128,8 @@ fn pieces(page: Page, said: &str) -> Vec<Piece> {
                 };
                 pieces.push(plain(&said[end..words.start]));
                 end = words.end;
-                pieces.push(Piece { words: said[words].into(), class: Some(class), fact });
+                let is_verbatim = matches!(mention, Mention::Server(_) | Mention::Client(_) | Mention::Value(_));
+                pieces.push(Piece { words: said[words].into(), class: Some(class), fact, is_verbatim });
             }
         });
     }

@@ -9,6 +9,7 @@ use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, Node};
 use raft_sim_scenario::text::Text;
 
 use super::visible_lines::{StoryRoom, more_lines};
+use crate::dom::direction::directed;
 use crate::dom::flow::{Each, When};
 use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
@@ -97,9 +98,9 @@ fn StoryItem(line: Arc<StoryLine>, button: NodeRef<html::Button>) -> impl IntoVi
             <button data-fact=fact node_ref=button>
                 <time>{t(Text::verbatim(&line.at))}</time>
                 <span>
-                    <b>{t(&line.title)}</b>
+                    <b>{directed(t(&line.title))}</b>
                     {line.section.map(|section| view! { <span class="ref">{t(common::section(section))}</span> })}
-                    {(!line.detail.is_empty()).then(|| view! { <small>{t(&line.detail)}</small> })}
+                    {(!line.detail.is_empty()).then(|| view! { <small>{directed(t(&line.detail))}</small> })}
                 </span>
             </button>
         </li>

@@ -6,6 +6,7 @@ use raft_sim_scenario::text::Text;
 use super::contents_view::{broken_rule, read};
 use super::room_view::TextRoom;
 use super::text as words;
+use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
@@ -51,11 +52,11 @@ fn Introduction() -> impl IntoView {
         if paragraphs.is_empty() {
             paragraphs.push(t("Press Next to follow this story from stop to stop."));
         }
-        paragraphs.into_iter().map(|words| view! { <p>{words}</p> }).collect_view()
+        paragraphs.into_iter().map(|words| view! { <p>{directed(words)}</p> }).collect_view()
     };
     view! {
         <div class="introduction">
-            <p class="stop-heading">{move || authored(page.title_or(common::UNTITLED_STORY))}</p>
+            <p class="stop-heading">{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</p>
             {about}
             <p class="story-warning">{move || t(broken_rule(page))}</p>
         </div>
@@ -90,7 +91,7 @@ fn Outcome() -> impl IntoView {
     let reason = asked.reason().unwrap_or_default();
     Some(view! {
         <p class="story-outcome">
-            {authored(&asked.quiz.question)} " " <b>{t(asked.verdict().unwrap_or_default())}</b> " "
+            {directed(authored(&asked.quiz.question))} " " <b>{t(asked.verdict().unwrap_or_default())}</b> " "
             <Sentence text=move || reason.clone() />
         </p>
     })

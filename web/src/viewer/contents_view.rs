@@ -5,6 +5,7 @@ use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_explain::storyboard::StopText;
 use raft_sim_scenario::text::Text;
 
+use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, js, scheduler};
@@ -30,7 +31,7 @@ pub fn StoryHead() -> impl IntoView {
     let names = move || t(page.cluster.with(|cluster| common::rule_names(&cluster.bugs, &cluster.rules)));
     view! {
         <div class="story-head">
-            <h2>{move || authored(page.title_or(common::UNTITLED_STORY))}</h2>
+            <h2>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h2>
             <When holds=move || !broken_rule(page).is_empty()>
                 <p class="story-rule" role="note">
                     <b>"⚠ " {names}</b>
@@ -64,7 +65,7 @@ pub fn StopList() -> impl IntoView {
                     <b>{number}</b>
                     " "
                     <span class:hidden-heading=is_hidden>
-                        {move || if is_hidden() { t("After the question") } else { heading.clone() }}
+                        {move || directed(if is_hidden() { t("After the question") } else { heading.clone() })}
                     </span>
                 </button>
             </li>

@@ -62,6 +62,8 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     // A share link has no frame, and opens with the built-in Raft. So does the tab that has the program in its editor.
     let has_program = program::script::key().is_some() || request.arrival == Arrival::Url && history::is_own_entry();
     let lacks_program = route.needs_program && route.frame.is_some() && !has_program;
+    // The tab has kept only the result of another seed or size, which no longer tells that it was a story.
+    let is_varied = run::changes_run(&route.view) && !matches!(route.place, Place::Large(_) | Place::Recording(_));
     let found = match (&route.place, &request.file, &request.left) {
         (Place::Library(name), ..) => return show_library(page, name, request.arrival),
         (Place::Lesson(_), ..) => return opened((code(&COURSE)?.open)(page, &route)),
@@ -71,7 +73,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
             return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
         }
         // The tab still has what the URL leaves out, such as the answers of a program.
-        (.., Some(left)) => Some(left.run.clone()),
+        (.., Some(left)) if !is_varied => Some(left.run.clone()),
         _ if lacks_program => None,
         (Place::Large(_) | Place::Recording(_), ..) => None,
         (_, Some(text), _) | (Place::Text(text), ..) => Some(read(page, text)?),

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_library::variant::{Variant, name_by_title};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
@@ -24,24 +25,51 @@ use crate::state::activity::{
 use crate::state::app_state::{Chosen, Model, Page};
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
+use crate::state::variant::OpenVariant;
 use crate::state::{first_run, scenarios};
-use crate::text::language::authored;
+use crate::text::language::{authored, in_language};
 
 /// The part of a run with a fix that counts as seen. A comparison starts with it.
 const SEEN_OF_A_FIX: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
 pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
-    if opens_viewer(page, &route, run) {
-        return show_story(page, route, run, left);
+    let mut scenario = route.view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?;
+    let mut variant = None;
+    if changes_run(&route.view)
+        && let Some(name) = name_by_title(&run.scenario)
+    {
+        variant = Variant::of(&run.scenario, &scenario, shipped(page, name)?, in_language);
     }
+    if let Some(variant) = &variant {
+        scenario = variant.scenario.clone();
+        // Both belong to the original run.
+        route.answer = None;
+        route.stop = None;
+    }
+    let changed = run.with_scenario(scenario);
+    if opens_viewer(page, &route, &changed) {
+        show_story(page, route, changed, left)?;
+    } else {
+        show_run(page, route, changed, left)?;
+    }
+    page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run.scenario) }));
+    Ok(())
+}
+
+/// Returns true if a link names a seed or a size.
+pub(super) fn changes_run(view: &View) -> bool {
+    view.seed.is_some() || view.servers.is_some()
+}
+
+/// Shows a run outside the viewer.
+fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let view = route.view;
     let sandbox = sandbox_of(page, &route)?;
     if page.embed {
         route.frame = page.figure.frame(route.frame, run.is_drawn());
     }
     let comparison = (view.compare.is_some() && !page.embed).then(|| code(&TOOLS)).transpose()?;
-    let run = run.with_scenario(view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?);
     let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
     if route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board) {
         code(&BOARD)?;
@@ -70,10 +98,9 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
 }
 
 /// Shows a story in the viewer, at the stop of its route.
-fn show_story(page: Page, route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { is_story: true, ..sandbox_of(page, &route)? };
-    let run = run.with_scenario(route.view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?);
     let stops = stops_in(&run).len();
     let stop = route.stop.as_deref().unwrap_or("0");
     let position =

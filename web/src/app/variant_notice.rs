@@ -1,0 +1,61 @@
+//! The notice that a story of the library runs with another seed or size, and so without its captions.
+
+use leptos::prelude::*;
+use raft_sim_engine::share_link::route::{Place, Route};
+
+use crate::dom::flow::Anew;
+use crate::dom::widgets::{CloseButton, OuterLink};
+use crate::dom::{browser, scheduler};
+use crate::embed::figure;
+use crate::state::activity::Layout;
+use crate::state::app_state::use_page;
+use crate::state::place_link::PlaceLink;
+use crate::text::language::t;
+
+/// The notice, for as long as the variant is open. An exam does not reveal its story.
+#[component]
+pub fn VariantNotice() -> impl IntoView {
+    let page = use_page();
+    let dismissed_visit = RwSignal::new(None);
+    let shown = Memo::new(move |_| {
+        let variant = page.last_variant().get()?.variant;
+        let is_open = page.layout.get() == Layout::Tools && page.title.get() == variant.scenario.title;
+        let is_wanted = !page.figure.exam && dismissed_visit.get() != Some(page.visit.get());
+        (is_open && is_wanted).then_some((variant.name, variant.is_cut))
+    });
+    let notice = move || {
+        if page.embed {
+            scheduler::later(0, move || figure::tell_height(page));
+        }
+        let (name, is_cut) = shown.get()?;
+        Some(view! {
+            <div class="notice calm variant-notice" role="status">
+                <p>
+                    {t("This run has another seed or size than the story, so its captions are generated.")} " "
+                    {is_cut.then(|| t("Its script ends early, before a step that is not possible here."))} " "
+                    {page.figure.links.then(|| view! { <OriginalLink name /> })}
+                </p>
+                <CloseButton name="Dismiss" close=move || dismissed_visit.set(Some(page.visit.get_untracked())) />
+            </div>
+        })
+    };
+    view! { <Anew view=notice /> }
+}
+
+/// The link to the story. An embed opens it in another tab, because it has no way back.
+#[component]
+fn OriginalLink(name: &'static str) -> impl IntoView {
+    let route = Route::from(Place::Demo(name.into()));
+    let label = t("Open the original story");
+    if use_page().embed {
+        let href = browser::published() + &route.to_string();
+        view! { <OuterLink href>{label}</OuterLink> }.into_any()
+    } else {
+        view! {
+            <PlaceLink route class="">
+                {label}
+            </PlaceLink>
+        }
+        .into_any()
+    }
+}

@@ -1,0 +1,48 @@
+//! The open run with another seed. A story of the library then becomes a plain run: see [`Variant`].
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_library::variant::{Variant, name_by_title};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
+use raft_sim_scenario::Scenario;
+
+use super::app_state::Page;
+
+/// A variant that a link has opened.
+#[derive(Clone)]
+pub struct OpenVariant {
+    pub variant: Variant,
+    /// The scenario of the link, with its captions and all its steps.
+    pub given: Scenario,
+}
+
+#[derive(Default)]
+struct LastVariant(RwSignal<Option<OpenVariant>>);
+
+impl Page {
+    /// Returns the variant that the last link to a run has opened. Another run may have replaced it since.
+    pub fn last_variant(self) -> RwSignal<Option<OpenVariant>> {
+        self.state::<LastVariant>().0
+    }
+
+    /// Returns the scenario to run with other seeds. For a variant, this is its story, whose script may be longer.
+    pub fn scenario_for_seeds(self) -> Scenario {
+        let scenario = self.scenario();
+        match self.last_variant().get_untracked() {
+            Some(open) if open.variant.scenario == *scenario => open.given,
+            _ => Scenario::clone(&scenario),
+        }
+    }
+
+    /// Opens a scenario with another seed: paused at a time, or else playing from its start.
+    pub fn load_with_seed(self, scenario: Scenario, seed: u64, at: Option<Time>) {
+        // No link contains a program.
+        if name_by_title(&scenario).is_none() || scenario.programs.are_needed() {
+            return self.load_variant(Scenario { seed, ..scenario }, at.unwrap_or_default(), at.is_none());
+        }
+        let place = Place::of_run(&self.labelled().with_scenario(scenario));
+        let view = View { seed: Some(seed), at, ..View::default() };
+        self.go(Route { view, frame: Some(Frame::Tools), ..place.into() });
+    }
+}
