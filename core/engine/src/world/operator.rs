@@ -9,7 +9,8 @@ use core::cmp::Ordering;
 use raft_core::{Change, Input, RoleName, ServerId, Term};
 
 use super::event_log::{Trace, What};
-use crate::world::{OPERATOR, World};
+use super::proposals::OPERATOR;
+use crate::world::World;
 
 /// A request to make a server a voter. It stays open until the change is committed or a leader gives up.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

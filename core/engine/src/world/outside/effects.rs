@@ -14,13 +14,14 @@ use raft_sim_scenario::programs::extensions::ELECTION;
 
 use crate::programs::checks::{Problem, Unchecked};
 use crate::programs::storm::Repeated;
+use crate::world::World;
 use crate::world::event_log::{Trace, What};
 use crate::world::kv_store::{Operation, Request};
 use crate::world::network::{Parcel, Place, Reply};
 use crate::world::node_host::{Alarm, Host, Server, Waiting};
 use crate::world::participant::{OpenRequest, Program, ProgramDisk, Writing};
+use crate::world::proposals::asker;
 use crate::world::standing::Standing;
-use crate::world::{World, asker};
 
 impl World {
     pub(super) fn carry_out_effect(&mut self, id: ServerId, effect: Effect, trace: &mut Trace) -> Result<(), Problem> {

@@ -1,0 +1,65 @@
+//! Actions that cut and heal the links between servers. A link has a direction: it is a pair *(from, to)*.
+
+use alloc::vec::Vec;
+
+use raft_core::ServerId;
+use raft_sim_scenario::{Heal, Who};
+
+use super::ActError;
+use crate::world::World;
+use crate::world::event_log::{Trace, What};
+use crate::world::network::links_between;
+
+impl World {
+    pub(super) fn cut(&mut self, from: Who, to: Who, both: bool, trace: &mut Trace) -> Result<(), ActError> {
+        let links = self.link(from, to, both)?;
+        self.network.cuts.extend(&links);
+        self.write(&mut trace.pages, || What::Cut(links));
+        Ok(())
+    }
+
+    pub(super) fn heal(&mut self, heal: &Heal, trace: &mut Trace) -> Result<(), ActError> {
+        let links = match heal {
+            Heal::All => {
+                self.network.cuts.clear();
+                Vec::new()
+            }
+            Heal::Link { from, to, both } => {
+                let links = self.link(*from, *to, *both)?;
+                self.network.cuts.retain(|link| !links.contains(link));
+                links
+            }
+        };
+        self.write(&mut trace.pages, || What::Healed(links));
+        Ok(())
+    }
+
+    /// Cuts all links between groups. The servers that no group names form one more group.
+    pub(super) fn partition(&mut self, groups: &[Vec<Who>], trace: &mut Trace) -> Result<(), ActError> {
+        let mut named = groups.iter().map(|group| self.resolve_all(group)).collect::<Result<Vec<_>, _>>()?;
+        let rest: Vec<ServerId> = self.ids().filter(|id| !named.iter().any(|group| group.contains(id))).collect();
+        if !rest.is_empty() {
+            named.push(rest);
+        }
+        self.network.cuts = links_between(&named);
+        self.write(&mut trace.pages, || What::Partitioned(named));
+        Ok(())
+    }
+
+    pub(super) fn isolate(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
+        let id = self.resolve(who)?;
+        let others = self.ids().filter(|other| *other != id);
+        let links: Vec<_> = others.flat_map(|other| [(id, other), (other, id)]).collect();
+        self.network.cuts.extend(&links);
+        self.write(&mut trace.pages, || What::Cut(links));
+        Ok(())
+    }
+
+    fn link(&self, from: Who, to: Who, both: bool) -> Result<Vec<(ServerId, ServerId)>, ActError> {
+        let (from, to) = (self.resolve(from)?, self.resolve(to)?);
+        if from == to {
+            return Err(ActError::SameEnds(from));
+        }
+        Ok(if both { alloc::vec![(from, to), (to, from)] } else { alloc::vec![(from, to)] })
+    }
+}

@@ -1,0 +1,141 @@
+//! Actions on messages in flight: hold, release, deliver, drop and duplicate.
+//!
+//! A message is either in the event queue, where it arrives by itself, or *held* in a list of the network.
+
+use alloc::sync::Arc;
+
+use raft_core::Time;
+use raft_sim_scenario::{self as scenario, Action, Select, Which, format_action};
+
+use super::ActError;
+use crate::world::World;
+use crate::world::event_log::{Trace, What};
+use crate::world::event_queue::Event;
+use crate::world::network::{Flight, Loss, Parcel, Place};
+
+impl World {
+    pub(super) fn hold(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
+        let Which::Nth(_) = select.which else {
+            let hold = self.hold_of(select)?;
+            if !self.network.holds.contains(&hold) {
+                self.network.holds.push(hold);
+            }
+            self.write(&mut trace.pages, || What::HoldRule(format_action(action)));
+            return Ok(());
+        };
+        let id = self.one_selected(select)?;
+        if self.network.held.iter().any(|flight| flight.id == id) {
+            return Err(ActError::IsHeld);
+        }
+        if let Some(mut flight) = self.take_flight(id) {
+            Arc::make_mut(&mut flight).held = Some(self.now);
+            self.write(&mut trace.pages, || What::Held(flight.trip()));
+            let place = self.network.held.partition_point(|other| other.id < flight.id);
+            self.network.held.insert(place, flight);
+        }
+        Ok(())
+    }
+
+    pub(super) fn release(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
+        if let Which::Nth(_) = select.which {
+            let id = self.one_selected(select)?;
+            if !self.network.held.iter().any(|flight| flight.id == id) {
+                return Err(ActError::NotHeld);
+            }
+            self.let_go(|flight| flight.id == id, trace);
+            return Ok(());
+        }
+        let hold = self.hold_of(select)?;
+        self.network.holds.retain(|rule| {
+            let covered = hold.link.is_none_or(|link| rule.link == Some(link))
+                && hold.kind.is_none_or(|kind| rule.kind == Some(kind));
+            !covered
+        });
+        self.write(&mut trace.pages, || What::HoldRule(format_action(action)));
+        self.let_go(|flight| hold.matches(flight), trace);
+        Ok(())
+    }
+
+    /// Releases held messages. They continue from their current position.
+    pub(super) fn let_go(&mut self, which: impl Fn(&Flight) -> bool, trace: &mut Trace) {
+        let held = core::mem::take(&mut self.network.held);
+        for mut flight in held {
+            if !which(&flight) {
+                self.network.held.push(flight);
+                continue;
+            }
+            let moved = Arc::make_mut(&mut flight);
+            let stood = self.now.since(moved.held.take().unwrap_or(self.now));
+            moved.sent = moved.sent + stood;
+            moved.due = (moved.due + stood).max(self.now);
+            self.write(&mut trace.pages, || What::Released(flight.trip()));
+            self.schedule(flight.ends(), Event::Arrival(flight));
+        }
+    }
+
+    /// Delivers a message that the reader chose. A server makes no decision about entries that it already has, so
+    /// the record of the arrival says why nothing happens.
+    pub(super) fn deliver_by_hand(&mut self, id: u64, trace: &mut Trace) {
+        let Some(flight) = self.take_flight(id) else { return };
+        let gist = flight.trip().gist;
+        let receiver = flight.to.server();
+        let end_of_log = |world: &World| {
+            let log = world.server(receiver?)?.log();
+            (gist.first().is_some() && log.holds(gist.last())).then(|| log.last())
+        };
+        let before = end_of_log(self).filter(|_| self.protocol() == scenario::Protocol::Raft);
+        trace.delivered += 1;
+        self.arrive(flight, trace);
+        if let Some(What::Arrived(trip)) = trace.pages.last_mut()
+            && trip.id == id
+        {
+            trip.gist.is_redundant = before.is_some() && before == end_of_log(self);
+        }
+    }
+
+    pub(super) fn deliver_now(&mut self, id: u64, trace: &mut Trace) {
+        if let Some(flight) = self.take_flight(id) {
+            trace.delivered += 1;
+            self.arrive(flight, trace);
+        }
+    }
+
+    pub(super) fn drop_flights(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
+        for id in self.selected(select)? {
+            if let Some(flight) = self.take_flight(id) {
+                self.metrics.lost(flight.kind());
+                self.write(&mut trace.pages, || What::Lost(flight.trip(), Loss::Dropped));
+            }
+        }
+        Ok(())
+    }
+
+    /// Duplicates a message. The copy arrives a little later, so that both can be seen.
+    pub(super) fn duplicate(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
+        for id in self.selected(select)? {
+            let Some(original) = self.flights().into_iter().find(|flight| flight.id == id).cloned() else { continue };
+            let behind = Time((original.due.since(original.sent).0 / 8).max(1));
+            let mut copy = Flight { id: self.next_flight(), ..original };
+            if let (Place::Client(client), Parcel::Request { serial, .. }) = (copy.from, &copy.parcel) {
+                self.may_arrive_later(client, *serial);
+            }
+            self.write(&mut trace.pages, || What::Duplicated(copy.trip()));
+            if copy.held.is_some() {
+                self.network.held.push(Arc::new(copy));
+            } else {
+                copy.sent = copy.sent + behind;
+                copy.due = copy.due + behind;
+                self.schedule(copy.ends(), Event::Arrival(Arc::new(copy)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes a message from the queue or from the held messages.
+    fn take_flight(&mut self, id: u64) -> Option<Arc<Flight>> {
+        match self.network.held.binary_search_by_key(&id, |flight| flight.id) {
+            Ok(place) => Some(self.network.held.remove(place)),
+            Err(_) => self.queue.take_arrival(id),
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! The translation between a scenario's description of messages ([`Select`]) and the IDs of messages in flight.
+//!
+//! IDs grow in sending order. A message that the network is going to lose cannot be selected.
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{ServerId, compact};
+use raft_sim_scenario::{End, Select, Which, Who};
+
+use super::ActError;
+use crate::world::World;
+use crate::world::network::{Flight, Hold, Place};
+
+impl World {
+    /// Returns the selected messages in sending order.
+    pub(super) fn selected(&self, select: &Select) -> Result<Vec<u64>, ActError> {
+        match select.which {
+            Which::All => {
+                let hold = self.hold_of(select)?;
+                Ok(self.in_order(|flight| hold.matches(flight)))
+            }
+            _ => Ok(alloc::vec![self.one_selected(select)?]),
+        }
+    }
+
+    /// Returns the one message that a selection means.
+    #[doc(hidden)]
+    pub fn one_selected(&self, select: &Select) -> Result<u64, ActError> {
+        let hold = self.hold_of(select)?;
+        let fits = |flight: &Flight| hold.matches(flight);
+        let one = match select.which {
+            Which::Nth(n @ 2..) => self.in_order(fits).get(n as usize - 1).copied(),
+            _ => self.oldest(fits),
+        };
+        one.ok_or(ActError::NoMessage)
+    }
+
+    /// Returns the words of the scenario language that select this message.
+    pub fn select(&self, id: u64) -> Option<Select> {
+        let flights = self.flights();
+        let flight = flights.iter().find(|flight| flight.id == id && flight.lost.is_none())?;
+        let alike = Hold { link: Some((flight.from, flight.to)), kind: Some(flight.kind()) };
+        let nth = flights.iter().filter(|f| f.lost.is_none() && f.id <= id && alike.matches(f)).count();
+        Some(Select {
+            link: Some((flight.from.end(), flight.to.end())),
+            kind: Some(flight.kind()),
+            which: Which::Nth(u32::try_from(nth).ok()?),
+        })
+    }
+
+    pub(super) fn next_to_settle(&self, group: &[ServerId]) -> Option<u64> {
+        let inside = |place: Place| match place {
+            Place::Server(id) => group.is_empty() || group.contains(&id),
+            Place::Client(_) => true,
+        };
+        let waits =
+            |flight: &Flight| flight.waited && flight.to.server().is_some_and(|to| self.blocked_until(to).is_some());
+        self.oldest(|flight| inside(flight.from) && inside(flight.to) && !waits(flight))
+    }
+
+    /// Returns the matching message in flight that was sent first.
+    fn oldest(&self, fits: impl Fn(&Flight) -> bool) -> Option<u64> {
+        // Held messages are in sending order.
+        let there = |flight: &&Arc<Flight>| flight.lost.is_none() && fits(flight);
+        let held = self.network.held.iter().find(there);
+        held.into_iter().chain(self.queue.arrivals().filter(there)).map(|flight| flight.id).min()
+    }
+
+    /// Returns all matching messages in flight, in sending order.
+    fn in_order(&self, fits: impl Fn(&Flight) -> bool) -> Vec<u64> {
+        let there = |flight: &&Arc<Flight>| flight.lost.is_none() && fits(flight);
+        let all = self.network.held.iter().chain(self.queue.arrivals()).filter(there);
+        let mut ids: Vec<u64> = all.map(|flight| flight.id).collect();
+        compact::sort(&mut ids);
+        ids
+    }
+
+    pub(super) fn hold_of(&self, select: &Select) -> Result<Hold, ActError> {
+        let link = match select.link {
+            Some((from, to)) => Some((self.place(from)?, self.place(to)?)),
+            None => None,
+        };
+        Ok(Hold { link, kind: select.kind })
+    }
+
+    fn place(&self, end: End) -> Result<Place, ActError> {
+        match end {
+            End::Server(who) => self.resolve(who).map(Place::Server),
+            End::Client(id) => self.client(id).map(|_| Place::Client(id)).ok_or(ActError::NoClient(id)),
+        }
+    }
+}
+
+impl Place {
+    /// Returns this end in the form of the scenario language.
+    pub fn end(self) -> End {
+        match self {
+            Place::Server(id) => End::Server(Who::Server(id)),
+            Place::Client(id) => End::Client(id),
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! The loop that drives a server. The protocol does no I/O: it takes an *input*, such as a message, and returns
+//! *effects*, such as messages to send and data to write. The world executes these on its simulated network and disks.
+
+use raft_core::{Effect, Envelope, Input, ServerId};
+use raft_sim_scenario::Protocol;
+
+use super::event_log::{Trace, What};
+use super::network::{Parcel, Place};
+use super::node_host::Server;
+use super::participant::Participant;
+use super::standing::{Standing, sign_of};
+use crate::world::{World, place_of};
+
+impl World {
+    /// Executes a server's effects and gives it the inputs that follow at once, such as a completed write of a fast
+    /// disk, until no effect is left.
+    pub(crate) fn settle_effects(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
+        if self.outside.is_some() {
+            return self.instruct(id, input, trace);
+        }
+        if self.protocol() == Protocol::MultiPaxos {
+            return self.settle_paxos(id, input.map(Into::into), trace);
+        }
+        let mut first = input;
+        let broken = self.checker.violations().len();
+        let mut known = None;
+        loop {
+            self.carry_out(id, trace);
+            let Some(input) = first.take().or_else(|| trace.inputs.pop_front()) else { break };
+            // The fields are borrowed separately, so that the rules can be read while the server changes.
+            let server = place_of(&self.servers, id).and_then(|place| self.servers.get_mut(place));
+            let Some(process) = server.and_then(Server::process_mut) else { break };
+            let sign = sign_of(&input);
+            // Only the server's own steps change this state.
+            let before = known.unwrap_or_else(|| Standing::of(&process.node));
+            let Participant::Raft(node) = &mut process.node else { break };
+            node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
+            let after = Standing::of(&process.node);
+            known = Some(after);
+            self.stepped(id, before, after, sign, trace);
+        }
+        trace.inputs.clear();
+        self.report_violations(broken, trace);
+        self.continue_joins(id, trace);
+    }
+
+    pub(super) fn carry_out(&mut self, id: ServerId, trace: &mut Trace) {
+        let Trace { outbox, pages, inputs, marks, .. } = trace;
+        for effect in outbox.drain() {
+            match effect {
+                Effect::Send(envelope) => {
+                    self.checker.tells(self.now, &envelope);
+                    self.post(envelope);
+                }
+                Effect::Arm(timer, range) => self.arm(id, timer.into(), &range),
+                Effect::Disarm(timer) => self.disarm(id, timer.into()),
+                Effect::Persist(token, write) => {
+                    self.remember(id, &write);
+                    if let Some(token) = self.persist(id, token, write, pages) {
+                        inputs.push_back(Input::Persisted(token));
+                    }
+                }
+                Effect::Apply(range) => {
+                    self.apply(id, *range.start(), *range.end(), pages);
+                    inputs.push_back(Input::Applied(*range.end()));
+                    if let Some(compact) = self.due_snapshot(id, *range.end()) {
+                        inputs.push_back(compact);
+                    }
+                }
+                Effect::Restore(snapshot) => self.restore(id, &snapshot),
+                Effect::Read(read, answer) => self.read_found(id, read, answer),
+                Effect::Answer(proposal, answer) => self.answer(id, proposal, answer),
+                Effect::Note(note) => {
+                    marks.add(id, &note);
+                    self.write(pages, || What::Decided(id, note));
+                }
+            }
+        }
+    }
+
+    fn post(&mut self, envelope: Envelope) {
+        let (from, to) = (Place::Server(envelope.from), Place::Server(envelope.to));
+        self.send(from, to, Parcel::Raft(envelope));
+    }
+}

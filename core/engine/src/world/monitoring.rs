@@ -1,0 +1,95 @@
+//! Reports to the safety checker and the metrics: the data that servers store, and the changes of their state.
+
+use alloc::boxed::Box;
+
+use raft_core::{Durable, Effect, Index, Position, ServerId, Term, Write};
+use raft_sim_scenario::hasher::Digest;
+
+use super::event_log::{Trace, What};
+use super::standing::Standing;
+use crate::world::{World, place_of};
+
+impl World {
+    /// Tells the checker about the log and the vote that a scenario puts on a disk.
+    pub(super) fn recall(&mut self, id: ServerId, disk: &Durable) {
+        let mut previous = Term(0);
+        for (entry, index) in disk.log.iter().zip(1..) {
+            let at = Position { term: entry.term, index: Index(index) };
+            self.checker.stored(self.now, id, at, previous, &entry.payload);
+            previous = entry.term;
+        }
+    }
+
+    /// Tells the checker about the data that a server stores.
+    pub(super) fn remember(&mut self, id: ServerId, write: &Write) {
+        let now = self.now;
+        let (first, entries) = match write {
+            Write::Log { first, entries } => (first, entries),
+            Write::Snapshot { snapshot, .. } => {
+                self.checker.imaged(now, id, snapshot.last, Digest::of(&snapshot.image));
+                let bases = self.servers.iter().map(|server| server.disk().log.base().index);
+                return self.checker.forget(bases.min().unwrap_or_default());
+            }
+            Write::State(_) => return,
+        };
+        if self.metrics.counts() {
+            self.metrics.stored(id, entries.len(), entries.iter().map(|entry| entry.payload.len()).sum());
+        }
+        let place = place_of(&self.servers, id);
+        let Some(process) = place.and_then(|place| self.servers[place].process()) else { return };
+        let mut previous = process.node.log().term(first.previous()).unwrap_or_default();
+        for (entry, index) in entries.iter().zip(first.0..) {
+            let at = Position { term: entry.term, index: Index(index) };
+            self.checker.stored(now, id, at, previous, &entry.payload);
+            previous = entry.term;
+        }
+    }
+
+    /// Tells the checker and the metrics about a step of a server.
+    #[inline(always)]
+    pub(super) fn stepped(
+        &mut self,
+        id: ServerId,
+        before: Standing,
+        after: Standing,
+        sign: Option<ServerId>,
+        trace: &Trace,
+    ) {
+        self.check_standing(id, before, after, trace);
+        if after.leads().is_some() && after.leads() != before.leads() {
+            self.measure_every_ttl(id);
+        }
+        self.measure(id, before, after, sign);
+    }
+
+    /// Tells the checker about a new leader, a leader that changes its own log, and a server whose commit index
+    /// decreases.
+    fn check_standing(&mut self, id: ServerId, before: Standing, after: Standing, trace: &Trace) {
+        let now = self.now;
+        if after.commit < before.commit {
+            self.checker.takes_back(now, id, before.commit, after.commit);
+        }
+        let Some(term) = after.leads() else { return };
+        let place = place_of(&self.servers, id);
+        let Some(process) = place.and_then(|place| self.servers[place].process()) else { return };
+        if before.leads() != Some(term) {
+            self.checker.elected(now, term, id, process.node.log());
+            return;
+        }
+        for effect in trace.outbox.effects() {
+            if let Effect::Persist(_, Write::Log { first, .. }) = effect
+                && *first <= before.last
+            {
+                self.checker.rewritten(now, id, *first);
+            }
+        }
+    }
+
+    /// Records the violations after the first `broken` ones.
+    #[inline(always)]
+    pub(super) fn report_violations(&self, broken: usize, trace: &mut Trace) {
+        for violation in &self.checker.violations()[broken..] {
+            self.write(&mut trace.pages, || What::Violates(Box::new(violation.clone())));
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! The creation of a world from its scenario, and the start of a server from its disk.
+
+use alloc::boxed::Box;
+use alloc::collections::VecDeque;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::compact::SortedMap;
+use raft_core::{Config, Durable, Entry, Index, Membership, Node, Payload, ServerId, Time, compact};
+use raft_sim_scenario::{Protocol, Scenario, Scoped, Start};
+
+use super::client::Client;
+use super::event_log::Trace;
+use super::event_queue::Queue;
+use super::kv_store::{ClientId, Request, Sessions, Store};
+use super::load::Load;
+use super::network::Network;
+use super::node_host::{Disk, Host, Process, Server, Timers};
+use super::outside::Outside;
+use super::participant::Participant;
+use super::progress::Progress;
+use super::rng::Random;
+use super::rules_in_force::InForce;
+use crate::checks::safety::Checker;
+use crate::metrics::Metrics;
+use crate::world::{Setup, World};
+
+impl World {
+    /// Creates the world at the start of a scenario.
+    pub fn new(scenario: &Scenario, trace: &mut Trace) -> World {
+        let members = Membership::with_learners(scenario.servers.iter().copied(), scenario.learners.iter().copied());
+        let mut ids: Vec<ServerId> = members.all();
+        ids.extend(scenario.spares.iter().filter(|id| !members.contains(**id)));
+        compact::sort(&mut ids);
+        ids.dedup();
+        let mut world = World {
+            setup: Arc::new(Setup {
+                protocol: scenario.protocol,
+                random: Random::new(scenario.seed),
+                members,
+                in_force: InForce::with_edits(&scenario.bugs, &scenario.rules),
+                given_term: scenario.starts.iter().filter_map(|it| Some(it.log.last()?.0)).max().unwrap_or_default(),
+            }),
+            settings: Arc::new(Scoped::new(&scenario.settings)),
+            now: Time::ZERO,
+            events: 0,
+            applied: 0,
+            sequence: 0,
+            flights: 0,
+            servers: ids.iter().copied().map(Server::not_started).collect(),
+            clients: Arc::new((1..=scenario.clients).map(|n| Client::new(ClientId(n))).collect()),
+            network: Network::default(),
+            queue: Queue::default(),
+            checker: Checker::of(scenario.protocol),
+            metrics: Metrics::new(ids.iter().copied()),
+            progress: Progress::new(ids.len()),
+            load: Load::default(),
+            joins: Vec::new(),
+            removals: Arc::default(),
+            outside: scenario.programs.are_needed().then(|| Box::new(Outside::new(scenario))),
+        };
+        for id in ids {
+            let start = scenario.starts.iter().find(|start| start.server == id);
+            // A server outside the configuration starts without a configuration.
+            let members =
+                if world.setup.members.contains(id) { world.setup.members.clone() } else { Membership::default() };
+            let disk = disk_of(members, start);
+            world.recall(id, &disk);
+            world.boot(id, disk, start.map_or(Index(0), |start| start.commit), trace);
+        }
+        world.set_load();
+        world
+    }
+
+    /// Starts a server from its disk.
+    pub(crate) fn boot(&mut self, id: ServerId, disk: Durable, commit: Index, trace: &mut Trace) {
+        let config = self.config_of(id);
+        let node = match self.new_program(id) {
+            Some(program) => Participant::Program(Box::new(program)),
+            None if self.protocol() == Protocol::MultiPaxos => self.new_paxos(id, &disk, commit, trace),
+            None => Participant::Raft(Node::start(id, config, disk.clone(), commit, &mut trace.outbox)),
+        };
+        let process = Process {
+            node,
+            disk: Disk { durable: disk, unsynced: VecDeque::new() },
+            timers: Timers::default(),
+            store: Store::default(),
+            waiting: SortedMap::new(),
+            applied: Index(0),
+            reads: SortedMap::new(),
+        };
+        if let Some(server) = self.server_mut(id) {
+            server.host = Host::Up(Box::new(process));
+        }
+        self.settle_effects(id, None, trace);
+    }
+
+    pub(crate) fn config_of(&self, id: ServerId) -> Config {
+        let mut config = self.settings.of_server(id).config();
+        (self.setup.in_force.habits.sets)(&mut config);
+        config
+    }
+}
+
+fn disk_of(members: Membership, start: Option<&Start>) -> Durable {
+    let mut disk = Durable::new(members);
+    let Some(start) = start else { return disk };
+    disk.state.term = start.term;
+    disk.state.voted_for = start.vote;
+    for (term, operation) in &start.log {
+        let payload = match operation {
+            None => Payload::Noop,
+            Some(operation) => {
+                let operation = operation.clone();
+                Payload::Command(Request { client: None, serial: 0, operation, sessions: Sessions::All }.encode(0))
+            }
+        };
+        disk.log.append(Entry { term: *term, payload });
+    }
+    disk
+}

@@ -1,0 +1,52 @@
+//! The timers of servers. A running timer is an event in the world's queue, and its server keeps the key of that event
+//! to cancel it.
+
+use raft_core::{Input, ServerId, Time, Timer};
+use raft_sim_scenario::clock::Pace;
+
+use super::event_log::{Trace, What};
+use super::event_queue::Event;
+use super::node_host::{Alarm, Armed, Host, Server};
+use super::rng::Purpose;
+use crate::world::World;
+
+impl World {
+    pub(crate) fn arm(&mut self, id: ServerId, alarm: Alarm, range: &core::ops::Range<Time>) {
+        self.disarm(id, alarm);
+        let who = [u64::from(id.0), 0];
+        let after = self.setup.random.time(range, Purpose::ElectionTimeout, who, self.now, 0);
+        let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
+        let due = self.now + pace.lasts(after).max(Time(1));
+        let key = self.schedule(due, Event::Timer(id, alarm));
+        let since = self.now;
+        if let Some(process) = self.process_mut(id) {
+            *process.timers.of(alarm) = Some(Armed { since, due, key });
+        }
+    }
+
+    pub(crate) fn disarm(&mut self, id: ServerId, alarm: Alarm) {
+        if let Some(armed) = self.process_mut(id).and_then(|process| process.timers.of(alarm).take()) {
+            self.queue.remove(&(armed.due, armed.key));
+        }
+    }
+
+    /// Fires a server's timer. A paused server receives it when it resumes.
+    pub(super) fn fire(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
+        let blocked = self.blocked_until(id);
+        match self.server_mut(id).map(|server| &mut server.host) {
+            Some(Host::Paused(_, inbox)) => inbox.push(Event::Timer(id, alarm)),
+            Some(Host::Up(process)) => {
+                if let Some(until) = blocked {
+                    return self.fire_after_write(id, alarm, until);
+                }
+                *process.timers.of(alarm) = None;
+                let Ok(timer) = alarm.timer() else { return self.ring(id, alarm, trace) };
+                if timer == Timer::Heartbeat {
+                    self.write(&mut trace.pages, || What::Heartbeats(id));
+                }
+                self.feed(id, Input::TimerFired(timer), trace);
+            }
+            _ => {}
+        }
+    }
+}
