@@ -29,7 +29,7 @@ pub struct Pair {
     runs: [Run; 2],
     traces: [Trace; 2],
     /// The first difference; `None` if there is none so far.
-    parted: Option<Divergence>,
+    divergence: Option<Divergence>,
     same: u64,
 }
 
@@ -95,8 +95,8 @@ impl Pair {
         let mut traces = [Trace::new(), Trace::new()];
         let [first, second] = scenarios;
         let runs = [Run::new(first, &mut traces[0]), Run::new(second, &mut traces[1])];
-        let mut pair = Pair { runs, traces, parted: None, same: 0 };
-        pair.watch(Time::ZERO);
+        let mut pair = Pair { runs, traces, divergence: None, same: 0 };
+        pair.compare_records(Time::ZERO);
         pair
     }
 
@@ -112,18 +112,18 @@ impl Pair {
 
     /// Returns the first difference, as far as it is known.
     pub fn divergence(&self) -> Option<&Divergence> {
-        self.parted.as_ref()
+        self.divergence.as_ref()
     }
 
     /// Returns the number of events that are known to be the same.
     pub fn same(&self) -> u64 {
-        self.parted.as_ref().map_or(self.same, |parted| parted.same)
+        self.divergence.as_ref().map_or(self.same, |divergence| divergence.same)
     }
 
     /// Advances both runs to a time, each by at most `budget` events. Returns true if both have reached it.
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
         for _ in 0..budget {
-            if self.parted.is_some() {
+            if self.divergence.is_some() {
                 let there = |(run, trace): (&mut Run, &mut Trace)| {
                     let there = run.advance(time, budget, trace);
                     trace.drain().for_each(drop);
@@ -143,13 +143,13 @@ impl Pair {
                     self.runs[n].step(&mut self.traces[n]);
                 }
             }
-            self.watch(next);
+            self.compare_records(next);
         }
         false
     }
 
     /// Compares the latest events. Returns true if they are the same in both runs.
-    fn watch(&mut self, at: Time) {
+    fn compare_records(&mut self, at: Time) {
         // The log lines of a program change nothing, and can contain the real time.
         let counts = |record: &Record| !matches!(record.what, What::Notes(..));
         let [first, second] = self.traces.each_mut().map(|trace| trace.drain().filter(counts).collect::<Vec<Record>>());
@@ -159,7 +159,7 @@ impl Pair {
         }
         let differs = first.iter().zip(&second).position(|(a, b)| a != b).unwrap_or(first.len().min(second.len()));
         let first = [first.into_iter().nth(differs), second.into_iter().nth(differs)];
-        self.parted = Some(Divergence { same: self.same, at, first });
+        self.divergence = Some(Divergence { same: self.same, at, first });
     }
 
     /// Returns the current differences.
@@ -178,7 +178,7 @@ pub fn differences(first: &World, second: &World) -> Vec<Difference> {
     };
     let worlds = [first, second];
     differ(None, Aspect::Leader, worlds.map(|world| world.leader().map_or("–".into(), |id| id.to_string())));
-    differ(None, Aspect::Promises, worlds.map(broken));
+    differ(None, Aspect::Promises, worlds.map(violated_properties));
     let mut ids: Vec<ServerId> = worlds.iter().flat_map(|world| world.servers()).map(|server| server.id).collect();
     compact::sort(&mut ids);
     ids.dedup();
@@ -186,7 +186,7 @@ pub fn differences(first: &World, second: &World) -> Vec<Difference> {
         let of = Some(Owner::Server(id));
         let both = worlds.map(|world| world.server(id));
         let [Some(a), Some(b)] = both else {
-            differ(of, Aspect::Presence, both.map(|server| there(server.is_some())));
+            differ(of, Aspect::Presence, both.map(|server| presence(server.is_some())));
             continue;
         };
         let servers = [a, b];
@@ -200,20 +200,20 @@ pub fn differences(first: &World, second: &World) -> Vec<Difference> {
     }
     let clients = first.clients().len().max(second.clients().len()) as u32;
     for id in (1..=clients).map(ClientId) {
-        let told = worlds.map(|world| {
+        let describe_call = worlds.map(|world| {
             let client = world.clients().iter().find(|client| client.id == id);
-            client.map_or_else(|| there(false), |client| client.last_call().map_or("–".into(), told))
+            client.map_or_else(|| presence(false), |client| client.last_call().map_or("–".into(), describe_call))
         });
-        differ(Some(Owner::Client(id)), Aspect::Answer, told);
+        differ(Some(Owner::Client(id)), Aspect::Answer, describe_call);
     }
     found
 }
 
-fn there(is: bool) -> String {
+fn presence(is: bool) -> String {
     if is { "exists".into() } else { "does not exist".into() }
 }
 
-fn broken(world: &World) -> String {
+fn violated_properties(world: &World) -> String {
     let names: Vec<&str> = world.checker().violations().iter().map(|v| v.property().name()).collect();
     if names.is_empty() { "–".into() } else { names.join(", ") }
 }
@@ -237,19 +237,19 @@ fn first_difference(a: &raft_core::Log, b: &raft_core::Log) -> Option<Index> {
 }
 
 /// The maximum number of entries in the text.
-const ENTRIES: u64 = 4;
+const MAX_SHOWN_ENTRIES: u64 = 4;
 
 fn entries(log: &raft_core::Log, from: Index) -> String {
     let last = log.last_index();
     if last < from {
         return format!("ends at index {last}");
     }
-    let shown = Index::all(from..=last.min(Index(from.0 + ENTRIES - 1)));
+    let shown = Index::all(from..=last.min(Index(from.0 + MAX_SHOWN_ENTRIES - 1)));
     let words = shown.filter_map(|index| {
         let entry = log.entry(index)?;
         Some(format!("{index}@{} {}", entry.term, caption(&entry.payload)))
     });
-    let more = if last.0 >= from.0 + ENTRIES { format!(" … {last}") } else { String::new() };
+    let more = if last.0 >= from.0 + MAX_SHOWN_ENTRIES { format!(" … {last}") } else { String::new() };
     words.collect::<Vec<_>>().join(", ") + &more
 }
 
@@ -258,7 +258,7 @@ fn values(store: &crate::world::kv_store::Store) -> String {
     if all.is_empty() { "–".into() } else { all.join(" ") }
 }
 
-fn told(call: &crate::world::client::Call) -> String {
+fn describe_call(call: &crate::world::client::Call) -> String {
     let end = match &call.result {
         None => "waits",
         Some((_, Verdict::Ok(_))) => "ok",

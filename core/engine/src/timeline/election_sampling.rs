@@ -19,7 +19,7 @@ pub const RUNS: u64 = 1_000;
 pub const PATIENCE: Time = Time::seconds(10);
 
 /// The maximum number of events in a run.
-const MOST_EVENTS: usize = 20_000;
+const MAX_EVENTS: usize = 20_000;
 
 /// The result of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,8 +36,8 @@ pub struct Election {
 #[derive(Clone, Debug)]
 pub struct Elections {
     setup: Scenario,
-    present: Option<(u64, Run)>,
-    spent: usize,
+    current: Option<(u64, Run)>,
+    events_in_run: usize,
     found: Vec<Election>,
     silent: Trace,
 }
@@ -45,7 +45,7 @@ pub struct Elections {
 impl Elections {
     /// Creates the sample without any run.
     pub fn new(setup: Scenario) -> Elections {
-        Elections { setup, present: None, spent: 0, found: Vec::new(), silent: Trace::silent() }
+        Elections { setup, current: None, events_in_run: 0, found: Vec::new(), silent: Trace::silent() }
     }
 
     /// Returns the results so far, by seed.
@@ -60,21 +60,21 @@ impl Elections {
             if seed > RUNS {
                 return true;
             }
-            let (before, run) = self.present.get_or_insert_with(|| {
+            let (before, run) = self.current.get_or_insert_with(|| {
                 let run = Run::new(Arc::new(of_seed(&self.setup, seed)), &mut self.silent);
                 (term(&run), run)
             });
             let before = *before;
             let leads = run.world().leader().is_some() && run.steps_done() > 0;
-            let more = !leads && self.spent < MOST_EVENTS && run.next_due().is_some_and(|due| due <= PATIENCE);
+            let more = !leads && self.events_in_run < MAX_EVENTS && run.next_due().is_some_and(|due| due <= PATIENCE);
             if more {
-                self.spent += 1;
+                self.events_in_run += 1;
                 run.step(&mut self.silent);
             } else {
                 let took = leads.then(|| run.world().now());
                 self.found.push(Election { seed, took, terms: term(run).saturating_sub(before) });
-                self.present = None;
-                self.spent = 0;
+                self.current = None;
+                self.events_in_run = 0;
             }
         }
         self.found.len() as u64 >= RUNS
@@ -102,15 +102,15 @@ pub fn setup(scenario: &Scenario, done: usize) -> Scenario {
         last.insert((set.change.name(), set.on), set);
     }
     // No user is there to deliver messages, and writes do not affect an election.
-    let plain =
+    let is_relevant =
         |set: &&Set| !matches!(set.change, Change::Network(Network::Manual) | Change::Load(_) | Change::Speed(_));
-    let heard = if loses_its_leader(scenario) { LOST } else { STARTED };
+    let about = if loses_its_leader(scenario) { LOST } else { STARTED };
     Scenario {
         title: String::from("How long until there is a new leader?"),
-        about: vec![String::from(heard)],
+        about: vec![String::from(about)],
         author: None,
         lang: None,
-        settings: last.into_values().filter(plain).cloned().collect(),
+        settings: last.into_values().filter(is_relevant).cloned().collect(),
         steps: steps(scenario),
         ..scenario.clone()
     }

@@ -133,10 +133,10 @@ impl Search {
                 timeline.approach(self.limit, budget);
                 return Progress::Nowhere;
             }
-            let place = timeline.place();
+            let first_new_record = timeline.place();
             timeline.step();
             let found = match &self.goal {
-                Goal::Next(stop) => timeline.records_from(place).iter().any(|record| stop.is(record)),
+                Goal::Next(stop) => timeline.records_from(first_new_record).iter().any(|record| stop.is(record)),
                 Goal::Holds(predicate) => {
                     let held = core::mem::replace(&mut self.held, timeline.run().world().holds(predicate));
                     self.held && !held

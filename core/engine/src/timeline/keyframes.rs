@@ -7,20 +7,20 @@ use alloc::vec::Vec;
 use crate::world::run::Run;
 
 /// The maximum number of keyframes. A long run keeps so many: each new one replaces an old one.
-const MOST: usize = 512;
+const MAX_KEYFRAMES: usize = 512;
 
 /// The approximate maximum of memory that only keyframes use, in bytes.
-const MOST_BYTES: usize = 24 << 20;
+const MAX_BYTES: usize = 24 << 20;
 
 /// The initial distance between keyframes, in events. Expensive events count more. A shorter distance costs a fifth of
 /// the simulation time with nine servers, and makes a seek faster by at most half a millisecond.
 const FIRST_SPACING: u64 = 256;
 
 /// The distance in events that counts as long.
-const LONG_WAY: u64 = 2_048;
+const LONG_REPLAY: u64 = 2_048;
 
 /// The number of additional keyframes shortly before the current event. They make steps back fast.
-const MOST_NEAR: usize = 8;
+const MAX_NEAR: usize = 8;
 
 /// A copy of the run at one of its events.
 #[derive(Clone, Debug)]
@@ -67,17 +67,17 @@ impl Keyframes {
     }
 
     /// Adds a keyframe after an event if the distance is large enough.
-    pub(super) fn pass(&mut self, run: &Run, records: impl Fn() -> usize) {
+    pub(super) fn add_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
         let effort = run.world().effort();
         if self.all.last().is_none_or(|last| effort >= last.effort + self.spacing) {
             let keyframe = Keyframe::new(run, records());
             self.bytes += keyframe.bytes;
             self.all.push(keyframe);
-            while self.all.len() > MOST || (self.bytes > MOST_BYTES && self.all.len() > MOST_NEAR) {
+            while self.all.len() > MAX_KEYFRAMES || (self.bytes > MAX_BYTES && self.all.len() > MAX_NEAR) {
                 self.thin_out();
             }
         } else if self.spacing > FIRST_SPACING {
-            self.pass_near(run, records);
+            self.add_near_if_due(run, records);
         }
     }
 
@@ -89,7 +89,7 @@ impl Keyframes {
         }
     }
 
-    fn pass_near(&mut self, run: &Run, records: impl Fn() -> usize) {
+    fn add_near_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
         let (effort, spacing) = (run.world().effort(), self.near_spacing());
         match (self.near.front(), self.near.back()) {
             (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + spacing => return,
@@ -102,14 +102,14 @@ impl Keyframes {
         if self.near.is_empty() && effort < self.all[before].effort + spacing {
             return;
         }
-        if self.near.len() == MOST_NEAR {
+        if self.near.len() == MAX_NEAR {
             self.near.pop_front();
         }
         self.near.push_back(Keyframe::new(run, records()));
     }
 
     fn near_spacing(&self) -> u64 {
-        (self.spacing / MOST_NEAR as u64).max(FIRST_SPACING)
+        (self.spacing / MAX_NEAR as u64).max(FIRST_SPACING)
     }
 
     /// Returns the last keyframe for which the condition holds. It also holds for all earlier ones.
@@ -117,13 +117,13 @@ impl Keyframes {
         let far = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
         let near = self.near.partition_point(|keyframe| before(&keyframe.run)).checked_sub(1);
         let far = &self.all[far];
-        near.map(|place| &self.near[place]).filter(|near| near.events() > far.events()).unwrap_or(far)
+        near.map(|index| &self.near[index]).filter(|near| near.events() > far.events()).unwrap_or(far)
     }
 
     /// Returns the last keyframe for which the condition holds. If the distance from there to `than` is long, returns a
     /// later one between them.
     pub(super) fn earlier<'k>(&'k self, than: &'k Keyframe, before: impl Fn(&Run) -> bool) -> &'k Keyframe {
-        let far = than.effort.saturating_sub(self.spacing.max(LONG_WAY));
+        let far = than.effort.saturating_sub(self.spacing.max(LONG_REPLAY));
         let on_the_way = self.all.partition_point(|keyframe| keyframe.effort < far);
         let early = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
         let found = self.all.get(early.max(on_the_way)).unwrap_or(than);
@@ -155,9 +155,9 @@ mod tests {
         let mut run = Run::new(Arc::new(scenario), &mut trace);
         let mut keyframes = Keyframes::new(Keyframe::new(&run, 0));
         while run.world().events() < EVENTS && run.step(&mut trace) {
-            keyframes.pass(&run, || 0);
+            keyframes.add_if_due(&run, || 0);
         }
-        assert_eq!(keyframes.all.len(), MOST);
+        assert_eq!(keyframes.all.len(), MAX_KEYFRAMES);
         assert!(keyframes.spacing > FIRST_SPACING);
         let way = |event: u64| event - keyframes.last(|run| run.world().events() <= event).events();
         let longest = (0..EVENTS).map(way).max();

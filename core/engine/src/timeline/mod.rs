@@ -35,7 +35,7 @@ pub const MOST_BRANCHES: usize = 16;
 
 /// The length of the recent past whose records are always available, unless the replay is too long. The pictures show
 /// this time.
-const REACH: Time = Time::millis(1_500);
+const RECENT_PAST: Time = Time::millis(1_500);
 
 /// The number of events between two removals of old records.
 const SLICE: usize = 8_192;
@@ -55,7 +55,7 @@ pub struct Timeline {
     branches: Vec<Branch>,
     /// The name that the reader gave to this branch; empty without one.
     name: String,
-    listening: Trace,
+    recording: Trace,
     silent: Trace,
 }
 
@@ -100,9 +100,9 @@ impl core::fmt::Display for Refused {
 impl Timeline {
     /// Creates the run of a scenario at its start.
     pub fn new(scenario: Scenario) -> Timeline {
-        let mut listening = Trace::new();
-        let run = Run::new(Arc::new(scenario), &mut listening);
-        let opening: Arc<[Record]> = listening.drain().collect();
+        let mut recording = Trace::new();
+        let run = Run::new(Arc::new(scenario), &mut recording);
+        let opening: Arc<[Record]> = recording.drain().collect();
         Timeline {
             keyframes: Keyframes::new(Keyframe::new(&run, opening.len())),
             run,
@@ -111,7 +111,7 @@ impl Timeline {
             end: Time::ZERO,
             branches: Vec::new(),
             name: String::new(),
-            listening,
+            recording,
             silent: Trace::silent(),
         }
     }
@@ -163,8 +163,8 @@ impl Timeline {
     }
 
     /// Returns the records until now, from a place on.
-    pub fn records_from(&self, place: usize) -> &[Record] {
-        self.records().get(place.saturating_sub(self.recent.first())..).unwrap_or_default()
+    pub fn records_from(&self, index: usize) -> &[Record] {
+        self.records().get(index.saturating_sub(self.recent.first())..).unwrap_or_default()
     }
 
     /// Moves to a time. A long replay takes time; see [`Timeline::approach`].
@@ -176,7 +176,7 @@ impl Timeline {
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
         let time = time.min(LONGEST);
         if time < self.now() {
-            let near = time.since(REACH);
+            let near = time.since(RECENT_PAST);
             self.restore(|run| run.world().now() <= time, |run| run.world().now() <= near);
         } else if self.keyframes.latest() > self.events() {
             self.jump_ahead(time);
@@ -187,7 +187,7 @@ impl Timeline {
                 self.end = self.end.max(time);
                 return true;
             }
-            self.happen();
+            self.execute_event();
         }
         false
     }
@@ -207,7 +207,7 @@ impl Timeline {
         if self.run.next_due().is_none_or(|due| due > LONGEST) {
             return false;
         }
-        self.happen()
+        self.execute_event()
     }
 
     /// Moves back to the moment before the last event. Returns false at the start.
@@ -238,7 +238,7 @@ impl Timeline {
     /// script are removed. A request can name the client after the last one, which the scenario then gets.
     pub fn act(&mut self, action: Action) -> Result<(), Refused> {
         // An action comes after all events of the same time, here and in the replay.
-        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.happen() {}
+        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
         self.act_here(alloc::vec![action])
     }
 
@@ -273,7 +273,7 @@ impl Timeline {
         self.fork(scenario);
         let steps = self.run.steps_done();
         // An expectation can end at the same time.
-        while self.run.steps_done() == steps && !self.run.is_halted() && self.happen() {}
+        while self.run.steps_done() == steps && !self.run.is_halted() && self.execute_event() {}
         Ok(())
     }
 
@@ -291,7 +291,7 @@ impl Timeline {
         }
         let scenario = self.run.with_action_now(text);
         self.rewrite(scenario);
-        self.happen();
+        self.execute_event();
         Ok(end)
     }
 
@@ -318,14 +318,14 @@ impl Timeline {
 
     /// Executes the events of the world that are due now. In a replay, they come before a step of this time.
     fn finish_instant(&mut self) {
-        while self.run.world().next_due().is_some_and(|due| due <= self.now()) && self.happen() {}
+        while self.run.world().next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
     }
 
     /// Adds a text for people at the current time: a mark or a note. The run has the same events as before, so this
     /// starts no branch, and the later steps stay. Returns the latest time that was shown. The later part must be
     /// simulated again.
     pub fn annotate(&mut self, text: Action) -> Result<Time, Refused> {
-        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.happen() {}
+        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
         self.annotate_here(text)
     }
 
@@ -335,7 +335,7 @@ impl Timeline {
         let end = self.end;
         self.seek_event(event.saturating_sub(1));
         self.rewrite(scenario);
-        self.happen();
+        self.execute_event();
         end
     }
 
@@ -376,9 +376,9 @@ impl Timeline {
     }
 
     /// Names a stored branch, or the current one for `None`.
-    pub fn rename(&mut self, place: Option<usize>, name: &str) {
-        let named = match place {
-            Some(place) => self.branches.get_mut(place).map(|branch| &mut branch.name),
+    pub fn rename(&mut self, index: Option<usize>, name: &str) {
+        let named = match index {
+            Some(index) => self.branches.get_mut(index).map(|branch| &mut branch.name),
             None => Some(&mut self.name),
         };
         if let Some(named) = named {
@@ -392,8 +392,8 @@ impl Timeline {
     }
 
     /// Switches to a stored branch at the moment where it separates. The current branch is stored.
-    pub fn take_branch(&mut self, place: usize) -> bool {
-        let Some((end, from)) = self.switch(place) else { return false };
+    pub fn take_branch(&mut self, index: usize) -> bool {
+        let Some((end, from)) = self.switch(index) else { return false };
         self.seek(end);
         self.seek(from);
         true
@@ -401,11 +401,11 @@ impl Timeline {
 
     /// Switches to a stored branch at its start. The current branch is stored. Returns the latest time that was shown
     /// of the branch, and the time at which it separates; the caller moves there.
-    pub fn switch(&mut self, place: usize) -> Option<(Time, Time)> {
-        if place >= self.branches.len() {
+    pub fn switch(&mut self, index: usize) -> Option<(Time, Time)> {
+        if index >= self.branches.len() {
             return None;
         }
-        let taken = self.branches.remove(place);
+        let taken = self.branches.remove(index);
         let name = core::mem::take(&mut self.name);
         self.branches.push(Branch { scenario: self.run.scenario().clone(), from: taken.from, end: self.end, name });
         self.begin_anew(Scenario::clone(&taken.scenario));
@@ -414,38 +414,38 @@ impl Timeline {
     }
 
     /// Removes a stored branch and returns it, so that the caller can undo this.
-    pub fn drop_branch(&mut self, place: usize) -> Option<Branch> {
-        (place < self.branches.len()).then(|| self.branches.remove(place))
+    pub fn drop_branch(&mut self, index: usize) -> Option<Branch> {
+        (index < self.branches.len()).then(|| self.branches.remove(index))
     }
 
     /// Adds a removed branch again if there is room.
-    pub fn put_branch(&mut self, place: usize, branch: Branch) {
+    pub fn put_branch(&mut self, index: usize, branch: Branch) {
         if self.branches.len() < MOST_BRANCHES {
-            self.branches.insert(place.min(self.branches.len()), branch);
+            self.branches.insert(index.min(self.branches.len()), branch);
         }
     }
 
     /// Executes one event and records it if it has no records yet.
-    fn happen(&mut self) -> bool {
-        let news = self.recent.ends_with(self.events());
-        let trace = if news { &mut self.listening } else { &mut self.silent };
+    fn execute_event(&mut self) -> bool {
+        let is_unrecorded = self.recent.ends_with(self.events());
+        let trace = if is_unrecorded { &mut self.recording } else { &mut self.silent };
         if !self.run.step(trace) {
             return false;
         }
-        if news {
-            self.recent.add(self.run.world().events(), self.listening.drain());
+        if is_unrecorded {
+            self.recent.add(self.run.world().events(), self.recording.drain());
         }
         self.end = self.end.max(self.now());
         let Timeline { keyframes, run, recent, .. } = self;
-        keyframes.pass(run, || recent.first() + recent.until(run.world().events()));
+        keyframes.add_if_due(run, || recent.first() + recent.until(run.world().events()));
         true
     }
 
     /// Returns to the last keyframe for which the condition holds. If the recent past has no records there, returns to
     /// an earlier keyframe.
-    fn restore(&mut self, before: impl Fn(&Run) -> bool, not_too_near: impl Fn(&Run) -> bool) {
+    fn restore(&mut self, before: impl Fn(&Run) -> bool, before_recent_past: impl Fn(&Run) -> bool) {
         let nearest = self.keyframes.last(before);
-        let early = self.keyframes.earlier(nearest, not_too_near);
+        let early = self.keyframes.earlier(nearest, before_recent_past);
         let keyframe = if self.recent.covers(early.events()) { nearest } else { early };
         if !self.recent.covers(keyframe.events()) {
             self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);
@@ -463,7 +463,7 @@ impl Timeline {
             self.run = Run::clone(&nearest.run);
             return;
         }
-        let near = time.since(REACH);
+        let near = time.since(RECENT_PAST);
         let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= near);
         if keyframe.events() > self.events() {
             self.run = Run::clone(&keyframe.run);

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use crate::world::event_log::Record;
 
 /// The maximum number of stored records. When it is exceeded, the older half is removed.
-const MOST: usize = 40_000;
+const MAX_RECORDS: usize = 40_000;
 
 /// The records of the events in a range.
 #[derive(Clone, Debug, Default)]
@@ -60,14 +60,14 @@ impl Recent {
     pub(super) fn add(&mut self, event: u64, records: impl Iterator<Item = Record>) {
         self.records.extend(records);
         self.to = event;
-        if self.records.len() <= MOST {
+        if self.records.len() <= MAX_RECORDS {
             return;
         }
         // The cut must lie between two events.
         let middle = self.records[self.records.len() / 2].event;
-        let keep = self.records.partition_point(|record| record.event < middle);
-        self.records.drain(..keep);
-        self.first += keep;
+        let dropped = self.records.partition_point(|record| record.event < middle);
+        self.records.drain(..dropped);
+        self.first += dropped;
         self.from = middle - 1;
     }
 

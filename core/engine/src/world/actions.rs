@@ -26,7 +26,7 @@ use super::node_host::{Condition, Server};
 use crate::world::World;
 
 /// The maximum number of deliveries of `settle`. A cluster that never rests stops there.
-const MOST_SETTLED: usize = 10_000;
+const MAX_DELIVERIES: usize = 10_000;
 
 /// The deliveries that an action has yet to make. A range counts them up to their limit.
 #[derive(Clone, Debug)]
@@ -93,20 +93,20 @@ impl World {
             Action::Deliver(select) => self.deliver_by_hand(self.one_selected(select)?, trace),
             Action::Drop(select) => self.drop_flights(select, trace)?,
             Action::Duplicate(select) => self.duplicate(select, trace)?,
-            Action::Settle(group) => return Ok(Deliveries::Settle(self.resolve_all(group)?, 0..MOST_SETTLED)),
+            Action::Settle(group) => return Ok(Deliveries::Settle(self.resolve_all(group)?, 0..MAX_DELIVERIES)),
             Action::Request { operation, to, by } => {
                 let client = by.unwrap_or(ClientId(1));
                 self.client(client).ok_or(ActError::NoClient(client))?;
                 let server = to.map(|who| self.resolve(who)).transpose()?;
-                self.wish(client, Wish { operation: operation.clone(), server }, trace);
+                self.enqueue_operation(client, Wish { operation: operation.clone(), server }, trace);
             }
             Action::Retry(client) => self.retry(*client, trace)?,
             // The reason for an answer belongs to the question.
             Action::Note(_) if action.reason().is_some() => {}
-            Action::Note(text) => self.write(&mut trace.pages, || What::Says(text.clone())),
-            Action::Stop(text) => self.write(&mut trace.pages, || What::Stops(text.clone())),
-            Action::Ask(quiz) => self.write(&mut trace.pages, || What::Poses(quiz.clone())),
-            Action::Mark(name) => self.write(&mut trace.pages, || What::Marks(name.clone())),
+            Action::Note(text) => self.record(&mut trace.recorder, || What::Says(text.clone())),
+            Action::Stop(text) => self.record(&mut trace.recorder, || What::Stops(text.clone())),
+            Action::Ask(quiz) => self.record(&mut trace.recorder, || What::Poses(quiz.clone())),
+            Action::Mark(name) => self.record(&mut trace.recorder, || What::Marks(name.clone())),
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
         }
@@ -117,7 +117,7 @@ impl World {
         self.progress.acted(self.now, action);
         self.look_around();
         let is_manual = self.settings.network() == scenario::Network::Manual;
-        Deliveries::Due(0..if is_manual { MOST_SETTLED } else { 0 })
+        Deliveries::Due(0..if is_manual { MAX_DELIVERIES } else { 0 })
     }
 
     /// Takes the next delivery of an action; `None` when the action is over.
@@ -145,7 +145,7 @@ impl World {
             Delivery::Settle(id) => self.deliver_now(id, trace),
             Delivery::Due => {
                 if let Some(event) = self.queue.pop_first() {
-                    self.happen(event, trace);
+                    self.handle_event(event, trace);
                 }
             }
         }
@@ -159,11 +159,11 @@ impl World {
             if let Some(process) = self.server_mut(id).and_then(|server| server.process_mut()) {
                 process.node.configure(config, &mut trace.outbox);
             }
-            self.settle_effects(id, None, trace);
+            self.drive_server(id, None, trace);
         }
-        self.write(&mut trace.pages, || What::Changed(format_action(action)));
+        self.record(&mut trace.recorder, || What::Changed(format_action(action)));
         if set.change == Change::Network(scenario::Network::Auto) {
-            self.let_go(|_| true, trace);
+            self.release_held(|_| true, trace);
         }
     }
 

@@ -65,7 +65,7 @@ pub struct Attempt {
     /// True if the last attempt has no answer yet.
     pub open: bool,
     /// The maximum number of attempts before the client gives up.
-    pub(crate) most: u32,
+    pub(crate) max_tries: u32,
     /// The time at which the client stops waiting for the answer, and the place of that event in the queue.
     #[doc(hidden)]
     pub timeout: (Time, u64),
@@ -102,7 +102,7 @@ pub enum Verdict {
 impl Attempt {
     pub(crate) fn first(wish: Wish, asked: ServerId) -> Attempt {
         let timeout = (Time::ZERO, 0);
-        Attempt { wish, asked, tries: 0, maybe: false, open: false, most: MOST_ATTEMPTS, timeout }
+        Attempt { wish, asked, tries: 0, maybe: false, open: false, max_tries: MOST_ATTEMPTS, timeout }
     }
 }
 
@@ -164,25 +164,25 @@ impl Client {
         self.history.iter()
     }
 
-    /// Returns the latest calls, at most `most`, oldest first.
-    pub fn latest(&self, most: usize) -> impl Iterator<Item = &Call> {
-        self.history.iter_from(self.history.len().saturating_sub(most))
+    /// Returns the latest calls, at most `limit`, oldest first.
+    pub fn latest(&self, limit: usize) -> impl Iterator<Item = &Call> {
+        self.history.iter_from(self.history.len().saturating_sub(limit))
     }
 
     /// Returns the calls of one request: the first call and its manual retries.
     pub fn calls(&self, serial: u64) -> impl Iterator<Item = &Call> {
-        let first = self.place(|call| call.serial < serial);
+        let first = self.partition_point(|call| call.serial < serial);
         self.history.iter_from(first).take_while(move |call| call.serial == serial)
     }
 
     /// Returns the operation that was in progress at a time.
     pub fn call_at(&self, at: Time) -> Option<&Call> {
-        let call = self.history.at(self.place(|call| call.invoked <= at).checked_sub(1)?)?;
+        let call = self.history.at(self.partition_point(|call| call.invoked <= at).checked_sub(1)?)?;
         call.result.as_ref().is_none_or(|(ended, _)| *ended >= at).then_some(call)
     }
 
     /// Returns the number of calls for which the condition holds. These calls come first.
-    fn place(&self, before: impl Fn(&Call) -> bool) -> usize {
+    fn partition_point(&self, before: impl Fn(&Call) -> bool) -> usize {
         let (mut low, mut high) = (0, self.history.len());
         while low < high {
             let middle = low + (high - low) / 2;

@@ -8,14 +8,14 @@ use raft_core::{ServerId, Time};
 
 use super::actions::ActError;
 use super::client::{Attempt, Call, Client, MOST_ATTEMPTS, MOST_TRIES, PATIENCE, Verdict, Wish};
-use super::event_log::{Pages, Trace, What};
+use super::event_log::{Recorder, Trace, What};
 use super::event_queue::Event;
 use super::kv_store::{ClientId, Outcome};
 use super::network::{Parcel, Place, Reply};
 use crate::world::World;
 
 /// After so many attempts, a client of programs asks the next server instead of the one that it is told.
-const MOST_REDIRECTS: u32 = 4;
+const MAX_REDIRECTS: u32 = 4;
 
 impl World {
     fn client_mut(&mut self, id: ClientId) -> Option<&mut Client> {
@@ -23,14 +23,14 @@ impl World {
     }
 
     /// Gives a client an operation. The client sends it when no earlier operation is in progress.
-    pub(crate) fn wish(&mut self, id: ClientId, wish: Wish, trace: &mut Trace) {
+    pub(crate) fn enqueue_operation(&mut self, id: ClientId, wish: Wish, trace: &mut Trace) {
         if let Some(client) = self.client_mut(id) {
             client.wishes.push_back(wish);
         }
-        self.next_wish(id, &mut trace.pages);
+        self.start_next_operation(id, &mut trace.recorder);
     }
 
-    fn next_wish(&mut self, id: ClientId, pages: &mut Pages) {
+    fn start_next_operation(&mut self, id: ClientId, recorder: &mut Recorder) {
         let now = self.now;
         let first = self.members_at_start().voters[0];
         let is_free = |client: &&mut Client| client.current.is_none() && !client.is_paused();
@@ -44,10 +44,10 @@ impl World {
         let mut attempt = Attempt::first(wish, asked);
         if self.outside.is_some() {
             // A program can need longer than the servers of this project.
-            attempt.most = MOST_TRIES;
+            attempt.max_tries = MOST_TRIES;
         }
         self.checker.fresh().asks(id, serial, &operation);
-        self.ask(id, attempt, asked, pages);
+        self.send_request(id, attempt, asked, recorder);
     }
 
     /// `retry C1`: the client sends its last request again, with the same serial number (thesis §6.3).
@@ -62,9 +62,9 @@ impl World {
             // The client stops waiting for an answer to its previous attempt.
             let server = attempt.asked;
             attempt.maybe |= attempt.open;
-            attempt.most += 1;
+            attempt.max_tries += 1;
             self.queue.remove(&attempt.timeout);
-            self.ask(id, attempt, server, &mut trace.pages);
+            self.send_request(id, attempt, server, &mut trace.recorder);
             return Ok(());
         }
         let Some(last) = client.last_call().cloned() else { return Err(ActError::AskedNothing(id)) };
@@ -74,12 +74,12 @@ impl World {
         let asked = client.leader.unwrap_or(first);
         let attempt = Attempt {
             tries: last.tries,
-            most: last.tries + MOST_ATTEMPTS,
+            max_tries: last.tries + MOST_ATTEMPTS,
             maybe: !matches!(last.result, Some((_, Verdict::Failed))),
             ..Attempt::first(Wish { operation: last.operation.clone(), server: None }, asked)
         };
         client.history.push(Call { invoked: now, result: None, ..last });
-        self.ask(id, attempt, asked, &mut trace.pages);
+        self.send_request(id, attempt, asked, &mut trace.recorder);
         Ok(())
     }
 
@@ -90,7 +90,7 @@ impl World {
             return Err(ActError::ClientIsPaused(id));
         }
         client.inbox = Some(Vec::new());
-        self.write(&mut trace.pages, || What::ClientPaused(id));
+        self.record(&mut trace.recorder, || What::ClientPaused(id));
         Ok(())
     }
 
@@ -99,7 +99,7 @@ impl World {
         let now = self.now;
         let Some(client) = self.client_mut(id) else { return Err(ActError::NoClient(id)) };
         let Some(inbox) = client.inbox.take() else { return Err(ActError::ClientNotPaused(id)) };
-        self.write(&mut trace.pages, || What::ClientResumed(id));
+        self.record(&mut trace.recorder, || What::ClientResumed(id));
         for event in inbox {
             let is_timeout = matches!(event, Event::ClientTimeout(_));
             let place = (now, self.schedule(now, event));
@@ -107,12 +107,12 @@ impl World {
                 attempt.timeout = place;
             }
         }
-        self.next_wish(id, &mut trace.pages);
+        self.start_next_operation(id, &mut trace.recorder);
         Ok(())
     }
 
     /// Puts an event of a paused client aside. Returns the event if the client runs.
-    pub(crate) fn wait_for_client(&mut self, id: ClientId, event: Event) -> Option<Event> {
+    pub(crate) fn defer_if_paused(&mut self, id: ClientId, event: Event) -> Option<Event> {
         match self.client_mut(id).and_then(|client| client.inbox.as_mut()) {
             Some(inbox) => {
                 inbox.push(event);
@@ -132,7 +132,7 @@ impl World {
     }
 
     /// Sends the request and starts the timeout for its answer.
-    fn ask(&mut self, id: ClientId, mut attempt: Attempt, server: ServerId, pages: &mut Pages) {
+    fn send_request(&mut self, id: ClientId, mut attempt: Attempt, server: ServerId, recorder: &mut Recorder) {
         attempt.asked = server;
         attempt.open = true;
         attempt.tries += 1;
@@ -145,7 +145,7 @@ impl World {
         if let Some(call) = client.last_call_mut() {
             call.tries = tries;
         }
-        self.write(pages, || What::Asks { client: id, server, operation: operation.clone(), tries });
+        self.record(recorder, || What::Asks { client: id, server, operation: operation.clone(), tries });
         self.send(Place::Client(id), Place::Server(server), Parcel::Request { serial, tries, operation });
     }
 
@@ -154,8 +154,8 @@ impl World {
         (due, self.schedule(due, Event::ClientTimeout(id)))
     }
 
-    pub(crate) fn client_hears(&mut self, id: ClientId, serial: u64, tries: u32, reply: Reply, trace: &mut Trace) {
-        let apart = self.reads_apart();
+    pub(crate) fn receive_reply(&mut self, id: ClientId, serial: u64, tries: u32, reply: Reply, trace: &mut Trace) {
+        let apart = self.reads_bypass_log();
         let Some(client) = self.client_mut(id).filter(|client| client.serial == serial) else { return };
         // An earlier refusal does not decide the outcome of this attempt. After a manual retry, the answer to an
         // earlier read without a log entry may be older than the new request.
@@ -167,7 +167,7 @@ impl World {
         self.queue.remove(&attempt.timeout);
         // Two servers can name each other as the leader. A client that never gives up must then ask the others.
         let has_programs = self.outside.is_some();
-        let is_tired = |attempt: &Attempt| has_programs && attempt.tries.is_multiple_of(MOST_REDIRECTS);
+        let is_tired = |attempt: &Attempt| has_programs && attempt.tries.is_multiple_of(MAX_REDIRECTS);
         match reply {
             Reply::Outcome(outcome) => {
                 self.checker.fresh().told(id, serial);
@@ -175,7 +175,7 @@ impl World {
                     outside.answered = Some(attempt.asked);
                 }
                 // A follower may answer a read.
-                if !self.leaves_no_trace(&attempt.wish.operation)
+                if !self.bypasses_log(&attempt.wish.operation)
                     && let Some(client) = self.client_mut(id)
                 {
                     client.leader = Some(attempt.asked);
@@ -184,17 +184,17 @@ impl World {
                     Outcome::Expired => Verdict::Expired,
                     outcome => Verdict::Ok(outcome),
                 };
-                self.end(id, attempt, verdict, &mut trace.pages);
+                self.finish_operation(id, attempt, verdict, &mut trace.recorder);
             }
             Reply::NotLeader(_) if attempt.wish.server.is_some() => {
                 // This attempt was refused. An earlier attempt may still be applied.
                 let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
-                self.end(id, attempt, verdict, &mut trace.pages);
+                self.finish_operation(id, attempt, verdict, &mut trace.recorder);
             }
             Reply::NotLeader(Some(leader))
-                if leader != attempt.asked && attempt.tries < attempt.most && !is_tired(&attempt) =>
+                if leader != attempt.asked && attempt.tries < attempt.max_tries && !is_tired(&attempt) =>
             {
-                self.ask(id, attempt, leader, &mut trace.pages);
+                self.send_request(id, attempt, leader, &mut trace.recorder);
             }
             Reply::NotLeader(_) => {
                 // No server knows a leader: wait a little, then try the next server.
@@ -208,19 +208,19 @@ impl World {
     }
 
     pub(crate) fn client_timeout(&mut self, id: ClientId, trace: &mut Trace) {
-        if self.wait_for_client(id, Event::ClientTimeout(id)).is_none() {
+        if self.defer_if_paused(id, Event::ClientTimeout(id)).is_none() {
             return;
         }
         let Some(client) = self.client_mut(id) else { return };
         client.leader = None;
         let Some(mut attempt) = client.current.take() else { return };
-        attempt.maybe |= attempt.open && !self.leaves_no_trace(&attempt.wish.operation);
-        if attempt.wish.server.is_some() || attempt.tries >= attempt.most {
+        attempt.maybe |= attempt.open && !self.bypasses_log(&attempt.wish.operation);
+        if attempt.wish.server.is_some() || attempt.tries >= attempt.max_tries {
             let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
-            return self.end(id, attempt, verdict, &mut trace.pages);
+            return self.finish_operation(id, attempt, verdict, &mut trace.recorder);
         }
         let next = self.server_after(attempt.asked);
-        self.ask(id, attempt, next, &mut trace.pages);
+        self.send_request(id, attempt, next, &mut trace.recorder);
     }
 
     pub(crate) fn server_after(&self, server: ServerId) -> ServerId {
@@ -229,7 +229,7 @@ impl World {
         self.servers[(place + 1) % self.servers.len()].id
     }
 
-    fn end(&mut self, id: ClientId, attempt: Attempt, verdict: Verdict, pages: &mut Pages) {
+    fn finish_operation(&mut self, id: ClientId, attempt: Attempt, verdict: Verdict, recorder: &mut Recorder) {
         let now = self.now;
         if let (Some(client), Verdict::Ok(outcome)) = (self.client_mut(id), &verdict) {
             client.learn(&attempt.wish.operation, outcome);
@@ -242,7 +242,7 @@ impl World {
             }
         }
         let operation = attempt.wish.operation;
-        self.write(pages, || What::Ended { client: id, operation, verdict });
-        self.next_wish(id, pages);
+        self.record(recorder, || What::Ended { client: id, operation, verdict });
+        self.start_next_operation(id, recorder);
     }
 }

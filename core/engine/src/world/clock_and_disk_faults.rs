@@ -21,7 +21,7 @@ impl World {
     /// `wipe S1`: the disk becomes the disk of a new server.
     pub(crate) fn wipe(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
-        self.stop(id, trace)?;
+        self.crash_if_up(id, trace)?;
         // A server outside the first configuration starts without a configuration.
         let first = self.members_at_start();
         let members = if first.contains(id) { first.clone() } else { Membership::default() };
@@ -29,7 +29,7 @@ impl World {
         if let Some(server) = self.server_mut(id) {
             server.stored = None;
         }
-        self.write(&mut trace.pages, || What::Wiped(id));
+        self.record(&mut trace.recorder, || What::Wiped(id));
         Ok(())
     }
 
@@ -43,9 +43,9 @@ impl World {
         };
         let (first, last) =
             self.server(id).and_then(|server| span(&server.disk().log)).ok_or(ActError::NothingToLose(id))?;
-        self.stop(id, trace)?;
+        self.crash_if_up(id, trace)?;
         self.on_disk(id, |disk| disk.log.truncate(first));
-        self.write(&mut trace.pages, || What::LostEntries { server: id, first, last });
+        self.record(&mut trace.recorder, || What::LostEntries { server: id, first, last });
         Ok(())
     }
 
@@ -54,16 +54,16 @@ impl World {
         let id = self.resolve(who)?;
         let state = self.server(id).map(|server| server.disk().state).unwrap_or_default();
         let Some(vote) = state.voted_for else { return Err(ActError::NoVote(id)) };
-        self.stop(id, trace)?;
+        self.crash_if_up(id, trace)?;
         self.on_disk(id, |disk| disk.state.voted_for = None);
-        self.write(&mut trace.pages, || What::ForgotVote { server: id, vote, term: state.term });
+        self.record(&mut trace.recorder, || What::ForgotVote { server: id, vote, term: state.term });
         Ok(())
     }
 
     /// `force-new-cluster S1`: an entry that no leader appended makes the server the only member of the cluster.
     pub(crate) fn force_new_cluster(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
-        self.stop(id, trace)?;
+        self.crash_if_up(id, trace)?;
         // After `lose`, the log can end before the snapshot, where a configuration would have no effect.
         self.on_disk(id, |disk| {
             if disk.log.last_index() < disk.snapshot.last.index {
@@ -74,7 +74,7 @@ impl World {
         let (term, previous) = (disk.state.term.next(), disk.log.last());
         let payload = Payload::Membership(Arc::new(Membership::with_learners([id], [])));
         let at = Position { term, index: previous.index.next() };
-        let broken = self.checker.violations().len();
+        let known_violations = self.checker.violations().len();
         self.checker.stored(self.now, id, at, previous.term, &payload);
         self.on_disk(id, |disk| {
             disk.state = HardState { term, voted_for: Some(id) };
@@ -82,13 +82,13 @@ impl World {
         });
         // The operator has given up the old cluster, and does not repeat its requests in the new one.
         self.joins.clear();
-        self.write(&mut trace.pages, || What::IsOnlyMember(id));
-        self.report_violations(broken, trace);
+        self.record(&mut trace.recorder, || What::IsOnlyMember(id));
+        self.report_violations(known_violations, trace);
         self.restart(Who::Server(id), trace)
     }
 
     /// Crashes a server if it runs.
-    fn stop(&mut self, id: ServerId, trace: &mut Trace) -> Result<(), ActError> {
+    fn crash_if_up(&mut self, id: ServerId, trace: &mut Trace) -> Result<(), ActError> {
         if self.server(id).is_some_and(Server::is_up) { self.crash(Who::Server(id), trace) } else { Ok(()) }
     }
 
@@ -124,12 +124,12 @@ impl World {
                 *process.timers.of(timer) = Some(Armed { since, due, key });
             }
         }
-        for place in self.queue.expiries(id) {
-            if let Some(event) = self.queue.remove(&place) {
-                self.schedule(now + before.instead_of(pace, place.0.since(now)), event);
+        for key in self.queue.expiries(id) {
+            if let Some(event) = self.queue.remove(&key) {
+                self.schedule(now + before.instead_of(pace, key.0.since(now)), event);
             }
         }
-        self.write(&mut trace.pages, || What::ClockRuns(id, pace));
+        self.record(&mut trace.recorder, || What::ClockRuns(id, pace));
         Ok(())
     }
 }

@@ -20,13 +20,13 @@ use crate::world::World;
 pub(super) const SPAN: Time = Time::millis(100);
 
 /// The most messages in this time that a write of the load can cause for each server.
-const MOST_OF_A_WRITE: u64 = 10;
+const MAX_MESSAGES_PER_WRITE: u64 = 10;
 
 /// So many messages in this time are certainly not too many.
 const FEW: u64 = 100;
 
 /// A message with more entries counts as several.
-const ENTRIES_OF_A_MESSAGE: usize = 64;
+const ENTRIES_PER_MESSAGE: usize = 64;
 
 /// Delivery of messages.
 impl World {
@@ -39,7 +39,7 @@ impl World {
     pub(crate) fn report_full_network(&mut self, trace: &mut Trace) {
         if let Some(full) = self.network.full.as_mut().filter(|full| !full.is_reported) {
             full.is_reported = true;
-            self.write(&mut trace.pages, || What::DropsSurplus);
+            self.record(&mut trace.recorder, || What::DropsSurplus);
         }
     }
 
@@ -61,7 +61,7 @@ impl World {
         }
     }
 
-    pub(crate) fn next_flight(&mut self) -> u64 {
+    pub(crate) fn next_flight_id(&mut self) -> u64 {
         self.flights += 1;
         self.flights
     }
@@ -71,21 +71,21 @@ impl World {
             self.network.full.get_or_insert(Full { since: self.now, is_reported: false });
             return;
         }
-        let id = self.next_flight();
+        let id = self.next_flight_id();
         let who = [from.number(), to.number()];
         let between_servers = matches!((from, to), (Place::Server(_), Place::Server(_)));
         let manual = self.settings.network() == scenario::Network::Manual;
         // With a manual network only the messages between servers wait. Clients' messages arrive at once.
-        let way = if manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
+        let travel_time = if manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
         let percent = self.settings_between(from, to).loss_percent;
         let lost = if self.network.is_cut(from, to) {
             Some(Loss::Cut)
         } else {
             self.setup.random.happens(percent, Purpose::Loss, who, self.now, nth).then_some(Loss::Chance)
         };
-        let left = self.leaves(from, to, &parcel, vote.as_deref());
+        let left = self.transmit(from, to, &parcel, vote.as_deref());
         let is_ordered = self.settings_between(from, to).ordered_links;
-        let due = self.network.in_order(from, to, parcel.lane(), is_ordered, left + way);
+        let due = self.network.in_order(from, to, parcel.lane(), is_ordered, left + travel_time);
         let half = self.now + Time(due.since(self.now).0 / 2);
         let by_hand = manual && between_servers && lost.is_none();
         let held = by_hand.then_some(half);
@@ -110,18 +110,18 @@ impl World {
         if self.queue.arriving() + self.network.held.len() >= MOST_IN_FLIGHT {
             return true;
         }
-        let sent = self.network.sent_lately(self.now, 1);
+        let sent = self.network.count_sent(self.now, 1);
         if sent <= FEW {
             return false;
         }
-        let sent = self.network.sent_lately(self.now, (parcel.entries() / ENTRIES_OF_A_MESSAGE) as u64);
+        let sent = self.network.count_sent(self.now, (parcel.entries() / ENTRIES_PER_MESSAGE) as u64);
         if sent <= MOST_IN_SPAN_LATER {
             return false;
         }
         // The load is a number of writes per second.
-        let of_load = u64::from(self.settings.all().load) * SPAN.0 / 1_000_000 * MOST_OF_A_WRITE;
-        let most = MOST_IN_SPAN + of_load * self.servers.len() as u64;
-        self.network.is_flooded |= sent > most;
+        let of_load = u64::from(self.settings.all().load) * SPAN.0 / 1_000_000 * MAX_MESSAGES_PER_WRITE;
+        let limit = MOST_IN_SPAN + of_load * self.servers.len() as u64;
+        self.network.is_flooded |= sent > limit;
         self.network.is_flooded
     }
 
@@ -134,7 +134,7 @@ impl World {
     }
 
     /// Returns the time at which the last byte of a message has left. A link transmits one message after another.
-    fn leaves(&mut self, from: Place, to: Place, parcel: &Parcel, vote: Option<&Vote>) -> Time {
+    fn transmit(&mut self, from: Place, to: Place, parcel: &Parcel, vote: Option<&Vote>) -> Time {
         let rate = match (from.server(), to.server()) {
             (Some(from), Some(to)) => self.settings.bandwidth(from, to),
             _ => 0,
@@ -153,28 +153,28 @@ impl World {
         let cut = (!flight.waited && self.network.is_cut(flight.from, flight.to)).then_some(Loss::Cut);
         if let Some(loss) = flight.lost.or(cut).or_else(|| self.receiver_down(flight.to)) {
             self.metrics.lost(kind);
-            return self.write(&mut trace.pages, || What::Lost(flight.trip(), loss));
+            return self.record(&mut trace.recorder, || What::Lost(flight.trip(), loss));
         }
         if let Place::Server(id) = flight.to
             && let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id)
         {
             let trip = flight.trip();
             inbox.push(Event::Arrival(Arc::new(Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) })));
-            return self.write(&mut trace.pages, || What::Waits(trip));
+            return self.record(&mut trace.recorder, || What::Waits(trip));
         }
         if let Place::Client(id) = flight.to
             && self.client(id).is_some_and(|client| client.is_paused())
         {
             let trip = flight.trip();
             let waits = Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) };
-            self.wait_for_client(id, Event::Arrival(Arc::new(waits)));
-            return self.write(&mut trace.pages, || What::Waits(trip));
+            self.defer_if_paused(id, Event::Arrival(Arc::new(waits)));
+            return self.record(&mut trace.recorder, || What::Waits(trip));
         }
         if let Place::Server(id) = flight.to
             && let Some(until) = self.blocked_until(id)
         {
             if !flight.waited {
-                self.write(&mut trace.pages, || What::WaitsForDisk(flight.trip()));
+                self.record(&mut trace.recorder, || What::WaitsForDisk(flight.trip()));
             }
             let waits = Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) };
             _ = self.schedule(until, Event::Arrival(Arc::new(waits)));
@@ -185,10 +185,10 @@ impl World {
         } else if self.metrics.counts() {
             self.metrics.arrived(&flight);
         }
-        self.write(&mut trace.pages, || What::Arrived(flight.trip()));
+        self.record(&mut trace.recorder, || What::Arrived(flight.trip()));
         let Flight { from, to, parcel, vote, .. } = Arc::unwrap_or_clone(flight);
         if let Some(vote) = vote {
-            return self.settle_paxos(vote.to, Some(raft_paxos::Input::Vote(vote)), trace);
+            return self.drive_paxos(vote.to, Some(raft_paxos::Input::Vote(vote)), trace);
         }
         match (to, parcel) {
             (Place::Server(id), Parcel::Raft(envelope)) => self.feed(id, Input::Message(envelope), trace),
@@ -196,7 +196,7 @@ impl World {
                 if let Place::Server(from) = from
                     && let Operation::Set { value: body, .. } = operation
                 {
-                    self.give(id, Message { from, body }, trace);
+                    self.feed_program(id, Message { from, body }, trace);
                 } else if let Place::Client(client) = from {
                     let sessions = (self.setup.in_force.habits.sessions)(self.settings.sessions());
                     let request = Request { client: Some(client), serial, operation, sessions };
@@ -204,7 +204,7 @@ impl World {
                 }
             }
             (Place::Client(id), Parcel::Answer { serial, tries, reply }) => {
-                self.client_hears(id, serial, tries, reply, trace);
+                self.receive_reply(id, serial, tries, reply, trace);
             }
             _ => {}
         }

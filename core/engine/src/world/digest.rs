@@ -191,9 +191,9 @@ impl FrozenFields {
                 [1, last.index.0, last.term.0]
             }
             Message::RequestPreVote { next, last } => [6, next.0, last.index.0],
-            Message::PreVoteReply { next, refused } => [7, next.0, why(refused)],
+            Message::PreVoteReply { next, refused } => [7, next.0, refusal_code(refused)],
             Message::TimeoutNow => [8, 0, 0],
-            Message::RequestVoteReply { refused } => [2, why(refused), 0],
+            Message::RequestVoteReply { refused } => [2, refusal_code(refused), 0],
             Message::AppendEntries { previous, entries, commit, .. } => {
                 entries.iter().for_each(|entry| self.entry(entry));
                 [3, previous.index.0, commit.0]
@@ -243,7 +243,7 @@ impl FrozenFields {
     }
 }
 
-fn why(refused: &Option<VoteRefusal>) -> u64 {
+fn refusal_code(refused: &Option<VoteRefusal>) -> u64 {
     match refused {
         None => 0,
         Some(VoteRefusal::StaleTerm { .. }) => 1,

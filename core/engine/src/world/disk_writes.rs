@@ -9,7 +9,7 @@ use alloc::boxed::Box;
 
 use raft_core::{Input, RoleName, ServerId, Time, Timer, Token, Write};
 
-use super::event_log::{Pages, Trace, What};
+use super::event_log::{Recorder, Trace, What};
 use super::event_queue::Event;
 use super::node_host::{Alarm, Host, Server, Unsynced};
 use super::rng::Purpose;
@@ -27,7 +27,13 @@ impl World {
     }
 
     /// Writes to a server's disk; the token comes back at once if that takes no time.
-    pub(super) fn persist(&mut self, id: ServerId, token: Token, write: Write, pages: &mut Pages) -> Option<Token> {
+    pub(super) fn persist(
+        &mut self,
+        id: ServerId,
+        token: Token,
+        write: Write,
+        recorder: &mut Recorder,
+    ) -> Option<Token> {
         let (takes, now, habits) = (self.write_time(id), self.now, self.setup.in_force.habits);
         let blocks = self.settings.of_server(id).disk_blocks;
         let write = match write {
@@ -45,7 +51,7 @@ impl World {
             last => {
                 let due = last.map_or(now, |last| last.due) + takes;
                 if blocks && takes >= self.settings.heartbeat(id) {
-                    self.write(pages, || What::Blocks(id, takes));
+                    self.record(recorder, || What::Blocks(id, takes));
                 }
                 due
             }
@@ -59,7 +65,7 @@ impl World {
     }
 
     /// A disk write is complete.
-    pub(super) fn synced(&mut self, id: ServerId, token: Token, trace: &mut Trace) {
+    pub(super) fn complete_write(&mut self, id: ServerId, token: Token, trace: &mut Trace) {
         self.measure_block(id);
         match self.server_mut(id).map(|server| &mut server.host) {
             Some(Host::Paused(process, inbox)) => {
@@ -69,8 +75,8 @@ impl World {
             }
             Some(Host::Up(process)) => {
                 process.disk.sync(token);
-                self.write(&mut trace.pages, || What::Synced(id));
-                self.settle_effects(id, Some(Input::Persisted(token)), trace);
+                self.record(&mut trace.recorder, || What::Synced(id));
+                self.drive_server(id, Some(Input::Persisted(token)), trace);
             }
             _ => {}
         }
@@ -96,12 +102,12 @@ impl World {
     pub(crate) fn feed(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
         match self.blocked_until(id) {
             Some(until) => _ = self.schedule(until, Event::Input(id, Box::new(input))),
-            None => self.settle_effects(id, Some(input), trace),
+            None => self.drive_server(id, Some(input), trace),
         }
     }
 
     /// An input that waited for the disk reaches its server.
-    pub(super) fn waited(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
+    pub(super) fn handle_delayed_input(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
         match self.server_mut(id).map(|server| &mut server.host) {
             Some(Host::Paused(_, inbox)) => inbox.push(Event::Input(id, Box::new(input))),
             Some(Host::Up(_)) => match input {

@@ -8,77 +8,77 @@ use super::event_log::{Trace, What};
 use super::network::{Parcel, Place};
 use super::node_host::Server;
 use super::participant::Participant;
-use super::standing::{Standing, sign_of};
-use crate::world::{World, place_of};
+use super::standing::{Standing, heartbeat_sender};
+use crate::world::{World, server_index};
 
 impl World {
     /// Executes a server's effects and gives it the inputs that follow at once, such as a completed write of a fast
     /// disk, until no effect is left.
-    pub(crate) fn settle_effects(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
+    pub(crate) fn drive_server(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
         if self.outside.is_some() {
-            return self.instruct(id, input, trace);
+            return self.drive_program(id, input, trace);
         }
         if self.protocol() == Protocol::MultiPaxos {
-            return self.settle_paxos(id, input.map(Into::into), trace);
+            return self.drive_paxos(id, input.map(Into::into), trace);
         }
         let mut first = input;
-        let broken = self.checker.violations().len();
+        let known_violations = self.checker.violations().len();
         let mut known = None;
         loop {
-            self.carry_out(id, trace);
+            self.execute_effects(id, trace);
             let Some(input) = first.take().or_else(|| trace.inputs.pop_front()) else { break };
             // The fields are borrowed separately, so that the rules can be read while the server changes.
-            let server = place_of(&self.servers, id).and_then(|place| self.servers.get_mut(place));
+            let server = server_index(&self.servers, id).and_then(|index| self.servers.get_mut(index));
             let Some(process) = server.and_then(Server::process_mut) else { break };
-            let sign = sign_of(&input);
+            let heartbeat_from = heartbeat_sender(&input);
             // Only the server's own steps change this state.
             let before = known.unwrap_or_else(|| Standing::of(&process.node));
             let Participant::Raft(node) = &mut process.node else { break };
             node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
             let after = Standing::of(&process.node);
             known = Some(after);
-            self.stepped(id, before, after, sign, trace);
+            self.after_server_step(id, before, after, heartbeat_from, trace);
         }
         trace.inputs.clear();
-        self.report_violations(broken, trace);
+        self.report_violations(known_violations, trace);
         self.continue_joins(id, trace);
     }
 
-    pub(super) fn carry_out(&mut self, id: ServerId, trace: &mut Trace) {
-        let Trace { outbox, pages, inputs, marks, .. } = trace;
+    pub(super) fn execute_effects(&mut self, id: ServerId, trace: &mut Trace) {
+        let Trace { outbox, recorder, inputs, marks, .. } = trace;
         for effect in outbox.drain() {
             match effect {
                 Effect::Send(envelope) => {
                     self.checker.tells(self.now, &envelope);
-                    self.post(envelope);
+                    self.send_envelope(envelope);
                 }
                 Effect::Arm(timer, range) => self.arm(id, timer.into(), &range),
                 Effect::Disarm(timer) => self.disarm(id, timer.into()),
                 Effect::Persist(token, write) => {
-                    self.remember(id, &write);
-                    if let Some(token) = self.persist(id, token, write, pages) {
+                    self.check_write(id, &write);
+                    if let Some(token) = self.persist(id, token, write, recorder) {
                         inputs.push_back(Input::Persisted(token));
                     }
                 }
                 Effect::Apply(range) => {
-                    self.apply(id, *range.start(), *range.end(), pages);
+                    self.apply(id, *range.start(), *range.end(), recorder);
                     inputs.push_back(Input::Applied(*range.end()));
                     if let Some(compact) = self.due_snapshot(id, *range.end()) {
                         inputs.push_back(compact);
                     }
                 }
                 Effect::Restore(snapshot) => self.restore(id, &snapshot),
-                Effect::Read(read, answer) => self.read_found(id, read, answer),
-                Effect::Answer(proposal, answer) => self.answer(id, proposal, answer),
+                Effect::Read(read, answer) => self.handle_read_answer(id, read, answer),
+                Effect::Answer(proposal, answer) => self.handle_proposal_answer(id, proposal, answer),
                 Effect::Note(note) => {
                     marks.add(id, &note);
-                    self.write(pages, || What::Decided(id, note));
+                    self.record(recorder, || What::Decided(id, note));
                 }
             }
         }
     }
 
-    fn post(&mut self, envelope: Envelope) {
+    fn send_envelope(&mut self, envelope: Envelope) {
         let (from, to) = (Place::Server(envelope.from), Place::Server(envelope.to));
         self.send(from, to, Parcel::Raft(envelope));
     }

@@ -254,7 +254,7 @@ pub struct Trip {
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     pub(crate) outbox: Outbox,
-    pub(crate) pages: Pages,
+    pub(crate) recorder: Recorder,
     /// The inputs that follow at once from a server's effects. Empty between events.
     pub(crate) inputs: VecDeque<Input>,
     /// The decisions of servers, for the explorer only.
@@ -294,7 +294,7 @@ impl Marks {
 
 /// The recorded events.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Pages {
+pub(crate) struct Recorder {
     silent: bool,
     records: Vec<Record>,
 }
@@ -309,7 +309,7 @@ impl Trace {
     pub fn silent() -> Trace {
         Trace {
             outbox: Outbox::without_notes(),
-            pages: Pages { silent: true, records: Vec::new() },
+            recorder: Recorder { silent: true, records: Vec::new() },
             ..Trace::default()
         }
     }
@@ -323,16 +323,16 @@ impl Trace {
 
     /// Removes and returns the events since the last call.
     pub fn drain(&mut self) -> impl Iterator<Item = Record> + '_ {
-        self.pages.records.drain(..)
+        self.recorder.records.drain(..)
     }
 }
 
-impl Pages {
+impl Recorder {
     pub(crate) fn last_mut(&mut self) -> Option<&mut What> {
         self.records.last_mut().map(|record| &mut record.what)
     }
 
-    pub(crate) fn write(&mut self, at: Time, event: u64, what: impl FnOnce() -> Option<What>) {
+    pub(crate) fn record(&mut self, at: Time, event: u64, what: impl FnOnce() -> Option<What>) {
         if !self.silent {
             self.records.extend(what().map(|what| Record { at, event, what }));
         }

@@ -83,13 +83,13 @@ impl Queue {
 
     pub(crate) fn insert(&mut self, key: Key, event: Event) {
         self.arrivals += usize::from(matches!(event, Event::Arrival(_)));
-        let place = self.events.partition_point(|(other, _)| *other > key);
-        self.events.insert(place, (key, event));
+        let index = self.events.partition_point(|(other, _)| *other > key);
+        self.events.insert(index, (key, event));
     }
 
     pub(crate) fn remove(&mut self, key: &Key) -> Option<Event> {
-        let place = self.events.binary_search_by(|(other, _)| key.cmp(other)).ok()?;
-        let (_, event) = self.events.remove(place);
+        let index = self.events.binary_search_by(|(other, _)| key.cmp(other)).ok()?;
+        let (_, event) = self.events.remove(index);
         self.arrivals -= usize::from(matches!(event, Event::Arrival(_)));
         Some(event)
     }
@@ -124,9 +124,9 @@ impl Queue {
     /// Removes and returns a message in flight.
     pub(crate) fn take_arrival(&mut self, id: u64) -> Option<Arc<Flight>> {
         let is_it = |event: &Event| matches!(event, Event::Arrival(flight) if flight.id == id);
-        let place = self.events.iter().rposition(|(_, event)| is_it(event))?;
+        let index = self.events.iter().rposition(|(_, event)| is_it(event))?;
         self.arrivals -= 1;
-        match self.events.remove(place) {
+        match self.events.remove(index) {
             (_, Event::Arrival(flight)) => Some(flight),
             _ => None,
         }

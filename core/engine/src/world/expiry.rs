@@ -67,7 +67,7 @@ impl World {
         let leads = server.and_then(Server::process).and_then(|process| Standing::of(&process.node).leads());
         // The key was written again, or there is another leader.
         let Some((_, limit)) = self.limit_of(id, written).filter(|_| leads == Some(term)) else { return };
-        self.write(&mut trace.pages, || What::Expires { server: id, key: key.clone(), ttl: limit.ttl });
+        self.record(&mut trace.recorder, || What::Expires { server: id, key: key.clone(), ttl: limit.ttl });
         if !self.removals.iter().any(|removal| removal.written == written) {
             let removal = Removal { key: key.clone(), written, proposed: self.now, applied: None };
             Arc::make_mut(&mut self.removals).push(removal);
@@ -85,7 +85,7 @@ impl World {
     }
 
     /// Records that a server applied the removal of a key.
-    pub(crate) fn expired(&mut self, written: Index, outcome: &Outcome) {
+    pub(crate) fn record_removal(&mut self, written: Index, outcome: &Outcome) {
         let now = self.now;
         let removals = Arc::make_mut(&mut self.removals);
         match outcome {

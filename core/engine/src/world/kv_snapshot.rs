@@ -48,15 +48,15 @@ impl Store {
     /// Encodes the store. Equal stores give equal bytes.
     pub fn image(&self) -> Image {
         let mut bytes = Vec::from([if self.limits.is_empty() { VERSION } else { WITH_LIMITS }]);
-        number(&mut bytes, self.values.len() as u64);
+        put_number(&mut bytes, self.values.len() as u64);
         for (key, value) in self.values.iter() {
-            text(&mut bytes, key);
-            text(&mut bytes, value);
+            put_text(&mut bytes, key);
+            put_text(&mut bytes, value);
         }
-        number(&mut bytes, self.sessions.len() as u64);
+        put_number(&mut bytes, self.sessions.len() as u64);
         for (client, session) in self.sessions.iter() {
-            number(&mut bytes, client.0.into());
-            number(&mut bytes, session.serial);
+            put_number(&mut bytes, client.0.into());
+            put_number(&mut bytes, session.serial);
             let (tag, value) = match session.answer.as_ref().map(|answer| &answer.outcome) {
                 Some(Outcome::Done) => (0, None),
                 Some(Outcome::Value(value)) => (1, value.as_ref()),
@@ -67,21 +67,21 @@ impl Store {
             };
             bytes.push(tag + u8::from(value.is_some()));
             if let Some(value) = value {
-                text(&mut bytes, value);
+                put_text(&mut bytes, value);
             }
             if let Some(Answered { outcome: Outcome::Token(token), .. }) = &session.answer {
-                number(&mut bytes, token.0);
+                put_number(&mut bytes, token.0);
             }
             if let Some(answer) = &session.answer {
-                number(&mut bytes, answer.used.0);
+                put_number(&mut bytes, answer.used.0);
             }
         }
         if !self.limits.is_empty() {
-            number(&mut bytes, self.limits.len() as u64);
+            put_number(&mut bytes, self.limits.len() as u64);
         }
         for (key, Limit { ttl, token, written }) in self.limits.iter() {
-            text(&mut bytes, key);
-            [ttl.0, token.0, written.0].into_iter().for_each(|n| number(&mut bytes, n));
+            put_text(&mut bytes, key);
+            [ttl.0, token.0, written.0].into_iter().for_each(|n| put_number(&mut bytes, n));
         }
         Image::from(&bytes[..])
     }
@@ -149,7 +149,7 @@ fn take_answer(rest: &mut &[u8]) -> Result<Option<Answered>, ImageError> {
 }
 
 /// Adds a number with seven bits per byte, the lowest bits first.
-fn number(bytes: &mut Vec<u8>, mut n: u64) {
+fn put_number(bytes: &mut Vec<u8>, mut n: u64) {
     while n > 0x7f {
         bytes.push(n as u8 | 0x80);
         n >>= 7;
@@ -165,15 +165,15 @@ fn take_number(rest: &mut &[u8]) -> Result<u64, ImageError> {
         n |= u64::from(byte & 0x7f) << shift;
         if byte & 0x80 == 0 {
             // The encoder never writes a last byte of zero or a number that is too large.
-            let one_way = (*byte > 0 || shift == 0) && u64::from(*byte) << shift >> shift == u64::from(*byte);
-            return if one_way { Ok(n) } else { Err(ImageError::Content) };
+            let is_canonical = (*byte > 0 || shift == 0) && u64::from(*byte) << shift >> shift == u64::from(*byte);
+            return if is_canonical { Ok(n) } else { Err(ImageError::Content) };
         }
     }
     Err(ImageError::Content)
 }
 
-fn text(bytes: &mut Vec<u8>, text: &str) {
-    number(bytes, text.len() as u64);
+fn put_text(bytes: &mut Vec<u8>, text: &str) {
+    put_number(bytes, text.len() as u64);
     bytes.extend_from_slice(text.as_bytes());
 }
 

@@ -82,11 +82,11 @@ impl Store {
         {
             let answer = session.answer.as_ref().map(|answer| answer.outcome.clone());
             let recognised = Applied { outcome: answer.unwrap_or(Outcome::Expired), done: false };
-            self.keep(index, request, recognised.outcome.clone());
+            self.update_session(index, request, recognised.outcome.clone());
             return recognised;
         }
         let outcome = self.execute(index, &request.operation);
-        self.keep(index, request, outcome.clone());
+        self.update_session(index, request, outcome.clone());
         Applied { outcome, done: true }
     }
 
@@ -104,7 +104,7 @@ impl Store {
                 None => values.remove(key),
             };
         }
-        if outcome == Outcome::Done { self.limit(index, operation) } else { outcome }
+        if outcome == Outcome::Done { self.update_ttl(index, operation) } else { outcome }
     }
 
     /// Returns false for a write whose fencing token is not valid, and for the removal of a key that was written again.
@@ -119,7 +119,7 @@ impl Store {
     }
 
     /// Starts the time to live of a key, starts it again, or ends it: after a write without `ttl` the key stays.
-    fn limit(&mut self, index: Index, operation: &Operation) -> Outcome {
+    fn update_ttl(&mut self, index: Index, operation: &Operation) -> Outcome {
         let (key, known) = (operation.key(), self.limits.get(operation.key()));
         let Some(ttl) = operation.ttl() else {
             if known.is_some() {
@@ -134,7 +134,7 @@ impl Store {
     }
 
     /// Stores the last answer to a client, and removes the answers that were used least recently.
-    fn keep(&mut self, index: Index, request: &Request, outcome: Outcome) {
+    fn update_session(&mut self, index: Index, request: &Request, outcome: Outcome) {
         let Some(client) = request.client.filter(|_| request.sessions != Sessions::Off) else { return };
         let sessions = Arc::make_mut(&mut self.sessions);
         let session = sessions.get_or_insert_with(client, || Session { serial: 0, answer: None });
@@ -143,8 +143,8 @@ impl Store {
         } else if let Some(answer) = &mut session.answer {
             answer.used = index;
         }
-        let Sessions::Latest(most) = request.sessions else { return };
-        while sessions.values().filter(|session| session.answer.is_some()).count() > usize::from(most) {
+        let Sessions::Latest(max_sessions) = request.sessions else { return };
+        while sessions.values().filter(|session| session.answer.is_some()).count() > usize::from(max_sessions) {
             let oldest =
                 sessions.values_mut().min_by_key(|session| session.answer.as_ref().map_or(Index(u64::MAX), |a| a.used));
             let Some(oldest) = oldest else { return };
@@ -182,11 +182,11 @@ impl Store {
 }
 
 /// The bit for [`Sessions::Off`] in the first number of a command.
-const OFF: u32 = 1 << 31;
+const SESSIONS_OFF: u32 = 1 << 31;
 
 /// The position of the number of sessions in the first number of a command; 0 means all. The client's number has the
 /// bits below.
-const KEPT_AT: u32 = 8;
+const SESSION_LIMIT_SHIFT: u32 = 8;
 
 impl Request {
     /// Encodes the command for the log: client and sessions, serial number, then the words of the operation. Operations
@@ -196,8 +196,8 @@ impl Request {
         let client = self.client.map_or(0, |client| client.0);
         let first = match self.sessions {
             Sessions::All => client,
-            Sessions::Latest(most) => client | u32::from(most) << KEPT_AT,
-            Sessions::Off => client | OFF,
+            Sessions::Latest(max_sessions) => client | u32::from(max_sessions) << SESSION_LIMIT_SHIFT,
+            Sessions::Off => client | SESSIONS_OFF,
         };
         let mut bytes = Vec::with_capacity(24);
         bytes.extend_from_slice(&first.to_le_bytes());
@@ -251,7 +251,9 @@ impl Request {
             .collect::<Result<_, _>>()
             .ok()?;
         let operation = match words.as_slice() {
-            [first, second, word, rest @ ..] if first.is_empty() && second.is_empty() => with_time(word, rest)?,
+            [first, second, word, rest @ ..] if first.is_empty() && second.is_empty() => {
+                decode_ttl_operation(word, rest)?
+            }
             [later, key] if later.is_empty() => Operation::Delete { key: key.clone() },
             [later, key, value] if later.is_empty() => Operation::Append { key: key.clone(), value: value.clone() },
             [key] => Operation::Get { key: key.clone() },
@@ -262,11 +264,11 @@ impl Request {
             _ => return None,
         };
         let first = u32::from_le_bytes(*first);
-        let client = first & ((1 << KEPT_AT) - 1);
-        let sessions = match first & !OFF {
-            _ if first & OFF != 0 => Sessions::Off,
-            few if few >> KEPT_AT == 0 => Sessions::All,
-            few => Sessions::Latest(u16::try_from(few >> KEPT_AT).ok()?),
+        let client = first & ((1 << SESSION_LIMIT_SHIFT) - 1);
+        let sessions = match first & !SESSIONS_OFF {
+            _ if first & SESSIONS_OFF != 0 => Sessions::Off,
+            few if few >> SESSION_LIMIT_SHIFT == 0 => Sessions::All,
+            few => Sessions::Latest(u16::try_from(few >> SESSION_LIMIT_SHIFT).ok()?),
         };
         Some(Request {
             client: (client > 0).then_some(ClientId(client)),
@@ -278,7 +280,7 @@ impl Request {
 }
 
 /// Decodes an operation on a key that expires, from its name and its other words.
-fn with_time(name: &str, words: &[Arc<str>]) -> Option<Operation> {
+fn decode_ttl_operation(name: &str, words: &[Arc<str>]) -> Option<Operation> {
     let number = |word: &str| word.parse::<u64>().ok();
     Some(match (name, words) {
         ("set", [key, value, ttl, lock, index]) => {

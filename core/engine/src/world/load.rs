@@ -14,17 +14,17 @@ use super::node_host::Server;
 use crate::world::World;
 
 /// The maximum number of uncommitted entries. A leader with more takes no more of the load.
-const MOST_OPEN: u64 = 4_096;
+const MAX_UNCOMMITTED: u64 = 4_096;
 
 /// The maximum memory for the entries of a run, in bytes. `raftlab run` and the comparison in the page keep two runs,
 /// and both together stay below 1 GB.
-const MOST_BYTES: u64 = if cfg!(test) { 700_000 } else { 400_000_000 };
+const MAX_BYTES: u64 = if cfg!(test) { 700_000 } else { 400_000_000 };
 
 /// The memory of an entry that is on all servers: its command, and the data that the checks keep.
-const BYTES_OF_AN_ENTRY: u64 = 256;
+const BYTES_PER_ENTRY: u64 = 256;
 
 /// The memory of each server's copy.
-const BYTES_OF_A_COPY: u64 = 32;
+const BYTES_PER_COPY: u64 = 32;
 
 /// The proposal number of every write of the load. No client waits for its answer.
 pub(crate) const PROPOSAL: ProposalId = ProposalId(u64::MAX);
@@ -78,16 +78,16 @@ impl World {
             // With a broken rule, a leader can lack entries that it has committed. It takes no load.
             let open = server.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0));
             // A program that does not report its log only seems to lack them.
-            server.runs() && (self.hides_log(server.id) || open.is_some_and(|open| open < MOST_OPEN))
+            server.runs() && (self.hides_log(server.id) || open.is_some_and(|open| open < MAX_UNCOMMITTED))
         });
         let taker = takes.map(|server| (server.id, server.log().last_index().0 - server.log().base().index.0));
         let Some((id, entries)) = taker else { return self.metrics.loaded(false) };
-        let is_full = self.bytes_of_entries() >= MOST_BYTES;
+        let is_full = self.bytes_of_entries() >= MAX_BYTES;
         let was_full = core::mem::replace(&mut self.load.is_full, is_full);
         if is_full {
             if !was_full {
                 self.load.refused = Some((id, entries));
-                self.write(&mut trace.pages, || What::RefusesLoad(id, entries));
+                self.record(&mut trace.recorder, || What::RefusesLoad(id, entries));
             }
             return self.metrics.loaded(false);
         }
@@ -107,7 +107,7 @@ impl World {
             copies += end - base;
             (first, last) = (first.min(base), last.max(end));
         }
-        BYTES_OF_AN_ENTRY * last.saturating_sub(first) + BYTES_OF_A_COPY * copies
+        BYTES_PER_ENTRY * last.saturating_sub(first) + BYTES_PER_COPY * copies
     }
 
     /// Returns the last leader that refused the load because of the memory that its entries need, and the length of its log.
@@ -164,11 +164,11 @@ mod tests {
     #[test]
     fn a_load_that_would_fill_the_memory_is_refused_with_a_message() {
         let (count, most) = refusals("");
-        assert!(count == 1 && most * BYTES_OF_AN_ENTRY < MOST_BYTES, "{count} {most}");
+        assert!(count == 1 && most * BYTES_PER_ENTRY < MAX_BYTES, "{count} {most}");
         let (count, entries) = refusals("set snapshot-every 500\n");
         assert!(count == 0 && entries > most, "snapshots make room: {entries}");
         // The checks keep the entries that a crashed server lacks.
         let (count, entries) = refusals("set snapshot-every 500\nat 0ms crash S3\n");
-        assert!(count == 1 && entries * BYTES_OF_AN_ENTRY < MOST_BYTES, "{count} {entries}");
+        assert!(count == 1 && entries * BYTES_PER_ENTRY < MAX_BYTES, "{count} {entries}");
     }
 }

@@ -30,8 +30,8 @@ impl MessageSummary {
                 (Position { term, index }, entries.len())
             }
             // The receiver's log matches up to this index, so the receiver knows the term.
-            Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => (at(*matched), 0),
-            Message::HeartbeatReply { verified, .. } => (at(*verified), 0),
+            Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => (without_term(*matched), 0),
+            Message::HeartbeatReply { verified, .. } => (without_term(*verified), 0),
             _ => (Position::default(), 0),
         };
         MessageSummary::new(envelope.term, last, entries)
@@ -45,8 +45,8 @@ impl MessageSummary {
 
     fn new(term: Term, last: Position, entries: usize) -> MessageSummary {
         MessageSummary {
-            term: small(term.0),
-            last: (small(last.term.0), small(last.index.0)),
+            term: saturating_u32(term.0),
+            last: (saturating_u32(last.term.0), saturating_u32(last.index.0)),
             entries: entries.try_into().unwrap_or(u16::MAX),
             is_redundant: false,
         }
@@ -81,10 +81,10 @@ impl MessageSummary {
     }
 }
 
-fn at(index: Index) -> Position {
+fn without_term(index: Index) -> Position {
     Position { term: Term(0), index }
 }
 
-fn small(number: u64) -> u32 {
+fn saturating_u32(number: u64) -> u32 {
     number.try_into().unwrap_or(u32::MAX)
 }

@@ -54,7 +54,7 @@ use raft_sim_scenario::{Protocol, Scoped};
 
 use self::broken_rules::Bug;
 use self::client::Client;
-use self::event_log::{Pages, Trace, What};
+use self::event_log::{Recorder, Trace, What};
 use self::event_queue::{Event, Queue};
 use self::expiry::Removal;
 use self::kv_store::ClientId;
@@ -154,8 +154,8 @@ impl World {
     /// Returns the effort to get here from the start, counted in events. An event that makes a server apply its whole
     /// log counts as many.
     pub(crate) fn effort(&self) -> u64 {
-        const ENTRIES_OF_AN_EVENT: u64 = 8;
-        self.events + self.applied / ENTRIES_OF_AN_EVENT
+        const ENTRIES_PER_EVENT: u64 = 8;
+        self.events + self.applied / ENTRIES_PER_EVENT
     }
 
     /// Returns the approximate memory of a clone that does not change: all data outside shared chunks, and the list of
@@ -174,7 +174,7 @@ impl World {
 
     /// Returns one server.
     pub fn server(&self, id: ServerId) -> Option<&Server> {
-        self.servers.get(place_of(&self.servers, id)?)
+        self.servers.get(server_index(&self.servers, id)?)
     }
 
     /// Returns the configuration at the start.
@@ -288,14 +288,14 @@ impl World {
         self.reach(due);
         let Some(event) = self.queue.pop_first() else { return false };
         self.events += 1;
-        self.happen(event, trace);
+        self.handle_event(event, trace);
         true
     }
 
-    /// Lets the events happen that are due until `time`, but at most `most` of them.
+    /// Lets the events happen that are due until `time`, but at most `limit` of them.
     #[doc(hidden)]
-    pub fn step_until(&mut self, time: Time, most: usize, trace: &mut Trace) {
-        for _ in 0..most {
+    pub fn step_until(&mut self, time: Time, limit: usize, trace: &mut Trace) {
+        for _ in 0..limit {
             if self.next_due().is_none_or(|due| due > time) {
                 return;
             }
@@ -314,12 +314,12 @@ impl World {
         self.now = self.now.max(time);
     }
 
-    pub(crate) fn happen(&mut self, event: Event, trace: &mut Trace) {
+    pub(crate) fn handle_event(&mut self, event: Event, trace: &mut Trace) {
         match event {
             Event::Arrival(flight) => self.arrive(flight, trace),
-            Event::Timer(id, timer) => self.fire(id, timer, trace),
-            Event::Synced(id, token) => self.synced(id, token, trace),
-            Event::Input(id, input) => self.waited(id, *input, trace),
+            Event::Timer(id, timer) => self.fire_timer(id, timer, trace),
+            Event::Synced(id, token) => self.complete_write(id, token, trace),
+            Event::Input(id, input) => self.handle_delayed_input(id, *input, trace),
             Event::ClientTimeout(id) => self.client_timeout(id, trace),
             Event::Operator => self.operator_timeout(trace),
             Event::Load => self.load_writes(trace),
@@ -328,8 +328,8 @@ impl World {
         self.report_full_network(trace);
     }
 
-    pub(crate) fn write(&self, pages: &mut Pages, what: impl FnOnce() -> What) {
-        pages.write(self.now, self.events, || {
+    pub(crate) fn record(&self, recorder: &mut Recorder, what: impl FnOnce() -> What) {
+        recorder.record(self.now, self.events, || {
             let what = what();
             (self.settings.all().load == 0 || !what.is_of_an_entry()).then_some(what)
         });
@@ -352,8 +352,8 @@ impl World {
     }
 
     pub(crate) fn server_mut(&mut self, id: ServerId) -> Option<&mut Server> {
-        let place = place_of(&self.servers, id)?;
-        self.servers.get_mut(place)
+        let index = server_index(&self.servers, id)?;
+        self.servers.get_mut(index)
     }
 
     pub(crate) fn process_mut(&mut self, id: ServerId) -> Option<&mut Process> {
@@ -362,7 +362,7 @@ impl World {
 }
 
 /// Returns the position of a server in the list. It nearly always follows from the server's number.
-fn place_of(servers: &[Server], id: ServerId) -> Option<usize> {
+fn server_index(servers: &[Server], id: ServerId) -> Option<usize> {
     let usual = (id.0 as usize).wrapping_sub(1);
     match servers.get(usual) {
         Some(server) if server.id == id => Some(usual),

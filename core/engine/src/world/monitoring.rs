@@ -7,11 +7,11 @@ use raft_sim_scenario::hasher::Digest;
 
 use super::event_log::{Trace, What};
 use super::standing::Standing;
-use crate::world::{World, place_of};
+use crate::world::{World, server_index};
 
 impl World {
     /// Tells the checker about the log and the vote that a scenario puts on a disk.
-    pub(super) fn recall(&mut self, id: ServerId, disk: &Durable) {
+    pub(super) fn check_initial_log(&mut self, id: ServerId, disk: &Durable) {
         let mut previous = Term(0);
         for (entry, index) in disk.log.iter().zip(1..) {
             let at = Position { term: entry.term, index: Index(index) };
@@ -21,7 +21,7 @@ impl World {
     }
 
     /// Tells the checker about the data that a server stores.
-    pub(super) fn remember(&mut self, id: ServerId, write: &Write) {
+    pub(super) fn check_write(&mut self, id: ServerId, write: &Write) {
         let now = self.now;
         let (first, entries) = match write {
             Write::Log { first, entries } => (first, entries),
@@ -35,8 +35,8 @@ impl World {
         if self.metrics.counts() {
             self.metrics.stored(id, entries.len(), entries.iter().map(|entry| entry.payload.len()).sum());
         }
-        let place = place_of(&self.servers, id);
-        let Some(process) = place.and_then(|place| self.servers[place].process()) else { return };
+        let index = server_index(&self.servers, id);
+        let Some(process) = index.and_then(|index| self.servers[index].process()) else { return };
         let mut previous = process.node.log().term(first.previous()).unwrap_or_default();
         for (entry, index) in entries.iter().zip(first.0..) {
             let at = Position { term: entry.term, index: Index(index) };
@@ -47,19 +47,19 @@ impl World {
 
     /// Tells the checker and the metrics about a step of a server.
     #[inline(always)]
-    pub(super) fn stepped(
+    pub(super) fn after_server_step(
         &mut self,
         id: ServerId,
         before: Standing,
         after: Standing,
-        sign: Option<ServerId>,
+        heartbeat_from: Option<ServerId>,
         trace: &Trace,
     ) {
         self.check_standing(id, before, after, trace);
         if after.leads().is_some() && after.leads() != before.leads() {
             self.measure_every_ttl(id);
         }
-        self.measure(id, before, after, sign);
+        self.measure(id, before, after, heartbeat_from);
     }
 
     /// Tells the checker about a new leader, a leader that changes its own log, and a server whose commit index
@@ -70,8 +70,8 @@ impl World {
             self.checker.takes_back(now, id, before.commit, after.commit);
         }
         let Some(term) = after.leads() else { return };
-        let place = place_of(&self.servers, id);
-        let Some(process) = place.and_then(|place| self.servers[place].process()) else { return };
+        let index = server_index(&self.servers, id);
+        let Some(process) = index.and_then(|index| self.servers[index].process()) else { return };
         if before.leads() != Some(term) {
             self.checker.elected(now, term, id, process.node.log());
             return;
@@ -85,11 +85,11 @@ impl World {
         }
     }
 
-    /// Records the violations after the first `broken` ones.
+    /// Records the violations after the first `known_violations`.
     #[inline(always)]
-    pub(super) fn report_violations(&self, broken: usize, trace: &mut Trace) {
-        for violation in &self.checker.violations()[broken..] {
-            self.write(&mut trace.pages, || What::Violates(Box::new(violation.clone())));
+    pub(super) fn report_violations(&self, known_violations: usize, trace: &mut Trace) {
+        for violation in &self.checker.violations()[known_violations..] {
+            self.record(&mut trace.recorder, || What::Violates(Box::new(violation.clone())));
         }
     }
 }

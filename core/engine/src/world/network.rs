@@ -170,8 +170,8 @@ impl Flight {
     /// Returns its progress at a time, in thousandths of the distance.
     pub fn progress(&self, now: Time) -> u64 {
         let at = self.held.unwrap_or(now).since(self.sent).0;
-        let way = self.due.since(self.sent).0;
-        at.saturating_mul(1_000).checked_div(way).map_or(500, |part| part.min(1_000))
+        let travel_time = self.due.since(self.sent).0;
+        at.saturating_mul(1_000).checked_div(travel_time).map_or(500, |part| part.min(1_000))
     }
 
     /// Returns the time of its next event: it arrives, or it is lost.
@@ -275,7 +275,7 @@ impl Network {
 
     /// Counts messages, and returns their number in the current [`SPAN`].
     #[inline]
-    pub(crate) fn sent_lately(&mut self, now: Time, messages: u64) -> u64 {
+    pub(crate) fn count_sent(&mut self, now: Time, messages: u64) -> u64 {
         if now >= self.lately.0 {
             self.lately = (now + SPAN, 0);
         }

@@ -140,7 +140,7 @@ pub struct Unsynced {
 pub(crate) struct Timers {
     armed: [Option<Armed>; Timer::ALL.len()],
     /// The timers that only a program has.
-    further: Vec<Option<Armed>>,
+    custom: Vec<Option<Armed>>,
 }
 
 /// A timer of a server: one of Raft, or a further one of a program, by its place in the list.
@@ -155,8 +155,8 @@ impl From<Timer> for Alarm {
 
 impl Alarm {
     /// Returns a further timer of a program.
-    pub(crate) fn further(place: usize) -> Alarm {
-        Alarm(Timer::ALL.len() + place)
+    pub(crate) fn custom(index: usize) -> Alarm {
+        Alarm(Timer::ALL.len() + index)
     }
 
     /// Returns the timer of Raft, or the place of a further one.
@@ -175,15 +175,15 @@ pub(crate) struct Armed {
 
 impl Timers {
     pub(crate) fn of(&mut self, alarm: impl Into<Alarm>) -> &mut Option<Armed> {
-        let Alarm(place) = alarm.into();
-        if place < Timer::ALL.len() {
-            return &mut self.armed[place];
+        let Alarm(index) = alarm.into();
+        if index < Timer::ALL.len() {
+            return &mut self.armed[index];
         }
-        let place = place - Timer::ALL.len();
-        if self.further.len() <= place {
-            self.further.resize(place + 1, None);
+        let index = index - Timer::ALL.len();
+        if self.custom.len() <= index {
+            self.custom.resize(index + 1, None);
         }
-        &mut self.further[place]
+        &mut self.custom[index]
     }
 
     fn get(&self, timer: Timer) -> Option<Armed> {
@@ -192,8 +192,8 @@ impl Timers {
 
     /// Returns all running timers.
     pub(crate) fn all(&self) -> impl Iterator<Item = (Alarm, Armed)> {
-        let all = self.armed.iter().chain(&self.further).enumerate();
-        all.filter_map(|(place, armed)| Some((Alarm(place), (*armed)?)))
+        let all = self.armed.iter().chain(&self.custom).enumerate();
+        all.filter_map(|(index, armed)| Some((Alarm(index), (*armed)?)))
     }
 }
 

@@ -86,15 +86,15 @@ impl World {
         // A leader refuses every change until it has committed an entry of its own term.
         let ready = settled && free && process.log().term(view.commit) == Some(view.term);
         let term = view.term;
-        for (place, join) in self.joins.clone().into_iter().enumerate().rev() {
+        for (index, join) in self.joins.clone().into_iter().enumerate().rev() {
             let votes =
                 self.server(leader).and_then(|server| server.view()).is_some_and(|v| v.members.votes(join.server));
             match join.term.cmp(&term) {
-                Ordering::Equal if self.is_joining(leader, join.server).is_none() => _ = self.joins.remove(place),
-                Ordering::Less if votes => self.joins[place].term = term,
+                Ordering::Equal if self.is_joining(leader, join.server).is_none() => _ = self.joins.remove(index),
+                Ordering::Less if votes => self.joins[index].term = term,
                 Ordering::Less if ready => {
-                    self.joins[place].term = term;
-                    self.write(&mut trace.pages, || match join.term {
+                    self.joins[index].term = term;
+                    self.record(&mut trace.recorder, || match join.term {
                         Term(0) => What::Wants(leader, alloc::format!("add {}", join.server)),
                         _ => What::Repeats(leader, join.server),
                     });

@@ -136,7 +136,7 @@ impl World {
         self.add_answer(&question, reply);
         let Question { server, input, inputs } = question;
         self.ask_program(server, input, inputs, trace);
-        self.proceed(server, trace);
+        self.run_program(server, trace);
         self.report_full_network(trace);
     }
 

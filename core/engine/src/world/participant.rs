@@ -320,15 +320,15 @@ impl Program {
             let term = self.log.term(before).unwrap_or_default();
             self.log.compact(Position { term, index: before });
         }
-        let places = terms.terms.iter().zip(terms.first.0..);
-        let new = places.clone().find(|(term, index)| self.log.term(Index(*index)) != Some(**term));
+        let reported = terms.terms.iter().zip(terms.first.0..);
+        let new = reported.clone().find(|(term, index)| self.log.term(Index(*index)) != Some(**term));
         let first = new.map_or(terms.last().next(), |(_, index)| Index(index));
         let last = self.log.last_index();
         let removed = (first <= last).then(|| self.log.position(first)).flatten().map(|from| (from, last));
         if removed.is_some() {
             self.log.truncate(first);
         }
-        for (term, index) in places.skip((first.0 - terms.first.0) as usize) {
+        for (term, index) in reported.skip((first.0 - terms.first.0) as usize) {
             let payload = known(Position { term: *term, index: Index(index) });
             self.log.append(Entry { term: *term, payload });
         }
@@ -343,8 +343,8 @@ impl Program {
         let later: Vec<Entry> =
             Index::all(index..=self.log.last_index()).filter_map(|at| self.log.entry(at).cloned()).collect();
         self.log.truncate(index);
-        for (entry, place) in later.into_iter().zip(0..) {
-            let payload = if place == 0 { payload.clone() } else { entry.payload };
+        for (entry, offset) in later.into_iter().zip(0..) {
+            let payload = if offset == 0 { payload.clone() } else { entry.payload };
             self.log.append(Entry { payload, ..entry });
         }
     }

@@ -12,7 +12,7 @@ use super::actions::ActError;
 use super::event_log::{Trace, What};
 use super::network::{Parcel, Place};
 use super::participant::Participant;
-use super::standing::{Standing, sign_of};
+use super::standing::{Standing, heartbeat_sender};
 use crate::world::World;
 
 impl World {
@@ -20,37 +20,37 @@ impl World {
     pub(super) fn new_paxos(&mut self, id: ServerId, disk: &Durable, commit: Index, trace: &mut Trace) -> Participant {
         let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
         let node = Node::start(id, self.config_of(id), disk.clone(), commit, &mut out);
-        self.pass_on(id, &mut out, trace);
+        self.forward_effects(id, &mut out, trace);
         Participant::Paxos(Box::new(node))
     }
 
     /// Gives a server an input, and those that follow at once, and executes its effects.
-    pub(super) fn settle_paxos(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
-        let (rules, broken) = (self.setup.in_force.paxos(), self.checker.violations().len());
+    pub(super) fn drive_paxos(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
+        let (rules, known_violations) = (self.setup.in_force.paxos(), self.checker.violations().len());
         let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
         let mut inputs = VecDeque::from_iter(input);
         loop {
-            self.carry_out(id, trace);
+            self.execute_effects(id, trace);
             inputs.extend(trace.inputs.drain(..).map(Input::Common));
             let (Some(input), Some(process)) = (inputs.pop_front(), self.process_mut(id)) else { break };
-            let sign = if let Input::Common(input) = &input { sign_of(input) } else { None };
+            let heartbeat_from = if let Input::Common(input) = &input { heartbeat_sender(input) } else { None };
             let before = Standing::of(&process.node);
             let Participant::Paxos(node) = &mut process.node else { break };
             node.step(input, &rules, &mut out);
             let after = Standing::of(&process.node);
-            self.stepped(id, before, after, sign, trace);
-            self.pass_on(id, &mut out, trace);
+            self.after_server_step(id, before, after, heartbeat_from, trace);
+            self.forward_effects(id, &mut out, trace);
         }
-        self.report_violations(broken, trace);
+        self.report_violations(known_violations, trace);
     }
 
     /// Executes votes and notes, each after the effects before it. The effects after the last one stay in the outbox.
-    fn pass_on(&mut self, id: ServerId, out: &mut Outbox, trace: &mut Trace) {
+    fn forward_effects(&mut self, id: ServerId, out: &mut Outbox, trace: &mut Trace) {
         for effect in out.effects.drain(..) {
             match effect {
                 Effect::Common(effect) => trace.outbox.push(effect),
                 Effect::Vote(vote) => {
-                    self.carry_out(id, trace);
+                    self.execute_effects(id, trace);
                     self.checker.tells(self.now, &vote.envelope());
                     self.send_with(
                         Place::Server(id),
@@ -60,9 +60,9 @@ impl World {
                     );
                 }
                 Effect::Note(note) => {
-                    self.carry_out(id, trace);
+                    self.execute_effects(id, trace);
                     trace.marks.add_paxos(id, &note);
-                    self.write(&mut trace.pages, || What::Paxos(id, note));
+                    self.record(&mut trace.recorder, || What::Paxos(id, note));
                 }
             }
         }

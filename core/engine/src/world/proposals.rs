@@ -4,7 +4,7 @@
 use raft_core::{Answer, Entry, Index, Input, Payload, ProposalId, ServerId};
 use raft_sim_scenario::Protocol;
 
-use super::event_log::{Pages, Trace, What};
+use super::event_log::{Recorder, Trace, What};
 use super::kv_store::{ClientId, Operation, Request};
 use super::network::{Parcel, Place, Reply};
 use super::node_host::Waiting;
@@ -22,7 +22,7 @@ impl World {
 
     /// Sends the answer to the client. The number of the proposal contains the client, the attempt and the serial
     /// number.
-    pub(super) fn answer(&mut self, id: ServerId, proposal: ProposalId, answer: Answer) {
+    pub(super) fn handle_proposal_answer(&mut self, id: ServerId, proposal: ProposalId, answer: Answer) {
         if proposal == OPERATOR {
             // The server's own notes report the result.
             return;
@@ -30,7 +30,7 @@ impl World {
         if proposal == load::PROPOSAL {
             return self.metrics.loaded(matches!(answer, Answer::Appended(_)));
         }
-        let Some((client, tries, serial)) = asker(proposal) else {
+        let Some((client, tries, serial)) = decode_proposal(proposal) else {
             // The proposal removes a key that expired.
             if matches!(answer, Answer::HandingOver(_)) {
                 self.expire_later(id, Index(proposal.0));
@@ -51,7 +51,7 @@ impl World {
     }
 
     /// Applies committed entries to a server's store and answers the waiting clients.
-    pub(super) fn apply(&mut self, id: ServerId, first: Index, last: Index, pages: &mut Pages) {
+    pub(super) fn apply(&mut self, id: ServerId, first: Index, last: Index, recorder: &mut Recorder) {
         self.applied += last.0 - first.previous().0;
         for index in Index::all(first..=last) {
             let Some(process) = self.process_mut(id) else { return };
@@ -68,7 +68,7 @@ impl World {
             self.checker.applied(self.now, id, term, index, &entry);
             let (Some(request), Some(applied)) = (request, applied) else { continue };
             if let Operation::Expire { written, .. } = request.operation {
-                self.expired(written, &applied.outcome);
+                self.record_removal(written, &applied.outcome);
             }
             if applied.done && request.operation.ttl().is_some() {
                 self.measure_ttl(id, index);
@@ -81,7 +81,7 @@ impl World {
                 self.reply(id, waiting.client, waiting.serial, waiting.tries, Reply::Outcome(applied.outcome));
             }
         }
-        self.write(pages, || What::Applied { server: id, first, last });
+        self.record(recorder, || What::Applied { server: id, first, last });
         if self.process_mut(id).is_some_and(|process| process.node.log().closed() >= first) {
             self.share_entries(id, first..=last);
         }
@@ -103,7 +103,7 @@ impl World {
 }
 
 /// Returns the client behind a proposal, the number of its attempt, and the serial number of its request.
-pub(crate) fn asker(proposal: ProposalId) -> Option<(ClientId, u32, u64)> {
+pub(crate) fn decode_proposal(proposal: ProposalId) -> Option<(ClientId, u32, u64)> {
     let client = ClientId((proposal.0 >> 56) as u32);
     let (tries, serial) = ((proposal.0 >> 40) as u32 & 0xffff, proposal.0 & ((1 << 40) - 1));
     (client.0 > 0).then_some((client, tries, serial))

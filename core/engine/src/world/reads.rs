@@ -11,20 +11,20 @@ use crate::world::World;
 
 impl World {
     /// Returns true if reads need no log entry.
-    pub(crate) fn reads_apart(&self) -> bool {
+    pub(crate) fn reads_bypass_log(&self) -> bool {
         self.settings.all().reads != scenario::Reads::Log
     }
 
     /// Returns true if an operation adds no log entry. The client can retry it without limit.
-    pub(crate) fn leaves_no_trace(&self, operation: &Operation) -> bool {
-        operation.is_read() && self.reads_apart()
+    pub(crate) fn bypasses_log(&self, operation: &Operation) -> bool {
+        operation.is_read() && self.reads_bypass_log()
     }
 
     /// Handles a client's request at a server. Reads may have their own path. All other requests go through the log.
     pub(crate) fn request(&mut self, id: ServerId, client: ClientId, tries: u32, request: Request, trace: &mut Trace) {
         let serial = request.serial;
         match request.operation {
-            Operation::Get { key } if self.reads_apart() => {
+            Operation::Get { key } if self.reads_bypass_log() => {
                 let is_local = self.settings.all().reads == scenario::Reads::Local;
                 let from = is_local.then_some(Index(0));
                 self.read(id, Reading { client, serial, tries, key, from }, trace);
@@ -43,9 +43,9 @@ impl World {
         let is_new = process.reads.insert(read, reading).is_none();
         if is_local {
             // The server asks no other server, so the value can be old.
-            let broken = self.checker.violations().len();
+            let known_violations = self.checker.violations().len();
             self.answer_reads(id);
-            self.report_violations(broken, trace);
+            self.report_violations(known_violations, trace);
         } else if is_new {
             // A duplicated request is processed once.
             self.feed(id, Input::Read(read), trace);
@@ -53,7 +53,7 @@ impl World {
     }
 
     /// Stores the index that ReadIndex returned for a read, or reports that the read failed.
-    pub(crate) fn read_found(&mut self, id: ServerId, read: ReadId, answer: ReadAnswer) {
+    pub(crate) fn handle_read_answer(&mut self, id: ServerId, read: ReadId, answer: ReadAnswer) {
         let Some(process) = self.server_mut(id).and_then(Server::process_mut) else { return };
         match answer {
             ReadAnswer::At(index) => {

@@ -185,7 +185,7 @@ impl Run {
                 self.world.reach(script);
                 Some(self.begin_script_event(trace))
             }
-            _ => (self.world.step(trace) && self.watch(trace)).then_some(Begun::Done),
+            _ => (self.world.step(trace) && self.close_met_expectations(trace)).then_some(Begun::Done),
         }
     }
 
@@ -258,7 +258,7 @@ impl Run {
     #[doc(hidden)]
     pub fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
         self.world.answer_question(reply, trace);
-        self.watch(trace);
+        self.close_met_expectations(trace);
     }
 
     /// Replaces the scenario by one with the same steps so far.
@@ -322,7 +322,7 @@ impl Run {
         self.cursor.open = open;
         if !late.is_empty() {
             for expectation in late {
-                self.judge(expectation.step, expectation.action, trace);
+                self.decide_expectation(expectation.step, expectation.action, trace);
             }
             return Begun::Done;
         }
@@ -347,7 +347,7 @@ impl Run {
             && due < self.cursor.since
         {
             self.cursor.late.push(Late { step: self.cursor.step, due, at: now });
-            self.world.write(&mut trace.pages, || What::Late(due));
+            self.world.record(&mut trace.recorder, || What::Late(due));
         }
         Begun::Step
     }
@@ -356,7 +356,7 @@ impl Run {
     fn take_action(&mut self, index: usize, action: &Action, trace: &mut Trace) -> bool {
         let step = self.cursor.step;
         match action {
-            Action::Expect { within: None, .. } => self.judge(step, index, trace),
+            Action::Expect { within: None, .. } => self.decide_expectation(step, index, trace),
             Action::Expect { within: Some(within), .. } => {
                 let until = self.world.now + *within;
                 self.cursor.open.push(Expectation { step, action: index, until });
@@ -380,21 +380,21 @@ impl Run {
     fn end_step(&mut self, trace: &mut Trace) {
         self.cursor.step += 1;
         self.cursor.since = self.world.now;
-        self.watch(trace);
+        self.close_met_expectations(trace);
     }
 
     /// Closes the open expectations that hold now. An event that waits for a program is not over, and decides none.
-    fn watch(&mut self, trace: &mut Trace) -> bool {
-        let mut place = 0;
-        while let Some(expectation) = self.cursor.open.get(place).cloned()
+    fn close_met_expectations(&mut self, trace: &mut Trace) -> bool {
+        let mut index = 0;
+        while let Some(expectation) = self.cursor.open.get(index).cloned()
             && self.world.question().is_none()
         {
             let holds = self.expected(expectation.step, expectation.action).is_some_and(|p| self.world.holds(p));
             if holds {
-                self.cursor.open.remove(place);
-                self.judge(expectation.step, expectation.action, trace);
+                self.cursor.open.remove(index);
+                self.decide_expectation(expectation.step, expectation.action, trace);
             } else {
-                place += 1;
+                index += 1;
             }
         }
         true
@@ -408,11 +408,11 @@ impl Run {
     }
 
     /// Decides an expectation finally.
-    fn judge(&mut self, step: usize, action: usize, trace: &mut Trace) {
+    fn decide_expectation(&mut self, step: usize, action: usize, trace: &mut Trace) {
         let Some(predicate) = self.expected(step, action).cloned() else { return };
         let wanted = format_predicate(&predicate);
         if self.world.holds(&predicate) {
-            self.world.write(&mut trace.pages, || What::Holds(wanted));
+            self.world.record(&mut trace.recorder, || What::Holds(wanted));
         } else {
             let found = self.world.finding(&predicate);
             let what = text!("expected {condition}, but {found}", condition = Text::verbatim(wanted), found = &found);
@@ -422,7 +422,7 @@ impl Run {
 
     fn fail(&mut self, step: usize, action: Option<usize>, text: Text, found: Text, trace: &mut Trace) {
         let failure = Failure { step, action, at: self.world.now, what: text.to_string(), text, found };
-        self.world.write(&mut trace.pages, || What::Fails(alloc::boxed::Box::new(failure.clone())));
+        self.world.record(&mut trace.recorder, || What::Fails(alloc::boxed::Box::new(failure.clone())));
         self.cursor.failures.push(failure);
     }
 }

@@ -29,14 +29,14 @@ impl Standing {
 
 /// Returns the sender of an input that shows a follower that its leader is alive.
 #[inline]
-pub(crate) fn sign_of(input: &Input) -> Option<ServerId> {
+pub(crate) fn heartbeat_sender(input: &Input) -> Option<ServerId> {
     match input {
-        Input::Message(envelope) if is_sign(&envelope.message) => Some(envelope.from),
+        Input::Message(envelope) if counts_as_heartbeat(&envelope.message) => Some(envelope.from),
         _ => None,
     }
 }
 
 /// Returns true if a message shows a follower that its leader is alive.
-fn is_sign(message: &Message) -> bool {
+fn counts_as_heartbeat(message: &Message) -> bool {
     matches!(message.kind(), Kind::Append | Kind::Heartbeat | Kind::Snapshot | Kind::Stream)
 }

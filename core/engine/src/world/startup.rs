@@ -64,8 +64,8 @@ impl World {
             // A server outside the configuration starts without a configuration.
             let members =
                 if world.setup.members.contains(id) { world.setup.members.clone() } else { Membership::default() };
-            let disk = disk_of(members, start);
-            world.recall(id, &disk);
+            let disk = initial_disk(members, start);
+            world.check_initial_log(id, &disk);
             world.boot(id, disk, start.map_or(Index(0), |start| start.commit), trace);
         }
         world.set_load();
@@ -92,7 +92,7 @@ impl World {
         if let Some(server) = self.server_mut(id) {
             server.host = Host::Up(Box::new(process));
         }
-        self.settle_effects(id, None, trace);
+        self.drive_server(id, None, trace);
     }
 
     pub(crate) fn config_of(&self, id: ServerId) -> Config {
@@ -102,7 +102,7 @@ impl World {
     }
 }
 
-fn disk_of(members: Membership, start: Option<&Start>) -> Durable {
+fn initial_disk(members: Membership, start: Option<&Start>) -> Durable {
     let mut disk = Durable::new(members);
     let Some(start) = start else { return disk };
     disk.state.term = start.term;

@@ -31,7 +31,7 @@ impl World {
     }
 
     /// Fires a server's timer. A paused server receives it when it resumes.
-    pub(super) fn fire(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
+    pub(super) fn fire_timer(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
         let blocked = self.blocked_until(id);
         match self.server_mut(id).map(|server| &mut server.host) {
             Some(Host::Paused(_, inbox)) => inbox.push(Event::Timer(id, alarm)),
@@ -40,9 +40,9 @@ impl World {
                     return self.fire_after_write(id, alarm, until);
                 }
                 *process.timers.of(alarm) = None;
-                let Ok(timer) = alarm.timer() else { return self.ring(id, alarm, trace) };
+                let Ok(timer) = alarm.timer() else { return self.fire_program_timer(id, alarm, trace) };
                 if timer == Timer::Heartbeat {
-                    self.write(&mut trace.pages, || What::Heartbeats(id));
+                    self.record(&mut trace.recorder, || What::Heartbeats(id));
                 }
                 self.feed(id, Input::TimerFired(timer), trace);
             }

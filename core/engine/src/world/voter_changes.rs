@@ -18,14 +18,14 @@ use super::event_queue::{Event, Key};
 use crate::world::World;
 
 /// The time after which the operator gives up a change.
-const LONGEST: Time = Time::seconds(60);
+const GIVE_UP_AFTER: Time = Time::seconds(60);
 
 /// The changes of the voters that the operator wants.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Changes {
     /// The voters after the last finished change.
     done: Option<Arc<Membership>>,
-    wishes: VecDeque<WantedVoters>,
+    queued: VecDeque<WantedVoters>,
     open: Option<OpenChange>,
 }
 
@@ -38,7 +38,7 @@ struct WantedVoters {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct OpenChange {
-    wish: WantedVoters,
+    wanted: WantedVoters,
     asked: ServerId,
     since: Time,
     timeout: Key,
@@ -52,13 +52,13 @@ impl Changes {
 
     /// Returns true if a change waits for the end of another one.
     pub(crate) fn are_waiting(&self) -> bool {
-        !self.wishes.is_empty()
+        !self.queued.is_empty()
     }
 
     /// Returns the voters after all changes that are not finished.
     pub(crate) fn planned(&self) -> Option<&[ServerId]> {
-        let open = self.open.as_ref().map(|open| &open.wish);
-        self.wishes.back().or(open).map(|wish| &*wish.voters)
+        let open = self.open.as_ref().map(|open| &open.wanted);
+        self.queued.back().or(open).map(|wanted| &*wanted.voters)
     }
 }
 
@@ -93,7 +93,7 @@ impl World {
         }
         if let Some(outside) = &mut self.outside {
             let voters = Membership::of(voters).voters;
-            outside.changes.wishes.push_back(WantedVoters { voters, via });
+            outside.changes.queued.push_back(WantedVoters { voters, via });
         }
         self.next_change(trace);
         Ok(())
@@ -101,17 +101,17 @@ impl World {
 
     fn next_change(&mut self, trace: &mut Trace) {
         let Some(outside) = self.outside.as_mut().filter(|outside| outside.changes.open.is_none()) else { return };
-        let Some(wish) = outside.changes.wishes.pop_front() else { return };
-        let asked = wish.via.or_else(|| self.leader()).unwrap_or(self.servers[0].id);
-        self.ask_operator_of(asked, wish, self.now, trace);
+        let Some(wanted) = outside.changes.queued.pop_front() else { return };
+        let asked = wanted.via.or_else(|| self.leader()).unwrap_or(self.servers[0].id);
+        self.send_change_request(asked, wanted, self.now, trace);
     }
 
-    fn ask_operator_of(&mut self, asked: ServerId, wish: WantedVoters, since: Time, trace: &mut Trace) {
+    fn send_change_request(&mut self, asked: ServerId, wanted: WantedVoters, since: Time, trace: &mut Trace) {
         let due = self.now + self.settings.client_timeout();
         let timeout = (due, self.schedule(due, Event::Operator));
-        let voters = wish.voters.clone();
+        let voters = wanted.voters.clone();
         if let Some(outside) = &mut self.outside {
-            outside.changes.open = Some(OpenChange { wish, asked, since, timeout });
+            outside.changes.open = Some(OpenChange { wanted, asked, since, timeout });
         }
         self.ask_for_voters(asked, voters, trace);
     }
@@ -120,7 +120,7 @@ impl World {
     pub(crate) fn change_done(&mut self, trace: &mut Trace) {
         let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
         self.queue.remove(&open.timeout);
-        let members = Arc::new(Membership::of(open.wish.voters));
+        let members = Arc::new(Membership::of(open.wanted.voters));
         for id in self.servers.iter().map(|server| server.id).collect::<Vec<_>>() {
             if let Some(program) = self.program_mut(id) {
                 program.members = members.clone();
@@ -140,8 +140,8 @@ impl World {
         open.timeout = (due, self.schedule(due, Event::Operator));
         // The next server is the one after `asked`.
         let known = leader.and_then(|leader| self.servers.iter().position(|server| server.id == leader));
-        if let Some(place) = known {
-            open.asked = self.servers[(place + self.servers.len() - 1) % self.servers.len()].id;
+        if let Some(index) = known {
+            open.asked = self.servers[(index + self.servers.len() - 1) % self.servers.len()].id;
         }
         if let Some(outside) = &mut self.outside {
             outside.changes.open = Some(open);
@@ -151,10 +151,10 @@ impl World {
     /// The operator stops waiting for an answer, and asks the next server.
     pub(crate) fn operator_timeout(&mut self, trace: &mut Trace) {
         let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
-        if open.wish.via.is_some() || self.now.since(open.since) >= LONGEST {
+        if open.wanted.via.is_some() || self.now.since(open.since) >= GIVE_UP_AFTER {
             return self.next_change(trace);
         }
         let next = self.server_after(open.asked);
-        self.ask_operator_of(next, open.wish, open.since, trace);
+        self.send_change_request(next, open.wanted, open.since, trace);
     }
 }

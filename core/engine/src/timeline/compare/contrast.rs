@@ -28,7 +28,7 @@ pub struct Contrast {
 
 /// The load for a run without requests, in writes per second. Without it the protocols hardly differ.
 const LOAD: u32 = 20;
-const MOST_LOAD: u32 = 100_000;
+const MAX_LOAD: u32 = 100_000;
 
 /// The possible numbers of servers.
 const SERVERS: [u32; 3] = [3, 5, 7];
@@ -71,23 +71,25 @@ impl Knob {
     }
 
     /// Returns the value at the start of a scenario as a position; `None` if the value is not in the list.
-    pub fn of(self, here: &Scenario) -> Option<usize> {
+    pub fn of(self, original: &Scenario) -> Option<usize> {
         if self == Knob::PROTOCOL {
-            return Some(here.protocol as usize);
+            return Some(original.protocol as usize);
         }
         let Some(setting) = self.setting() else {
-            return SERVERS.iter().position(|count| here.servers == Scenario::first_servers(*count));
+            return SERVERS.iter().position(|count| original.servers == Scenario::first_servers(*count));
         };
-        let set = here.settings.iter().rev().find(|set| set.change.name() == setting.name);
+        let set = original.settings.iter().rev().find(|set| set.change.name() == setting.name);
         let value = set.map_or_else(|| setting.default.into(), |set| set.change.to_string());
         setting.words.iter().position(|word| *word == value)
     }
 
-    fn turn(self, here: &mut Scenario, value: usize) {
+    fn set_value(self, original: &mut Scenario, value: usize) {
         match self.setting() {
-            Some(setting) => setting.choice(value).into_iter().for_each(|change| replace(&mut here.settings, change)),
-            None if self == Knob::PROTOCOL => *here = here.with_protocol(Protocol::ALL[value]),
-            None => here.servers = Scenario::first_servers(SERVERS[value]),
+            Some(setting) => {
+                setting.choice(value).into_iter().for_each(|change| replace(&mut original.settings, change))
+            }
+            None if self == Knob::PROTOCOL => *original = original.with_protocol(Protocol::ALL[value]),
+            None => original.servers = Scenario::first_servers(SERVERS[value]),
         }
     }
 }
@@ -98,10 +100,10 @@ fn replace(settings: &mut Vec<Set>, change: Change) {
 }
 
 /// Returns true if clients write or read in a run.
-fn has_work(here: &Scenario) -> bool {
-    let mut actions = here.steps.iter().flat_map(|step| &step.actions);
+fn has_work(original: &Scenario) -> bool {
+    let mut actions = original.steps.iter().flat_map(|step| &step.actions);
     let loaded = |set: &Set| matches!(set.change, Change::Load(rate) if rate > 0);
-    here.settings.iter().any(loaded)
+    original.settings.iter().any(loaded)
         || actions.any(|action| match action {
             Action::Request { .. } => true,
             Action::Set(set) => loaded(set),
@@ -111,16 +113,16 @@ fn has_work(here: &Scenario) -> bool {
 
 impl Contrast {
     /// Returns the default comparison: the value of the run, beside the next value that fits it.
-    pub fn default_for(knob: Knob, here: &Scenario) -> Contrast {
-        let own = knob.of(here).unwrap_or(0);
-        let load = (!has_work(here)).then_some(LOAD);
+    pub fn default_for(knob: Knob, original: &Scenario) -> Contrast {
+        let own = knob.of(original).unwrap_or(0);
+        let load = (!has_work(original)).then_some(LOAD);
         // A run that only one protocol can play gets an error, and no comparison with itself.
         if knob == Knob::PROTOCOL {
             return Contrast { knob, sides: [0, 1], load };
         }
         let with = |other| Contrast { knob, sides: [own, other], load };
         let mut others = (0..own).rev().chain(own + 1..knob.values().len()).map(with);
-        others.find(|contrast| contrast.scenarios(here).is_ok()).unwrap_or(with(own))
+        others.find(|contrast| contrast.scenarios(original).is_ok()).unwrap_or(with(own))
     }
 
     /// Returns the words of its two values.
@@ -130,26 +132,26 @@ impl Contrast {
 
     /// Returns the two scenarios, or an error if an action of the run is impossible in one of them. For example, three
     /// servers have no S5 that can crash.
-    pub fn scenarios(&self, here: &Scenario) -> Result<[Scenario; 2], Box<ParseError>> {
-        Ok(self.adapted(here)?.map(|(scenario, _)| scenario))
+    pub fn scenarios(&self, original: &Scenario) -> Result<[Scenario; 2], Box<ParseError>> {
+        Ok(self.adapted(original)?.map(|(scenario, _)| scenario))
     }
 
     /// Returns the two scenarios, each with the conditions and actions that it has lost: a step that was written for one
     /// protocol can be impossible with the other one.
     #[doc(hidden)]
-    pub fn adapted(&self, here: &Scenario) -> Result<[(Scenario, Vec<String>); 2], Box<ParseError>> {
+    pub fn adapted(&self, original: &Scenario) -> Result<[(Scenario, Vec<String>); 2], Box<ParseError>> {
         let side = |value: usize| {
-            let mut there = here.clone();
-            self.knob.turn(&mut there, value);
+            let mut variant = original.clone();
+            self.knob.set_value(&mut variant, value);
             if let Some(rate) = self.load {
-                replace(&mut there.settings, Change::Load(rate));
+                replace(&mut variant.settings, Change::Load(rate));
             }
-            parse(&format(&there)).map(|parsed| parsed.scenario).map_err(Box::new)
+            parse(&format(&variant)).map(|parsed| parsed.scenario).map_err(Box::new)
         };
         let [first, second] = self.sides;
-        Ok([side(first)?, side(second)?].map(|mut there| {
-            let changed = if self.knob == Knob::PROTOCOL { adapt(&mut there, here) } else { Vec::new() };
-            (there, changed.into_iter().map(|(_, words)| words).collect())
+        Ok([side(first)?, side(second)?].map(|mut variant| {
+            let changed = if self.knob == Knob::PROTOCOL { adapt(&mut variant, original) } else { Vec::new() };
+            (variant, changed.into_iter().map(|(_, words)| words).collect())
         }))
     }
 
@@ -163,7 +165,7 @@ impl Contrast {
         };
         let sides = [value()?, value()?];
         let load = match words.next() {
-            Some(rate) => Some(u32::try_from(units::number(rate)?).ok().filter(|rate| *rate <= MOST_LOAD)?),
+            Some(rate) => Some(u32::try_from(units::number(rate)?).ok().filter(|rate| *rate <= MAX_LOAD)?),
             None => None,
         };
         words.next().is_none().then_some(Contrast { knob, sides, load })
@@ -210,9 +212,9 @@ mod tests {
 
     #[test]
     fn a_script_may_be_invalid_with_fewer_servers() {
-        let here = scenario("raft 1\nat 1s crash S5\n");
-        assert!(Contrast::parse("servers.5.3").expect("a contrast").scenarios(&here).is_err());
-        assert_eq!(Contrast::default_for(Knob::SERVERS, &here).words(), ["5", "7"]);
+        let original = scenario("raft 1\nat 1s crash S5\n");
+        assert!(Contrast::parse("servers.5.3").expect("a contrast").scenarios(&original).is_err());
+        assert_eq!(Contrast::default_for(Knob::SERVERS, &original).words(), ["5", "7"]);
         assert_eq!(Contrast::default_for(Knob::SERVERS, &scenario("raft 1\n")).words(), ["5", "3"]);
     }
 

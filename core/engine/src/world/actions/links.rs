@@ -14,7 +14,7 @@ impl World {
     pub(super) fn cut(&mut self, from: Who, to: Who, both: bool, trace: &mut Trace) -> Result<(), ActError> {
         let links = self.link(from, to, both)?;
         self.network.cuts.extend(&links);
-        self.write(&mut trace.pages, || What::Cut(links));
+        self.record(&mut trace.recorder, || What::Cut(links));
         Ok(())
     }
 
@@ -30,7 +30,7 @@ impl World {
                 links
             }
         };
-        self.write(&mut trace.pages, || What::Healed(links));
+        self.record(&mut trace.recorder, || What::Healed(links));
         Ok(())
     }
 
@@ -42,7 +42,7 @@ impl World {
             named.push(rest);
         }
         self.network.cuts = links_between(&named);
-        self.write(&mut trace.pages, || What::Partitioned(named));
+        self.record(&mut trace.recorder, || What::Partitioned(named));
         Ok(())
     }
 
@@ -51,7 +51,7 @@ impl World {
         let others = self.ids().filter(|other| *other != id);
         let links: Vec<_> = others.flat_map(|other| [(id, other), (other, id)]).collect();
         self.network.cuts.extend(&links);
-        self.write(&mut trace.pages, || What::Cut(links));
+        self.record(&mut trace.recorder, || What::Cut(links));
         Ok(())
     }
 

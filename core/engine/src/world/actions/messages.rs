@@ -16,11 +16,11 @@ use crate::world::network::{Flight, Loss, Parcel, Place};
 impl World {
     pub(super) fn hold(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
         let Which::Nth(_) = select.which else {
-            let hold = self.hold_of(select)?;
+            let hold = self.filter_of(select)?;
             if !self.network.holds.contains(&hold) {
                 self.network.holds.push(hold);
             }
-            self.write(&mut trace.pages, || What::HoldRule(format_action(action)));
+            self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
             return Ok(());
         };
         let id = self.one_selected(select)?;
@@ -29,9 +29,9 @@ impl World {
         }
         if let Some(mut flight) = self.take_flight(id) {
             Arc::make_mut(&mut flight).held = Some(self.now);
-            self.write(&mut trace.pages, || What::Held(flight.trip()));
-            let place = self.network.held.partition_point(|other| other.id < flight.id);
-            self.network.held.insert(place, flight);
+            self.record(&mut trace.recorder, || What::Held(flight.trip()));
+            let index = self.network.held.partition_point(|other| other.id < flight.id);
+            self.network.held.insert(index, flight);
         }
         Ok(())
     }
@@ -42,22 +42,22 @@ impl World {
             if !self.network.held.iter().any(|flight| flight.id == id) {
                 return Err(ActError::NotHeld);
             }
-            self.let_go(|flight| flight.id == id, trace);
+            self.release_held(|flight| flight.id == id, trace);
             return Ok(());
         }
-        let hold = self.hold_of(select)?;
+        let hold = self.filter_of(select)?;
         self.network.holds.retain(|rule| {
             let covered = hold.link.is_none_or(|link| rule.link == Some(link))
                 && hold.kind.is_none_or(|kind| rule.kind == Some(kind));
             !covered
         });
-        self.write(&mut trace.pages, || What::HoldRule(format_action(action)));
-        self.let_go(|flight| hold.matches(flight), trace);
+        self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
+        self.release_held(|flight| hold.matches(flight), trace);
         Ok(())
     }
 
     /// Releases held messages. They continue from their current position.
-    pub(super) fn let_go(&mut self, which: impl Fn(&Flight) -> bool, trace: &mut Trace) {
+    pub(super) fn release_held(&mut self, which: impl Fn(&Flight) -> bool, trace: &mut Trace) {
         let held = core::mem::take(&mut self.network.held);
         for mut flight in held {
             if !which(&flight) {
@@ -65,10 +65,10 @@ impl World {
                 continue;
             }
             let moved = Arc::make_mut(&mut flight);
-            let stood = self.now.since(moved.held.take().unwrap_or(self.now));
-            moved.sent = moved.sent + stood;
-            moved.due = (moved.due + stood).max(self.now);
-            self.write(&mut trace.pages, || What::Released(flight.trip()));
+            let held_for = self.now.since(moved.held.take().unwrap_or(self.now));
+            moved.sent = moved.sent + held_for;
+            moved.due = (moved.due + held_for).max(self.now);
+            self.record(&mut trace.recorder, || What::Released(flight.trip()));
             self.schedule(flight.ends(), Event::Arrival(flight));
         }
     }
@@ -86,7 +86,7 @@ impl World {
         let before = end_of_log(self).filter(|_| self.protocol() == scenario::Protocol::Raft);
         trace.delivered += 1;
         self.arrive(flight, trace);
-        if let Some(What::Arrived(trip)) = trace.pages.last_mut()
+        if let Some(What::Arrived(trip)) = trace.recorder.last_mut()
             && trip.id == id
         {
             trip.gist.is_redundant = before.is_some() && before == end_of_log(self);
@@ -104,7 +104,7 @@ impl World {
         for id in self.selected(select)? {
             if let Some(flight) = self.take_flight(id) {
                 self.metrics.lost(flight.kind());
-                self.write(&mut trace.pages, || What::Lost(flight.trip(), Loss::Dropped));
+                self.record(&mut trace.recorder, || What::Lost(flight.trip(), Loss::Dropped));
             }
         }
         Ok(())
@@ -114,17 +114,17 @@ impl World {
     pub(super) fn duplicate(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         for id in self.selected(select)? {
             let Some(original) = self.flights().into_iter().find(|flight| flight.id == id).cloned() else { continue };
-            let behind = Time((original.due.since(original.sent).0 / 8).max(1));
-            let mut copy = Flight { id: self.next_flight(), ..original };
+            let delay = Time((original.due.since(original.sent).0 / 8).max(1));
+            let mut copy = Flight { id: self.next_flight_id(), ..original };
             if let (Place::Client(client), Parcel::Request { serial, .. }) = (copy.from, &copy.parcel) {
                 self.may_arrive_later(client, *serial);
             }
-            self.write(&mut trace.pages, || What::Duplicated(copy.trip()));
+            self.record(&mut trace.recorder, || What::Duplicated(copy.trip()));
             if copy.held.is_some() {
                 self.network.held.push(Arc::new(copy));
             } else {
-                copy.sent = copy.sent + behind;
-                copy.due = copy.due + behind;
+                copy.sent = copy.sent + delay;
+                copy.due = copy.due + delay;
                 self.schedule(copy.ends(), Event::Arrival(Arc::new(copy)));
             }
         }
@@ -134,7 +134,7 @@ impl World {
     /// Removes a message from the queue or from the held messages.
     fn take_flight(&mut self, id: u64) -> Option<Arc<Flight>> {
         match self.network.held.binary_search_by_key(&id, |flight| flight.id) {
-            Ok(place) => Some(self.network.held.remove(place)),
+            Ok(index) => Some(self.network.held.remove(index)),
             Err(_) => self.queue.take_arrival(id),
         }
     }

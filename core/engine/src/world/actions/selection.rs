@@ -17,7 +17,7 @@ impl World {
     pub(super) fn selected(&self, select: &Select) -> Result<Vec<u64>, ActError> {
         match select.which {
             Which::All => {
-                let hold = self.hold_of(select)?;
+                let hold = self.filter_of(select)?;
                 Ok(self.in_order(|flight| hold.matches(flight)))
             }
             _ => Ok(alloc::vec![self.one_selected(select)?]),
@@ -27,11 +27,11 @@ impl World {
     /// Returns the one message that a selection means.
     #[doc(hidden)]
     pub fn one_selected(&self, select: &Select) -> Result<u64, ActError> {
-        let hold = self.hold_of(select)?;
-        let fits = |flight: &Flight| hold.matches(flight);
+        let hold = self.filter_of(select)?;
+        let matches = |flight: &Flight| hold.matches(flight);
         let one = match select.which {
-            Which::Nth(n @ 2..) => self.in_order(fits).get(n as usize - 1).copied(),
-            _ => self.oldest(fits),
+            Which::Nth(n @ 2..) => self.in_order(matches).get(n as usize - 1).copied(),
+            _ => self.oldest(matches),
         };
         one.ok_or(ActError::NoMessage)
     }
@@ -50,7 +50,7 @@ impl World {
     }
 
     pub(super) fn next_to_settle(&self, group: &[ServerId]) -> Option<u64> {
-        let inside = |place: Place| match place {
+        let inside = |endpoint: Place| match endpoint {
             Place::Server(id) => group.is_empty() || group.contains(&id),
             Place::Client(_) => true,
         };
@@ -60,31 +60,31 @@ impl World {
     }
 
     /// Returns the matching message in flight that was sent first.
-    fn oldest(&self, fits: impl Fn(&Flight) -> bool) -> Option<u64> {
+    fn oldest(&self, matches: impl Fn(&Flight) -> bool) -> Option<u64> {
         // Held messages are in sending order.
-        let there = |flight: &&Arc<Flight>| flight.lost.is_none() && fits(flight);
-        let held = self.network.held.iter().find(there);
-        held.into_iter().chain(self.queue.arrivals().filter(there)).map(|flight| flight.id).min()
+        let is_candidate = |flight: &&Arc<Flight>| flight.lost.is_none() && matches(flight);
+        let held = self.network.held.iter().find(is_candidate);
+        held.into_iter().chain(self.queue.arrivals().filter(is_candidate)).map(|flight| flight.id).min()
     }
 
     /// Returns all matching messages in flight, in sending order.
-    fn in_order(&self, fits: impl Fn(&Flight) -> bool) -> Vec<u64> {
-        let there = |flight: &&Arc<Flight>| flight.lost.is_none() && fits(flight);
-        let all = self.network.held.iter().chain(self.queue.arrivals()).filter(there);
+    fn in_order(&self, matches: impl Fn(&Flight) -> bool) -> Vec<u64> {
+        let is_candidate = |flight: &&Arc<Flight>| flight.lost.is_none() && matches(flight);
+        let all = self.network.held.iter().chain(self.queue.arrivals()).filter(is_candidate);
         let mut ids: Vec<u64> = all.map(|flight| flight.id).collect();
         compact::sort(&mut ids);
         ids
     }
 
-    pub(super) fn hold_of(&self, select: &Select) -> Result<Hold, ActError> {
+    pub(super) fn filter_of(&self, select: &Select) -> Result<Hold, ActError> {
         let link = match select.link {
-            Some((from, to)) => Some((self.place(from)?, self.place(to)?)),
+            Some((from, to)) => Some((self.resolve_endpoint(from)?, self.resolve_endpoint(to)?)),
             None => None,
         };
         Ok(Hold { link, kind: select.kind })
     }
 
-    fn place(&self, end: End) -> Result<Place, ActError> {
+    fn resolve_endpoint(&self, end: End) -> Result<Place, ActError> {
         match end {
             End::Server(who) => self.resolve(who).map(Place::Server),
             End::Client(id) => self.client(id).map(|_| Place::Client(id)).ok_or(ActError::NoClient(id)),

@@ -26,7 +26,7 @@ impl World {
         }
         self.disarm(id, timer.into());
         if timer == Timer::Heartbeat {
-            self.write(&mut trace.pages, || What::Heartbeats(id));
+            self.record(&mut trace.recorder, || What::Heartbeats(id));
         }
         self.feed(id, Input::TimerFired(timer), trace);
         Ok(())
@@ -74,7 +74,7 @@ impl World {
             Reconfiguration::Promote(who) => raft_core::Change::Promote(self.resolve(*who)?),
         };
         newcomers.into_iter().for_each(|id| self.start_newcomer(id, via, trace));
-        self.write(&mut trace.pages, || What::Wants(via, format_action(action)));
+        self.record(&mut trace.recorder, || What::Wants(via, format_action(action)));
         if let (scenario::Protocol::MultiPaxos, raft_core::Change::Remove(removed)) = (self.protocol(), &change) {
             return self.edit_members(via, *removed, trace);
         }
@@ -104,7 +104,7 @@ impl World {
         if self.settings.of_server(id).disk_blocks {
             self.queue.forget_waiting(id);
         }
-        self.write(&mut trace.pages, || What::Crashed(id, disk.unsynced.len()));
+        self.record(&mut trace.recorder, || What::Crashed(id, disk.unsynced.len()));
         Ok(())
     }
 
@@ -114,7 +114,7 @@ impl World {
             Some(Server { host: Host::Down(disk), kept_commit, .. }) => (core::mem::take(disk), *kept_commit),
             _ => return Err(ActError::IsUp(id)),
         };
-        self.write(&mut trace.pages, || What::Restarted(id));
+        self.record(&mut trace.recorder, || What::Restarted(id));
         self.boot(id, disk, commit, trace);
         Ok(())
     }
@@ -126,7 +126,7 @@ impl World {
         {
             server.host = Host::Paused(process.clone(), Vec::new());
         }
-        self.write(&mut trace.pages, || What::Paused(id));
+        self.record(&mut trace.recorder, || What::Paused(id));
         Ok(())
     }
 
@@ -145,7 +145,7 @@ impl World {
             Host::Up(_) => return Err(ActError::NotPaused(id)),
             Host::Down(_) => return Err(ActError::IsDown(id)),
         };
-        self.write(&mut trace.pages, || What::Resumed(id));
+        self.record(&mut trace.recorder, || What::Resumed(id));
         // The events that arrived during the pause happen now, in their order of arrival.
         let now = self.now;
         // A lease that expired during the pause must end before the server answers a read.

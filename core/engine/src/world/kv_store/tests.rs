@@ -77,8 +77,8 @@ fn a_retry_gets_the_first_answer_and_is_not_applied_again() {
     let cas = Operation::Cas { key: "x".into(), expected: "a".into(), value: "b".into() };
     let mut store = Store::default();
     let cas = request(1, 2, cas, Sessions::All);
-    let told = applied(&mut store, &[request(1, 1, append("a"), Sessions::All), cas.clone(), cas]);
-    assert_eq!(told, [(true, Outcome::Done), (true, Outcome::Done), (false, Outcome::Done)]);
+    let results = applied(&mut store, &[request(1, 1, append("a"), Sessions::All), cas.clone(), cas]);
+    assert_eq!(results, [(true, Outcome::Done), (true, Outcome::Done), (false, Outcome::Done)]);
     assert_eq!(store.value("x"), Some("b"));
 }
 
@@ -98,10 +98,10 @@ fn without_sessions_a_retry_is_applied_again() {
 fn the_least_recently_used_session_expires_and_its_retry_is_refused() {
     let mut store = Store::default();
     let ask = |client, serial| request(client, serial, append("a"), Sessions::Latest(2));
-    let told = applied(&mut store, &[ask(1, 1), ask(2, 1), ask(1, 1), ask(3, 1), ask(2, 1), ask(1, 1), ask(2, 2)]);
+    let results = applied(&mut store, &[ask(1, 1), ask(2, 1), ask(1, 1), ask(3, 1), ask(2, 1), ask(1, 1), ask(2, 2)]);
     let (done, again) = ((true, Outcome::Done), (false, Outcome::Done));
     let expired = (false, Outcome::Expired);
-    assert_eq!(told, [done.clone(), done.clone(), again.clone(), done.clone(), expired, again, done]);
+    assert_eq!(results, [done.clone(), done.clone(), again.clone(), done.clone(), expired, again, done]);
     assert_eq!(store.value("x"), Some("aaaa"));
 }
 

@@ -17,7 +17,7 @@ use crate::world::standing::Standing;
 
 impl World {
     /// Checks what a program reports, and remembers it.
-    pub(super) fn answered_by(
+    pub(super) fn handle_report(
         &mut self,
         id: ServerId,
         input: &Input,
@@ -25,9 +25,9 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), Problem> {
         let answer = &extended.answer;
-        let place = self.servers.iter().position(|server| server.id == id);
+        let index = self.servers.iter().position(|server| server.id == id);
         let (Some(outside), Some(Server { host: Host::Up(process), stored: Some(stored), .. })) =
-            (&mut self.outside, place.map(|place| &mut self.servers[place]))
+            (&mut self.outside, index.map(|index| &mut self.servers[index]))
         else {
             return Ok(());
         };
@@ -75,19 +75,20 @@ impl World {
         };
         let has_heard = after.term > before.term && from.is_some();
         if before.role == RoleName::Leader && after.role != RoleName::Leader && !has_heard {
-            self.write(&mut trace.pages, || What::GivesUp(id));
+            self.record(&mut trace.recorder, || What::GivesUp(id));
         }
-        let changes = self.changes_of(id, from, promised.vote.filter(|_| promised.term == after.term), (before, after));
+        let changes =
+            self.infer_decisions(id, from, promised.vote.filter(|_| promised.term == after.term), (before, after));
         // The log lines of each heartbeat would bury the story.
         let is_routine =
             |effect: &Effect| matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. } | Effect::StopTimer(_));
         let matters =
             before != after || !changes.is_empty() || checked.is_err() || !answer.effects.iter().all(is_routine);
         for note in changes.into_iter().chain(notes) {
-            self.write(&mut trace.pages, || What::Decided(id, note));
+            self.record(&mut trace.recorder, || What::Decided(id, note));
         }
         for text in extended.printed.iter().filter(|_| matters).chain(&answer.note) {
-            self.write(&mut trace.pages, || What::Notes(id, text.clone()));
+            self.record(&mut trace.recorder, || What::Notes(id, text.clone()));
         }
         let after = self.server(id).and_then(Server::process).map_or(after, |process| Standing::of(&process.node));
         self.measure(id, before, after, from);
@@ -95,7 +96,7 @@ impl World {
     }
 
     /// Returns the decisions that a report shows.
-    fn changes_of(
+    fn infer_decisions(
         &mut self,
         id: ServerId,
         from: Option<ServerId>,

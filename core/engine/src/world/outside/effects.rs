@@ -5,8 +5,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{
-    Answer as Told, HardState, Image, Index, Payload, Position, ProposalId, ReadAnswer, RoleName, ServerId, Snapshot,
-    Term, Timer, Token, Write,
+    Answer, HardState, Image, Index, Payload, Position, ProposalId, ReadAnswer, RoleName, ServerId, Snapshot, Term,
+    Timer, Token, Write,
 };
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::programs::contract::{Effect, Fault, Feature, Input, Report, kind as kind_of, quoted_kind};
@@ -20,20 +20,29 @@ use crate::world::kv_store::{Operation, Request};
 use crate::world::network::{Parcel, Place, Reply};
 use crate::world::node_host::{Alarm, Host, Server, Waiting};
 use crate::world::participant::{OpenRequest, Program, ProgramDisk, Writing};
-use crate::world::proposals::asker;
+use crate::world::proposals::decode_proposal;
 use crate::world::standing::Standing;
 
 impl World {
-    pub(super) fn carry_out_effect(&mut self, id: ServerId, effect: Effect, trace: &mut Trace) -> Result<(), Problem> {
+    pub(super) fn execute_program_effect(
+        &mut self,
+        id: ServerId,
+        effect: Effect,
+        trace: &mut Trace,
+    ) -> Result<(), Problem> {
         match effect {
             Effect::Send { to, kind, body } => {
                 if to == id || self.server(to).is_none() {
-                    let text = alloc::format!("The program sends a message to server {}. {}", to.0, self.others(id));
+                    let text = alloc::format!(
+                        "The program sends a message to server {}. {}",
+                        to.0,
+                        self.describe_other_servers(id)
+                    );
                     return Err(Problem::Program { server: id, fault: Fault { kind: "unknown receiver", text } });
                 }
                 let now = self.now;
                 if self.outside.as_mut().is_some_and(|outside| outside.storms.count(now, id, Repeated::Messages(to))) {
-                    self.storm(id, Repeated::Messages(to), &body, trace);
+                    self.fail_with_storm(id, Repeated::Messages(to), &body, trace);
                     return Ok(());
                 }
                 let kind = kind.unwrap_or_else(|| MessageKind::like(&kind_of(&body)));
@@ -50,8 +59,8 @@ impl World {
                 let token = Token(program.written);
                 program.writes.push_back(Writing { token, id: number, data });
                 let state = HardState { term: program.promise.term, voted_for: program.promise.vote };
-                if let Some(token) = self.persist(id, token, Write::State(state), &mut trace.pages) {
-                    self.written(id, token);
+                if let Some(token) = self.persist(id, token, Write::State(state), &mut trace.recorder) {
+                    self.complete_program_write(id, token);
                 }
             }
             Effect::Apply { index, command } => {
@@ -65,7 +74,7 @@ impl World {
         Ok(())
     }
 
-    fn others(&self, id: ServerId) -> String {
+    fn describe_other_servers(&self, id: ServerId) -> String {
         let others = self.servers.iter().filter(|server| server.id != id).map(|server| server.id.0.to_string());
         alloc::format!("The other servers are {}.", others.collect::<Vec<_>>().join(", "))
     }
@@ -80,7 +89,7 @@ impl World {
     }
 
     /// A write of a program is on disk, and so is every write before it.
-    pub(super) fn written(&mut self, id: ServerId, token: Token) {
+    pub(super) fn complete_program_write(&mut self, id: ServerId, token: Token) {
         let Some(Server { host: Host::Up(process) | Host::Paused(process, _), stored, .. }) = self.server_mut(id)
         else {
             return;
@@ -98,9 +107,9 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), Problem> {
         let unrestored = self.unrestored(id).filter(|saved| index > *saved);
-        let place = self.servers.iter().position(|server| server.id == id);
+        let slot = self.servers.iter().position(|server| server.id == id);
         let (Some(outside), Some(process)) =
-            (&mut self.outside, place.and_then(|place| self.servers[place].process_mut()))
+            (&mut self.outside, slot.and_then(|slot| self.servers[slot].process_mut()))
         else {
             return Ok(());
         };
@@ -143,10 +152,10 @@ impl World {
             self.measure_commit_since(arrival);
         }
         for proposal in asked {
-            self.answer(id, proposal, Told::Appended(Position { term, index }));
+            self.handle_proposal_answer(id, proposal, Answer::Appended(Position { term, index }));
         }
         if let Operation::Expire { written, .. } = request.operation {
-            self.expired(written, &applied.outcome);
+            self.record_removal(written, &applied.outcome);
         }
         if applied.done && request.operation.ttl().is_some() {
             self.measure_ttl(id, index);
@@ -155,9 +164,9 @@ impl World {
         if let Some(Waiting { client, serial, tries, .. }) = waiting {
             self.reply(id, client, serial, tries, Reply::Outcome(applied.outcome));
         }
-        self.write(&mut trace.pages, || What::Applied { server: id, first: first.min(index), last: index });
+        self.record(&mut trace.recorder, || What::Applied { server: id, first: first.min(index), last: index });
         if let Some(raft_core::Input::Compact(index, image)) = self.due_snapshot(id, index) {
-            self.save(id, index, image);
+            self.give_snapshot(id, index, image);
         }
         Ok(())
     }
@@ -184,7 +193,7 @@ impl World {
     }
 
     /// Gives a program a snapshot of its state machine.
-    pub(super) fn save(&mut self, id: ServerId, index: Index, image: Image) {
+    pub(super) fn give_snapshot(&mut self, id: ServerId, index: Index, image: Image) {
         let Some(process) = self.process_mut(id) else { return };
         let values = process.store.iter().map(|(key, value)| alloc::format!("{key}={value}"));
         let sessions = process.store.sessions().map(|(client, serial, _)| alloc::format!("{client}#{serial}"));
@@ -235,7 +244,7 @@ impl World {
                 if let Some(snapshot) = unrestored {
                     return Err(Problem::NotRestored { server: id, snapshot });
                 }
-                self.read_found(id, read, ReadAnswer::At(Index(0)));
+                self.handle_read_answer(id, read, ReadAnswer::At(Index(0)));
             }
             OpenRequest::Change => self.change_done(trace),
             OpenRequest::Command(..) => {
@@ -255,12 +264,12 @@ impl World {
         let is_late = !matches!(program.last, Some(Input::Command { id: last, .. }) if last == request);
         match program.requests.remove(&request) {
             Some(OpenRequest::Command(proposal, _)) => {
-                if let Some((client, _, serial)) = asker(proposal).filter(|_| is_late) {
+                if let Some((client, _, serial)) = decode_proposal(proposal).filter(|_| is_late) {
                     self.may_arrive_later(client, serial);
                 }
-                self.answer(id, proposal, Told::NotLeader(leader));
+                self.handle_proposal_answer(id, proposal, Answer::NotLeader(leader));
             }
-            Some(OpenRequest::Read(read)) => self.read_found(id, read, ReadAnswer::NotLeader(leader)),
+            Some(OpenRequest::Read(read)) => self.handle_read_answer(id, read, ReadAnswer::NotLeader(leader)),
             Some(OpenRequest::Change) => self.change_declined(leader),
             None => {}
         }
@@ -274,17 +283,17 @@ impl Program {
         if let Some(own) = own {
             return own.into();
         }
-        let place = self.timers.iter().position(|known| known == timer).unwrap_or_else(|| {
+        let slot = self.timers.iter().position(|known| known == timer).unwrap_or_else(|| {
             self.timers.push(timer.clone());
             self.timers.len() - 1
         });
-        Alarm::further(place)
+        Alarm::custom(slot)
     }
 
     pub(super) fn name(&self, alarm: Alarm) -> Arc<str> {
         match alarm.timer() {
             Ok(timer) => name_of(timer).into(),
-            Err(place) => self.timers.get(place).cloned().unwrap_or_default(),
+            Err(slot) => self.timers.get(slot).cloned().unwrap_or_default(),
         }
     }
 

@@ -50,21 +50,21 @@ impl World {
     }
 
     /// Gives a program the input that a server of this project gets.
-    pub(crate) fn instruct(&mut self, id: ServerId, input: Option<raft_core::Input>, trace: &mut Trace) {
-        use raft_core::Input as Own;
+    pub(crate) fn drive_program(&mut self, id: ServerId, input: Option<raft_core::Input>, trace: &mut Trace) {
+        use raft_core::Input as RaftInput;
         match input {
-            Some(Own::Persisted(token)) => self.written(id, token),
-            Some(Own::TimerFired(timer)) => return self.ring(id, timer.into(), trace),
-            Some(Own::Propose(proposal, command)) => self.command(id, proposal, command),
-            Some(Own::Read(read)) => {
-                if let Some(request) = self.request_of(id, OpenRequest::Read(read)) {
+            Some(RaftInput::Persisted(token)) => self.complete_program_write(id, token),
+            Some(RaftInput::TimerFired(timer)) => return self.fire_program_timer(id, timer.into(), trace),
+            Some(RaftInput::Propose(proposal, command)) => self.propose_to_program(id, proposal, command),
+            Some(RaftInput::Read(read)) => {
+                if let Some(request) = self.register_request(id, OpenRequest::Read(read)) {
                     self.add_input(id, Input::Read { id: request });
                 }
             }
-            Some(Own::Compact(index, image)) => self.save(id, index, image),
+            Some(RaftInput::Compact(index, image)) => self.give_snapshot(id, index, image),
             _ => {}
         }
-        self.proceed(id, trace);
+        self.run_program(id, trace);
     }
 
     fn add_input(&mut self, id: ServerId, input: Input) {
@@ -74,31 +74,31 @@ impl World {
     }
 
     /// Gives an input to a server.
-    pub(crate) fn give(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
+    pub(crate) fn feed_program(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
         self.add_input(id, input);
-        self.proceed(id, trace);
+        self.run_program(id, trace);
     }
 
     /// A timer of a program fires.
-    pub(crate) fn ring(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
+    pub(crate) fn fire_program_timer(&mut self, id: ServerId, alarm: Alarm, trace: &mut Trace) {
         let now = self.now;
         let Some(timer) = self.program(id).map(|program| program.name(alarm)) else { return };
         let Some(outside) = &mut self.outside else { return };
         // The clock limits the wake-ups.
         let is_wake = outside.extensions.clock && &*timer == WAKE;
         if !is_wake && outside.storms.count(now, id, Repeated::Timer(timer.clone())) {
-            return self.storm(id, Repeated::Timer(timer), "", trace);
+            return self.fail_with_storm(id, Repeated::Timer(timer), "", trace);
         }
-        self.give(id, Input::Timer(timer), trace);
+        self.feed_program(id, Input::Timer(timer), trace);
     }
 
-    pub(super) fn storm(&mut self, id: ServerId, action: Repeated, body: &str, trace: &mut Trace) {
+    pub(super) fn fail_with_storm(&mut self, id: ServerId, action: Repeated, body: &str, trace: &mut Trace) {
         let last = self.program(id).and_then(|program| program.last.as_ref());
         self.fail(Problem::Storm(Storm::new(id, action, body, last)), trace);
     }
 
     /// Numbers a request at a server.
-    pub(crate) fn request_of(&mut self, id: ServerId, asked: OpenRequest) -> Option<u64> {
+    pub(crate) fn register_request(&mut self, id: ServerId, asked: OpenRequest) -> Option<u64> {
         let outside = self.outside.as_mut()?;
         outside.requests += 1;
         outside.storms.request();
@@ -107,7 +107,7 @@ impl World {
         Some(request)
     }
 
-    fn command(&mut self, id: ServerId, proposal: ProposalId, command: Command) {
+    fn propose_to_program(&mut self, id: ServerId, proposal: ProposalId, command: Command) {
         let Some(Request { client, serial, operation, .. }) = Request::decode(&command) else { return };
         let text: Arc<str> = match client {
             Some(client) => alloc::format!("{client}#{serial} {operation}").into(),
@@ -118,7 +118,7 @@ impl World {
             outside.arrivals.extend(arrival);
             Arc::make_mut(&mut outside.commands).entry(text.clone()).or_insert(command);
         }
-        if let Some(request) = self.request_of(id, OpenRequest::Command(proposal, text.clone())) {
+        if let Some(request) = self.register_request(id, OpenRequest::Command(proposal, text.clone())) {
             self.add_input(id, Input::Command { id: request, command: text });
         }
     }
@@ -128,13 +128,13 @@ impl World {
         if let Some(outside) = &mut self.outside {
             outside.majority.voters_change();
         }
-        if let Some(request) = self.request_of(id, OpenRequest::Change) {
-            self.give(id, Input::Change { id: request, voters }, trace);
+        if let Some(request) = self.register_request(id, OpenRequest::Change) {
+            self.feed_program(id, Input::Change { id: request, voters }, trace);
         }
     }
 
     /// Lets a server do what it can do now.
-    pub(crate) fn proceed(&mut self, id: ServerId, trace: &mut Trace) {
+    pub(crate) fn run_program(&mut self, id: ServerId, trace: &mut Trace) {
         let now = self.now;
         while self.question().is_none() && self.problem().is_none() {
             let Some(Server { host: Host::Up(process), stored: Some(stored), pace, .. }) = self.server_mut(id) else {
@@ -145,7 +145,7 @@ impl World {
                 return;
             }
             if let Some(effect) = program.effects.pop_front() {
-                if let Err(problem) = self.carry_out_effect(id, effect, trace) {
+                if let Err(problem) = self.execute_program_effect(id, effect, trace) {
                     self.fail(problem, trace);
                 }
                 continue;
@@ -187,7 +187,7 @@ impl World {
         match &*reply {
             Err(fault) => self.fail(Problem::Program { server: id, fault: fault.clone() }, trace),
             Ok(answer) => {
-                let checked = self.answered_by(id, &input, answer, trace);
+                let checked = self.handle_report(id, &input, answer, trace);
                 if let Err(problem) = checked.and_then(|()| self.set_wake_up(id, answer.wake)) {
                     self.fail(problem, trace);
                 }
@@ -207,6 +207,6 @@ impl World {
         let sentence = text.lines().next().unwrap_or_default().trim_end_matches('.');
         let (at, found) = (self.now, Text::verbatim(sentence));
         let failure = Failure { step: 0, action: None, at, what: text, text: found.clone(), found };
-        self.write(&mut trace.pages, || What::Fails(Box::new(failure)));
+        self.record(&mut trace.recorder, || What::Fails(Box::new(failure)));
     }
 }
