@@ -124,18 +124,21 @@ impl Pair {
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
         for _ in 0..budget {
             if self.divergence.is_some() {
-                let there = |(run, trace): (&mut Run, &mut Trace)| {
-                    let there = run.advance(time, budget, trace);
+                // After the first difference, the runs need not advance in lockstep, and their records are not
+                // compared.
+                let mut both_arrived = true;
+                for (run, trace) in self.runs.iter_mut().zip(&mut self.traces) {
+                    both_arrived &= run.advance(time, budget, trace);
                     trace.drain().for_each(drop);
-                    there
-                };
-                let [first, second] = self.runs.each_mut();
-                let [listens, too] = self.traces.each_mut();
-                return there((first, listens)) & there((second, too));
+                }
+                return both_arrived;
             }
             let due = self.runs.each_ref().map(|run| run.next_due().filter(|due| *due <= time));
             let Some(next) = due.into_iter().flatten().min() else {
-                self.runs.iter_mut().zip(&mut self.traces).for_each(|(run, trace)| _ = run.advance(time, 1, trace));
+                // No event is left before the time, so this only moves the clocks.
+                for (run, trace) in self.runs.iter_mut().zip(&mut self.traces) {
+                    run.advance(time, 1, trace);
+                }
                 return true;
             };
             for (n, due) in due.into_iter().enumerate() {
@@ -148,7 +151,7 @@ impl Pair {
         false
     }
 
-    /// Compares the latest events. Returns true if they are the same in both runs.
+    /// Compares the records of the latest events, and stores the first difference.
     fn compare_records(&mut self, at: Time) {
         // The log lines of a program change nothing, and can contain the real time.
         let counts = |record: &Record| !matches!(record.what, What::Notes(..));
@@ -200,17 +203,17 @@ pub fn differences(first: &World, second: &World) -> Vec<Difference> {
     }
     let clients = first.clients().len().max(second.clients().len()) as u32;
     for id in (1..=clients).map(ClientId) {
-        let describe_call = worlds.map(|world| {
+        let answers = worlds.map(|world| {
             let client = world.clients().iter().find(|client| client.id == id);
             client.map_or_else(|| presence(false), |client| client.last_call().map_or("–".into(), describe_call))
         });
-        differ(Some(Owner::Client(id)), Aspect::Answer, describe_call);
+        differ(Some(Owner::Client(id)), Aspect::Answer, answers);
     }
     found
 }
 
-fn presence(is: bool) -> String {
-    if is { "exists".into() } else { "does not exist".into() }
+fn presence(exists: bool) -> String {
+    if exists { "exists".into() } else { "does not exist".into() }
 }
 
 fn violated_properties(world: &World) -> String {
@@ -231,8 +234,7 @@ fn role(server: &crate::world::node_host::Server) -> String {
 fn first_difference(a: &raft_core::Log, b: &raft_core::Log) -> Option<Index> {
     let from = a.base().index.max(b.base().index).next();
     let last = a.last_index().max(b.last_index());
-    // If two logs have the same last entry, they are identical up to there (§5.3). This can be wrong in a cluster with
-    // a bug.
+    // Every entry is compared, because Log Matching (§5.3) need not hold between two runs, or with a bug.
     Index::all(from..=last).find(|index| a.entry(*index) != b.entry(*index))
 }
 

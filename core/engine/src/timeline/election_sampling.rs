@@ -36,6 +36,7 @@ pub struct Election {
 #[derive(Clone, Debug)]
 pub struct Elections {
     setup: Scenario,
+    /// The run in progress, after the number of terms that it started with.
     current: Option<(u64, Run)>,
     events_in_run: usize,
     found: Vec<Election>,
@@ -81,6 +82,7 @@ impl Elections {
     }
 }
 
+/// Returns the number of terms so far.
 fn term(run: &Run) -> u64 {
     // Multi-Paxos skips the terms of other servers, and each candidate uses its own.
     if run.world().protocol() == Protocol::MultiPaxos {
@@ -126,12 +128,14 @@ fn loses_its_leader(scenario: &Scenario) -> bool {
 }
 
 fn steps(scenario: &Scenario) -> Vec<Step> {
-    let gone = scenario.servers.first().filter(|_| loses_its_leader(scenario));
-    let gone = gone.map(|id| Action::Crash(Who::Server(*id)));
-    let gone = Step { trigger: Trigger::At(Time::ZERO), actions: gone.into_iter().collect() };
+    let mut crash = Step { trigger: Trigger::At(Time::ZERO), actions: Vec::new() };
+    // All election timers start at time 0, as after a heartbeat, so the first server can stand for the old leader.
+    if loses_its_leader(scenario) {
+        crash.actions.push(Action::Crash(Who::Server(scenario.servers[0])));
+    }
     let leads = Trigger::When { predicate: Predicate::SomeLeader, within: Some(PATIENCE) };
     let leads = Step { trigger: leads, actions: vec![Action::Mark("a leader".into())] };
-    vec![gone, leads]
+    vec![crash, leads]
 }
 
 /// Returns the setup with another setting.

@@ -138,8 +138,9 @@ impl Search {
             let found = match &self.goal {
                 Goal::Next(stop) => timeline.records_from(first_new_record).iter().any(|record| stop.is(record)),
                 Goal::Holds(predicate) => {
-                    let held = core::mem::replace(&mut self.held, timeline.run().world().holds(predicate));
-                    self.held && !held
+                    let held_before = self.held;
+                    self.held = timeline.run().world().holds(predicate);
+                    self.held && !held_before
                 }
                 Goal::Previous(_) => false,
             };
@@ -163,6 +164,7 @@ impl Search {
             timeline.seek(Time::ZERO);
             return Progress::Nowhere;
         }
+        // Seeking to an event before the stored records makes the timeline replay, and store, the part before them.
         self.before = from + 1;
         timeline.seek_event(from - 1);
         // The search continues backwards from the event with the first stored record.

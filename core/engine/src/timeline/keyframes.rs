@@ -1,4 +1,7 @@
 //! Keyframes: copies of a run at some of its events. Every event of the run is close to one of them.
+//!
+//! A seek replays from the last keyframe before its target. Distances are therefore measured in *effort*: the number of
+//! events, plus a share for the entries that they apply.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -16,7 +19,7 @@ const MAX_BYTES: usize = 24 << 20;
 /// the simulation time with nine servers, and makes a seek faster by at most half a millisecond.
 const FIRST_SPACING: u64 = 256;
 
-/// The distance in events that counts as long.
+/// The effort that a seek may add to get earlier records, unless the keyframes are further apart than this.
 const LONG_REPLAY: u64 = 2_048;
 
 /// The number of additional keyframes shortly before the current event. They make steps back fast.
@@ -49,6 +52,7 @@ impl Keyframe {
 pub(super) struct Keyframes {
     /// The keyframes in order; the first one is the start of the run.
     all: Vec<Keyframe>,
+    /// The effort between two new keyframes.
     spacing: u64,
     bytes: usize,
     /// The additional keyframes in order. No gap between them is longer than the initial distance.
@@ -89,13 +93,19 @@ impl Keyframes {
         }
     }
 
+    /// Maintains the additional keyframes as a sliding window behind the current event.
     fn add_near_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
-        let (effort, spacing) = (run.world().effort(), self.near_spacing());
-        match (self.near.front(), self.near.back()) {
-            (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + spacing => return,
-            (Some(first), Some(last)) if first.effort <= effort && effort < last.effort + 2 * spacing => {}
-            // The run continues at another place.
-            _ => self.near.clear(),
+        let effort = run.world().effort();
+        let spacing = self.near_spacing();
+        if let Some(first) = self.near.front()
+            && let Some(last) = self.near.back()
+        {
+            let has_jumped_away = effort < first.effort || effort >= last.effort + 2 * spacing;
+            if has_jumped_away {
+                self.near.clear();
+            } else if effort < last.effort + spacing {
+                return;
+            }
         }
         // A seek starts at a keyframe, and a second one right after it would save nothing.
         let before = self.all.partition_point(|keyframe| keyframe.effort <= effort).saturating_sub(1);
@@ -117,16 +127,19 @@ impl Keyframes {
         let far = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
         let near = self.near.partition_point(|keyframe| before(&keyframe.run)).checked_sub(1);
         let far = &self.all[far];
-        near.map(|index| &self.near[index]).filter(|near| near.events() > far.events()).unwrap_or(far)
+        match near {
+            Some(index) if self.near[index].events() > far.events() => &self.near[index],
+            _ => far,
+        }
     }
 
     /// Returns the last keyframe for which the condition holds. If the distance from there to `than` is long, returns a
     /// later one between them.
     pub(super) fn earlier<'k>(&'k self, than: &'k Keyframe, before: impl Fn(&Run) -> bool) -> &'k Keyframe {
-        let far = than.effort.saturating_sub(self.spacing.max(LONG_REPLAY));
-        let on_the_way = self.all.partition_point(|keyframe| keyframe.effort < far);
-        let early = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
-        let found = self.all.get(early.max(on_the_way)).unwrap_or(than);
+        let min_effort = than.effort.saturating_sub(self.spacing.max(LONG_REPLAY));
+        let first_affordable = self.all.partition_point(|keyframe| keyframe.effort < min_effort);
+        let wanted = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
+        let found = self.all.get(wanted.max(first_affordable)).unwrap_or(than);
         if found.events() < than.events() { found } else { than }
     }
 
@@ -134,7 +147,9 @@ impl Keyframes {
     pub(super) fn cut(&mut self, events: u64, rewrite: impl Fn(&mut Run)) {
         self.near.clear();
         self.all.retain(|keyframe| keyframe.events() <= events);
-        self.all.iter_mut().for_each(|keyframe| rewrite(&mut keyframe.run));
+        for keyframe in &mut self.all {
+            rewrite(&mut keyframe.run);
+        }
         self.bytes = self.all.iter().map(|keyframe| keyframe.bytes).sum();
     }
 }

@@ -3,6 +3,9 @@
 //! Keyframes are copies of the run at some events. They share most of their memory. To reach any moment, the timeline
 //! starts at the nearest earlier keyframe and replays events. An action in the past starts a new branch, and the old
 //! branch is kept.
+//!
+//! *Records* describe the events for the user. Only those near the current moment are stored, and a replay produces the
+//! others again.
 
 pub mod compare;
 pub mod election_sampling;
@@ -37,8 +40,11 @@ pub const MOST_BRANCHES: usize = 16;
 /// this time.
 const RECENT_PAST: Time = Time::millis(1_500);
 
-/// The number of events between two removals of old records.
+/// The number of events that a seek executes in one call of [`Timeline::approach`].
 const SLICE: usize = 8_192;
+
+/// The counterpart of [`RECENT_PAST`] for a seek to an event.
+const RECENT_EVENTS: u64 = 512;
 
 /// The longest run that a timeline plays.
 pub const LONGEST: Time = Time::seconds(24 * 60 * 60);
@@ -51,11 +57,14 @@ pub struct Timeline {
     recent: Recent,
     /// The records before the first event.
     opening: Arc<[Record]>,
+    /// The latest time that this branch has reached.
     end: Time,
     branches: Vec<Branch>,
-    /// The name that the reader gave to this branch; empty without one.
+    /// The name that the user gave to this branch; empty without one.
     name: String,
+    /// The trace for events whose records are not stored yet.
     recording: Trace,
+    /// The trace for replaying the other events.
     silent: Trace,
 }
 
@@ -68,7 +77,7 @@ pub struct Branch {
     pub from: Time,
     /// The latest time that was shown.
     pub end: Time,
-    /// The name that the reader gave to it; empty without one.
+    /// The name that the user gave to it; empty without one.
     pub name: String,
 }
 
@@ -162,7 +171,7 @@ impl Timeline {
         self.recent.first() + self.recent.until(self.events())
     }
 
-    /// Returns the records until now, from a place on.
+    /// Returns the records until now, from an index that [`Timeline::place`] returned.
     pub fn records_from(&self, index: usize) -> &[Record] {
         self.records().get(index.saturating_sub(self.recent.first())..).unwrap_or_default()
     }
@@ -183,6 +192,7 @@ impl Timeline {
         }
         for _ in 0..budget {
             if self.run.next_due().is_none_or(|due| due > time) {
+                // No event is left before the time, so this only moves the clock.
                 self.run.advance(time, 1, &mut self.silent);
                 self.end = self.end.max(time);
                 return true;
@@ -199,7 +209,9 @@ impl Timeline {
         let keyframe = self.keyframes.last(|run| run.world().now() <= time);
         let is_nearer = self.now() <= time && self.events() >= keyframe.events();
         let mut run = Run::clone(if is_nearer { &self.run } else { &keyframe.run });
-        (run.advance(time, budget, &mut Trace::silent()) && run.world().question().is_none()).then_some(run)
+        let has_arrived = run.advance(time, budget, &mut Trace::silent());
+        let waits_for_program = run.world().question().is_some();
+        if has_arrived && !waits_for_program { Some(run) } else { None }
     }
 
     /// Moves to the next event. Returns false if there is none.
@@ -227,8 +239,9 @@ impl Timeline {
 
     /// Moves to the moment after an event, or to the last event if there are fewer.
     pub fn seek_event(&mut self, event: u64) {
+        // The clock can have moved before the first event, so event 0 is always restored.
         if event < self.events() || event == 0 {
-            let near = event.saturating_sub(SLICE as u64 / 16);
+            let near = event.saturating_sub(RECENT_EVENTS);
             self.restore(|run| run.world().events() <= event, |run| run.world().events() <= near);
         }
         while self.events() < event && self.step() {}
@@ -238,7 +251,7 @@ impl Timeline {
     /// script are removed. A request can name the client after the last one, which the scenario then gets.
     pub fn act(&mut self, action: Action) -> Result<(), Refused> {
         // An action comes after all events of the same time, here and in the replay.
-        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
+        self.finish_instant_with_steps();
         self.act_here(alloc::vec![action])
     }
 
@@ -272,7 +285,7 @@ impl Timeline {
         }
         self.fork(scenario);
         let steps = self.run.steps_done();
-        // An expectation can end at the same time.
+        // The new step need not be the next event: the deadline of an expectation at the same time comes first.
         while self.run.steps_done() == steps && !self.run.is_halted() && self.execute_event() {}
         Ok(())
     }
@@ -316,6 +329,11 @@ impl Timeline {
         run
     }
 
+    /// Executes everything that is due now, including the steps of the script.
+    fn finish_instant_with_steps(&mut self) {
+        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
+    }
+
     /// Executes the events of the world that are due now. In a replay, they come before a step of this time.
     fn finish_instant(&mut self) {
         while self.run.world().next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
@@ -325,12 +343,12 @@ impl Timeline {
     /// starts no branch, and the later steps stay. Returns the latest time that was shown. The later part must be
     /// simulated again.
     pub fn annotate(&mut self, text: Action) -> Result<Time, Refused> {
-        while self.run.next_due().is_some_and(|due| due <= self.now()) && self.execute_event() {}
+        self.finish_instant_with_steps();
         self.annotate_here(text)
     }
 
-    /// Replaces the scenario by one that differs only in its texts, and moves to the moment after `event`, which has the
-    /// first difference. Returns the latest time that was shown. The later part must be simulated again.
+    /// Replaces the scenario by one that differs only in its texts, and moves to the moment after `event`, which has
+    /// the first difference. Returns the latest time that was shown. The later part must be simulated again.
     pub fn revise(&mut self, scenario: Scenario, event: u64) -> Time {
         let end = self.end;
         self.seek_event(event.saturating_sub(1));
@@ -346,6 +364,8 @@ impl Timeline {
         self.branches = branches;
     }
 
+    /// Continues with another scenario. If the run has already gone beyond this moment, the old one is kept as a
+    /// branch.
     fn fork(&mut self, scenario: Scenario) {
         let now = self.now();
         if self.end > now {
@@ -362,7 +382,8 @@ impl Timeline {
 
     /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
     fn rewrite(&mut self, scenario: Scenario) {
-        let (now, events) = (self.now(), self.events());
+        let now = self.now();
+        let events = self.events();
         let scenario = Arc::new(scenario);
         self.keyframes.cut(events, |run| run.rewrite(scenario.clone()));
         self.run.rewrite(scenario.clone());
@@ -394,6 +415,7 @@ impl Timeline {
     /// Switches to a stored branch at the moment where it separates. The current branch is stored.
     pub fn take_branch(&mut self, index: usize) -> bool {
         let Some((end, from)) = self.switch(index) else { return false };
+        // Playing the branch to its end rebuilds its keyframes and its length.
         self.seek(end);
         self.seek(from);
         true
@@ -441,8 +463,8 @@ impl Timeline {
         true
     }
 
-    /// Returns to the last keyframe for which the condition holds. If the recent past has no records there, returns to
-    /// an earlier keyframe.
+    /// Returns to the last keyframe for which `before` holds. If the records of the recent past are not stored there,
+    /// returns to an earlier one instead, so that the replay produces them.
     fn restore(&mut self, before: impl Fn(&Run) -> bool, before_recent_past: impl Fn(&Run) -> bool) {
         let nearest = self.keyframes.last(before);
         let early = self.keyframes.earlier(nearest, before_recent_past);
@@ -463,6 +485,7 @@ impl Timeline {
             self.run = Run::clone(&nearest.run);
             return;
         }
+        // The records there are not stored, so the replay starts early enough to produce those of the recent past.
         let near = time.since(RECENT_PAST);
         let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= near);
         if keyframe.events() > self.events() {

@@ -41,7 +41,7 @@ impl Recent {
         (self.from..=self.to).contains(&event)
     }
 
-    /// Returns true if an event is the next one.
+    /// Returns true if this event is the last one whose records are stored.
     pub(super) fn ends_with(&self, event: u64) -> bool {
         self.to == event
     }

@@ -13,7 +13,6 @@ pub use self::error::ActError;
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::ops::Range;
 
 use raft_core::{ServerId, Timer};
 use raft_sim_scenario::{self as scenario, Action, Change, Set, Which, Who, format_action};
@@ -28,16 +27,16 @@ use crate::world::World;
 /// The maximum number of deliveries of `settle`. A cluster that never rests stops there.
 const MAX_DELIVERIES: usize = 10_000;
 
-/// The deliveries that an action has yet to make. A range counts them up to their limit.
+/// The deliveries that an action has yet to make. Each `usize` is the number that are still allowed.
 #[derive(Clone, Debug)]
 pub(super) enum Deliveries {
     /// The messages of `deliver all`.
     Chosen(alloc::vec::IntoIter<u64>),
     /// The messages among the servers of `settle`.
-    Settle(Vec<ServerId>, Range<usize>),
+    Settle(Vec<ServerId>, usize),
     /// After any action on a manual network, the messages that are due now. Clients' messages arrive at once, so the
     /// next action sees their effect.
-    Due(Range<usize>),
+    Due(usize),
 }
 
 /// The next one of some [`Deliveries`].
@@ -80,7 +79,7 @@ impl World {
             Action::Lose { who, last } => self.lose(*who, *last, trace)?,
             Action::ForgetVote(who) => self.forget_vote(*who, trace)?,
             Action::ForceNewCluster(who) => self.force_new_cluster(*who, trace)?,
-            Action::Cut { from, to, both } => self.cut(*from, *to, *both, trace)?,
+            Action::Cut { from, to, both } => self.cut(self.links(*from, *to, *both)?, trace),
             Action::Heal(heal) => self.heal(heal, trace)?,
             Action::Partition(groups) => self.partition(groups, trace)?,
             Action::Isolate(who) => self.isolate(*who, trace)?,
@@ -93,7 +92,7 @@ impl World {
             Action::Deliver(select) => self.deliver_by_hand(self.one_selected(select)?, trace),
             Action::Drop(select) => self.drop_flights(select, trace)?,
             Action::Duplicate(select) => self.duplicate(select, trace)?,
-            Action::Settle(group) => return Ok(Deliveries::Settle(self.resolve_all(group)?, 0..MAX_DELIVERIES)),
+            Action::Settle(group) => return Ok(Deliveries::Settle(self.resolve_all(group)?, MAX_DELIVERIES)),
             Action::Request { operation, to, by } => {
                 let client = by.unwrap_or(ClientId(1));
                 self.client(client).ok_or(ActError::NoClient(client))?;
@@ -101,7 +100,7 @@ impl World {
                 self.enqueue_operation(client, Wish { operation: operation.clone(), server }, trace);
             }
             Action::Retry(client) => self.retry(*client, trace)?,
-            // The reason for an answer belongs to the question.
+            // This note explains the answer to a quiz, which shows the note itself.
             Action::Note(_) if action.reason().is_some() => {}
             Action::Note(text) => self.record(&mut trace.recorder, || What::Says(text.clone())),
             Action::Stop(text) => self.record(&mut trace.recorder, || What::Stops(text.clone())),
@@ -113,30 +112,39 @@ impl World {
         Ok(self.end_action(action))
     }
 
+    /// Updates the stall detection and the metrics after an action, and returns the deliveries that follow it.
     fn end_action(&mut self, action: &Action) -> Deliveries {
         self.progress.acted(self.now, action);
         self.look_around();
         let is_manual = self.settings.network() == scenario::Network::Manual;
-        Deliveries::Due(0..if is_manual { MAX_DELIVERIES } else { 0 })
+        Deliveries::Due(if is_manual { MAX_DELIVERIES } else { 0 })
     }
 
     /// Takes the next delivery of an action; `None` when the action is over.
     pub(super) fn next_delivery(&mut self, action: &Action, deliveries: &mut Deliveries) -> Option<Delivery> {
-        let own = match deliveries {
-            Deliveries::Chosen(ids) => ids.next().map(Delivery::Chosen),
-            Deliveries::Settle(group, left) => {
-                left.next().and_then(|_| self.next_to_settle(group)).map(Delivery::Settle)
+        match deliveries {
+            Deliveries::Chosen(ids) => {
+                if let Some(id) = ids.next() {
+                    return Some(Delivery::Chosen(id));
+                }
             }
-            Deliveries::Due(left) => {
-                left.next()?;
+            Deliveries::Settle(group, remaining) => {
+                if *remaining > 0
+                    && let Some(id) = self.next_to_settle(group)
+                {
+                    *remaining -= 1;
+                    return Some(Delivery::Settle(id));
+                }
+            }
+            Deliveries::Due(remaining) => {
+                *remaining = remaining.checked_sub(1)?;
                 let is_due = matches!(self.queue.first(), Some((due, Event::Arrival(_))) if due <= self.now);
                 return is_due.then_some(Delivery::Due);
             }
-        };
-        own.or_else(|| {
-            *deliveries = self.end_action(action);
-            self.next_delivery(action, deliveries)
-        })
+        }
+        // The action's own deliveries are over. Those that follow every action come next.
+        *deliveries = self.end_action(action);
+        self.next_delivery(action, deliveries)
     }
 
     pub(super) fn make_delivery(&mut self, delivery: Delivery, trace: &mut Trace) {
@@ -151,17 +159,19 @@ impl World {
         }
     }
 
+    /// Changes a setting, and passes the new configuration to every server that is up.
     fn set(&mut self, set: &Set, action: &Action, trace: &mut Trace) {
         Arc::make_mut(&mut self.settings).apply(set);
         self.set_load();
         for id in self.ids().collect::<Vec<_>>() {
             let config = self.config_of(id);
-            if let Some(process) = self.server_mut(id).and_then(|server| server.process_mut()) {
+            if let Some(process) = self.process_mut(id) {
                 process.node.configure(config, &mut trace.outbox);
             }
             self.drive_server(id, None, trace);
         }
         self.record(&mut trace.recorder, || What::Changed(format_action(action)));
+        // A manual network holds the messages between servers, and nobody would deliver them any more.
         if set.change == Change::Network(scenario::Network::Auto) {
             self.release_held(|_| true, trace);
         }
@@ -187,6 +197,7 @@ impl World {
         all.iter().map(|who| self.resolve(*who)).collect()
     }
 
+    /// Returns the server that a scenario names, or an error if it is paused or down.
     pub(crate) fn running(&self, who: Who) -> Result<ServerId, ActError> {
         let id = self.resolve(who)?;
         match self.server(id).map(|server| server.condition()) {

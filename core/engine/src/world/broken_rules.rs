@@ -1,4 +1,6 @@
-//! The bugs of a run: the table of the scenario language, and the mistakes of a host among them.
+//! Deliberate bugs in a server's *host*: the code around the protocol that writes to disk and applies commands.
+//!
+//! The world calls a hook of [`Habits`] wherever a host can make a mistake, and a scenario's bug replaces one hook.
 
 use raft_core::{Config, Durable, HardState, Index, Write};
 use raft_sim_scenario::bugs::HostMistake;

@@ -1,4 +1,4 @@
-//! The way from a run that moves by hand back to one that moves by itself.
+//! The switch from manual delivery (*By hand*) back to a run whose messages and timers advance by themselves.
 //!
 //! An author who wants no timer to interfere stretches the timeouts to seconds. A shorter setting alone would leave the
 //! running timers as they are, so `resume` restarts them.
@@ -13,7 +13,7 @@ use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Scoped, Select
 use super::event_log::Trace;
 use crate::world::World;
 
-/// The election timeout from which a timer only stays out of the way, unless a preset has it.
+/// An election timeout of at least this length counts as stretched, unless it comes from a preset.
 const STRETCHED_TIMEOUT: Time = Time::seconds(5);
 
 /// The same for the time between heartbeats, beside a stretched timeout.
@@ -26,6 +26,7 @@ impl World {
         let set = |change| Action::Set(Set { change, on: Scope::All });
         let mut actions: Vec<Action> = self.ordinary_timing(scenario).into_iter().map(set).collect();
         if !actions.is_empty() {
+            // A copy with the new settings shows which running timers are too long for them.
             let mut changed = self.clone();
             actions.retain(|action| changed.act(action, &mut Trace::silent()).is_ok());
             let stretched = self.ids().filter(|id| !changed.stretched_timers(*id).is_empty());
@@ -34,7 +35,10 @@ impl World {
         if self.settings.network() == Network::Manual {
             actions.push(set(Change::Network(Network::Auto)));
         }
-        if !self.network.holds.is_empty() || self.settings.network() == Network::Auto && self.network.is_held_up() {
+        // The switch to an automatic network releases the held messages, but keeps the rules that hold new ones.
+        let has_hold_rules = !self.network.holds.is_empty();
+        let is_already_auto = self.settings.network() == Network::Auto;
+        if has_hold_rules || (is_already_auto && self.network.is_held_up()) {
             actions.push(Action::Release(Select { link: None, kind: None, which: Which::All }));
         }
         actions
@@ -43,28 +47,37 @@ impl World {
     /// Returns the settings that replace stretched ones: the defaults, or longer ones that a slow network needs.
     fn ordinary_timing(&self, scenario: &Scenario) -> Vec<Change> {
         let of_preset = scenario.preset.and_then(Preset::find).map(Preset::sets).unwrap_or_default();
-        let (usual, now) = (Scoped::new(&of_preset), self.settings.all());
-        let usual = usual.all();
-        if now.election_timeout.start < STRETCHED_TIMEOUT || now.election_timeout == usual.election_timeout {
+        let preset_settings = Scoped::new(&of_preset);
+        let usual = preset_settings.all();
+        let current = self.settings.all();
+        if current.election_timeout.start < STRETCHED_TIMEOUT || current.election_timeout == usual.election_timeout {
             return Vec::new();
         }
-        let heartbeat = if now.heartbeat >= STRETCHED_HEARTBEAT { usual.heartbeat } else { now.heartbeat };
-        let needed = Time((3 * heartbeat.0).max(4 * now.latency.end.0 + 2 * now.fsync.0).next_multiple_of(1_000));
-        let timeout = match needed > usual.election_timeout.start {
-            true => needed..needed + needed,
-            false => usual.election_timeout.clone(),
+        let heartbeat = if current.heartbeat >= STRETCHED_HEARTBEAT { usual.heartbeat } else { current.heartbeat };
+        // The timeout covers three heartbeats, and two round trips with a disk write each, in whole milliseconds.
+        let round_trip = 2 * current.latency.end.0 + current.fsync.0;
+        let needed = Time((3 * heartbeat.0).max(2 * round_trip).next_multiple_of(1_000));
+        let timeout = if needed > usual.election_timeout.start {
+            needed..needed + needed
+        } else {
+            usual.election_timeout.clone()
         };
-        let heartbeat = (heartbeat != now.heartbeat).then_some(Change::Heartbeat(heartbeat));
-        [Change::ElectionTimeout(timeout)].into_iter().chain(heartbeat).collect()
+        let mut changes = Vec::from([Change::ElectionTimeout(timeout)]);
+        if heartbeat != current.heartbeat {
+            changes.push(Change::Heartbeat(heartbeat));
+        }
+        changes
     }
 
     /// Returns the timers of a running server that last longer than its settings allow, each with its right length.
     #[doc(hidden)]
     pub fn stretched_timers(&self, id: ServerId) -> Vec<(Timer, Range<Time>)> {
-        let Some(server) = self.server(id).filter(|server| server.runs() && self.outside.is_none()) else {
+        let Some(server) = self.server(id) else { return Vec::new() };
+        if !server.runs() || self.has_programs() {
             return Vec::new();
-        };
-        let (timeout, heartbeat) = (self.settings.election_timeout(id), self.settings.heartbeat(id));
+        }
+        let timeout = self.settings.election_timeout(id);
+        let heartbeat = self.settings.heartbeat(id);
         let timers = server.process().into_iter().flat_map(|process| process.timers.all());
         let stretched = timers.filter_map(|(alarm, armed)| {
             let timer = alarm.timer().ok()?;
@@ -85,7 +98,9 @@ impl World {
     /// Restarts the stretched timers of a server. Returns false if it has none.
     pub(super) fn restart_stretched_timers(&mut self, id: ServerId) -> bool {
         let stretched = self.stretched_timers(id);
-        stretched.iter().for_each(|(timer, length)| self.arm(id, (*timer).into(), length));
+        for (timer, length) in &stretched {
+            self.arm(id, (*timer).into(), length);
+        }
         !stretched.is_empty()
     }
 }

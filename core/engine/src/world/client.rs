@@ -1,4 +1,7 @@
-//! Clients. Each client sends one operation after another, finds the leader, and retries.
+//! The state of a client. It sends one operation after another; `client_retry` finds the leader and retries.
+//!
+//! An operation is a [`Wish`] while it is queued and an [`Attempt`] while it is in progress. The client's history
+//! has a [`Call`] for it, which ends with a [`Verdict`].
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -37,9 +40,18 @@ pub struct Client {
     pub(crate) leader: Option<ServerId>,
     pub(crate) history: Chunked<Call>,
     /// The keys that it set with a time to live: their fencing tokens and values.
-    pub(crate) tokens: SortedMap<Arc<str>, (Index, Option<Arc<str>>)>,
+    pub(crate) tokens: SortedMap<Arc<str>, HeldLock>,
     /// The events that wait while it is paused; `None` while it runs.
     pub(crate) inbox: Option<Vec<Event>>,
+}
+
+/// A key with a time to live that a client believes to hold.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct HeldLock {
+    /// The fencing token that the cluster returned.
+    token: Index,
+    /// The value that the client wrote.
+    value: Option<Arc<str>>,
 }
 
 /// An operation that a client will send.
@@ -66,7 +78,7 @@ pub struct Attempt {
     pub open: bool,
     /// The maximum number of attempts before the client gives up.
     pub(crate) max_tries: u32,
-    /// The time at which the client stops waiting for the answer, and the place of that event in the queue.
+    /// The time at which the client stops waiting for the answer, and the sequence number of that event in the queue.
     #[doc(hidden)]
     pub timeout: (Time, u64),
 }
@@ -127,13 +139,13 @@ impl Client {
 
     /// Returns the locks that it believes to hold, with their fencing tokens. A lock may have expired since.
     pub fn locks(&self) -> impl Iterator<Item = (&str, Index)> {
-        self.tokens.iter().map(|(key, (token, _))| (&**key, *token))
+        self.tokens.iter().map(|(key, lock)| (&**key, lock.token))
     }
 
     /// Returns an operation as the client sends it: with its fencing token.
     pub(crate) fn with_token(&self, mut operation: Operation) -> Operation {
         if let Operation::SetWith { token: Some(Token { key, index }), .. } = &mut operation {
-            *index = Some(self.tokens.get(key).map_or(Index(0), |(token, _)| *token));
+            *index = Some(self.tokens.get(key).map_or(Index(0), |lock| lock.token));
         }
         operation
     }
@@ -143,11 +155,14 @@ impl Client {
         let key = operation.key();
         match (operation, outcome) {
             (_, Outcome::Token(token)) => {
-                self.tokens.insert(key.clone(), (*token, operation.on(None).0));
+                let (value, _) = operation.on(None);
+                self.tokens.insert(key.clone(), HeldLock { token: *token, value });
             }
             (Operation::SetWith { token: Some(token), .. }, Outcome::OldToken) => _ = self.tokens.remove(&token.key),
-            (_, Outcome::Value(value)) if self.tokens.get(key).is_none_or(|(_, own)| own == value) => {}
-            (_, Outcome::Value(_)) => _ = self.tokens.remove(key),
+            // A read that returns another value shows that the lock is lost.
+            (_, Outcome::Value(value)) if self.tokens.get(key).is_some_and(|lock| lock.value != *value) => {
+                self.tokens.remove(key);
+            }
             // A write without `ttl` ends the time to live of its key.
             (_, Outcome::Done | Outcome::Mismatch(_)) => _ = self.tokens.remove(key),
             _ => {}
@@ -183,12 +198,14 @@ impl Client {
 
     /// Returns the number of calls for which the condition holds. These calls come first.
     fn partition_point(&self, before: impl Fn(&Call) -> bool) -> usize {
-        let (mut low, mut high) = (0, self.history.len());
+        let mut low = 0;
+        let mut high = self.history.len();
         while low < high {
             let middle = low + (high - low) / 2;
-            match self.history.at(middle).is_some_and(&before) {
-                true => low = middle + 1,
-                false => high = middle,
+            if self.history.at(middle).is_some_and(&before) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
         low

@@ -14,7 +14,7 @@ use super::kv_store::{ClientId, Outcome};
 use super::network::{Parcel, Place, Reply};
 use crate::world::World;
 
-/// After so many attempts, a client of programs asks the next server instead of the one that it is told.
+/// If the servers are a user's programs, a client ignores the redirect after each multiple of this many attempts.
 const MAX_REDIRECTS: u32 = 4;
 
 impl World {
@@ -33,16 +33,19 @@ impl World {
     fn start_next_operation(&mut self, id: ClientId, recorder: &mut Recorder) {
         let now = self.now;
         let first = self.members_at_start().voters[0];
-        let is_free = |client: &&mut Client| client.current.is_none() && !client.is_paused();
-        let Some(client) = self.client_mut(id).filter(is_free) else { return };
+        let Some(client) = self.client_mut(id) else { return };
+        if client.current.is_some() || client.is_paused() {
+            return;
+        }
         let Some(mut wish) = client.wishes.pop_front() else { return };
         wish.operation = client.with_token(wish.operation);
         client.serial += 1;
-        let (operation, serial) = (wish.operation.clone(), client.serial);
+        let operation = wish.operation.clone();
+        let serial = client.serial;
         client.history.push(Call { operation: operation.clone(), serial, tries: 0, invoked: now, result: None });
         let asked = wish.server.or(client.leader).unwrap_or(first);
         let mut attempt = Attempt::first(wish, asked);
-        if self.outside.is_some() {
+        if self.has_programs() {
             // A program can need longer than the servers of this project.
             attempt.max_tries = MOST_TRIES;
         }
@@ -102,9 +105,10 @@ impl World {
         self.record(&mut trace.recorder, || What::ClientResumed(id));
         for event in inbox {
             let is_timeout = matches!(event, Event::ClientTimeout(_));
-            let place = (now, self.schedule(now, event));
+            let key = (now, self.schedule(now, event));
             if is_timeout && let Some(attempt) = self.client_mut(id).and_then(|client| client.current.as_mut()) {
-                attempt.timeout = place;
+                // A reply that waited before the timeout must still be able to cancel it.
+                attempt.timeout = key;
             }
         }
         self.start_next_operation(id, &mut trace.recorder);
@@ -125,8 +129,10 @@ impl World {
     /// Records that another copy of a client's request is in flight. A refusal of one copy then does not decide the
     /// outcome.
     pub(crate) fn may_arrive_later(&mut self, id: ClientId, serial: u64) {
-        let current = self.client_mut(id).filter(|client| client.serial == serial).and_then(|c| c.current.as_mut());
-        if let Some(attempt) = current {
+        if let Some(client) = self.client_mut(id)
+            && client.serial == serial
+            && let Some(attempt) = &mut client.current
+        {
             attempt.maybe = true;
         }
     }
@@ -136,7 +142,8 @@ impl World {
         attempt.asked = server;
         attempt.open = true;
         attempt.tries += 1;
-        let (operation, tries) = (attempt.wish.operation.clone(), attempt.tries);
+        let operation = attempt.wish.operation.clone();
+        let tries = attempt.tries;
         let patience = self.settings.client_timeout();
         attempt.timeout = self.client_timer(id, patience);
         let Some(client) = self.client_mut(id) else { return };
@@ -154,27 +161,29 @@ impl World {
         (due, self.schedule(due, Event::ClientTimeout(id)))
     }
 
+    /// Handles a server's reply to attempt number `tries` of a request: finishes the operation, or tries again.
     pub(crate) fn receive_reply(&mut self, id: ClientId, serial: u64, tries: u32, reply: Reply, trace: &mut Trace) {
-        let apart = self.reads_bypass_log();
+        let reads_bypass_log = self.reads_bypass_log();
         let Some(client) = self.client_mut(id).filter(|client| client.serial == serial) else { return };
         // An earlier refusal does not decide the outcome of this attempt. After a manual retry, the answer to an
         // earlier read without a log entry may be older than the new request.
         let stale = |attempt: &Attempt| {
-            tries != attempt.tries
-                && (matches!(reply, Reply::NotLeader(_)) || apart && attempt.wish.operation.is_read())
+            let is_refusal = matches!(reply, Reply::NotLeader(_));
+            let is_unlogged_read = reads_bypass_log && attempt.wish.operation.is_read();
+            tries != attempt.tries && (is_refusal || is_unlogged_read)
         };
         let Some(mut attempt) = client.current.take_if(|attempt| !stale(attempt)) else { return };
         self.queue.remove(&attempt.timeout);
         // Two servers can name each other as the leader. A client that never gives up must then ask the others.
-        let has_programs = self.outside.is_some();
-        let is_tired = |attempt: &Attempt| has_programs && attempt.tries.is_multiple_of(MAX_REDIRECTS);
+        let suspects_redirect_loop = self.has_programs() && attempt.tries.is_multiple_of(MAX_REDIRECTS);
+        let follows_redirect = attempt.tries < attempt.max_tries && !suspects_redirect_loop;
         match reply {
             Reply::Outcome(outcome) => {
                 self.checker.fresh().told(id, serial);
                 if let Some(outside) = &mut self.outside {
                     outside.answered = Some(attempt.asked);
                 }
-                // A follower may answer a read.
+                // A follower may answer a read without a log entry, so that answer does not identify the leader.
                 if !self.bypasses_log(&attempt.wish.operation)
                     && let Some(client) = self.client_mut(id)
                 {
@@ -186,14 +195,13 @@ impl World {
                 };
                 self.finish_operation(id, attempt, verdict, &mut trace.recorder);
             }
+            // The scenario addressed one server, so the client asks no other.
             Reply::NotLeader(_) if attempt.wish.server.is_some() => {
                 // This attempt was refused. An earlier attempt may still be applied.
                 let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
                 self.finish_operation(id, attempt, verdict, &mut trace.recorder);
             }
-            Reply::NotLeader(Some(leader))
-                if leader != attempt.asked && attempt.tries < attempt.max_tries && !is_tired(&attempt) =>
-            {
+            Reply::NotLeader(Some(leader)) if leader != attempt.asked && follows_redirect => {
                 self.send_request(id, attempt, leader, &mut trace.recorder);
             }
             Reply::NotLeader(_) => {
@@ -207,6 +215,7 @@ impl World {
         }
     }
 
+    /// Handles the end of a client's wait: it tries the next server, or gives up.
     pub(crate) fn client_timeout(&mut self, id: ClientId, trace: &mut Trace) {
         if self.defer_if_paused(id, Event::ClientTimeout(id)).is_none() {
             return;
@@ -214,6 +223,7 @@ impl World {
         let Some(client) = self.client_mut(id) else { return };
         client.leader = None;
         let Some(mut attempt) = client.current.take() else { return };
+        // An unanswered request may be in a log, and be applied later.
         attempt.maybe |= attempt.open && !self.bypasses_log(&attempt.wish.operation);
         if attempt.wish.server.is_some() || attempt.tries >= attempt.max_tries {
             let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
@@ -225,8 +235,8 @@ impl World {
 
     pub(crate) fn server_after(&self, server: ServerId) -> ServerId {
         // A server that joined later may be the leader now.
-        let place = self.servers.iter().position(|other| other.id == server).unwrap_or(0);
-        self.servers[(place + 1) % self.servers.len()].id
+        let index = self.servers.iter().position(|other| other.id == server).unwrap_or(0);
+        self.servers[(index + 1) % self.servers.len()].id
     }
 
     fn finish_operation(&mut self, id: ClientId, attempt: Attempt, verdict: Verdict, recorder: &mut Recorder) {

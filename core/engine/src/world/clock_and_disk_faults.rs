@@ -6,7 +6,7 @@
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Durable, Entry, HardState, Index, Log, Membership, Payload, Position, ServerId, Time};
+use raft_core::{Durable, Entry, HardState, Index, Membership, Payload, Position, ServerId, Time};
 use raft_sim_scenario::Who;
 
 use super::actions::ActError;
@@ -36,13 +36,14 @@ impl World {
     /// `lose S1 last 2`: the disk loses the last entries of its log.
     pub(crate) fn lose(&mut self, who: Who, count: u32, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
-        let span = |log: &Log| {
-            let (base, last) = (log.base().index, log.last_index());
-            let first = Index(last.0.saturating_sub(count.into()).max(base.0)).next();
-            (first <= last).then_some((first, last))
-        };
-        let (first, last) =
-            self.server(id).and_then(|server| span(&server.disk().log)).ok_or(ActError::NothingToLose(id))?;
+        let log = &self.server(id).ok_or(ActError::NothingToLose(id))?.disk().log;
+        let last = log.last_index();
+        // The entries up to the log's base are in the snapshot, and cannot be lost.
+        let last_kept = Index(last.0.saturating_sub(count.into())).max(log.base().index);
+        let first = last_kept.next();
+        if first > last {
+            return Err(ActError::NothingToLose(id));
+        }
         self.crash_if_up(id, trace)?;
         self.on_disk(id, |disk| disk.log.truncate(first));
         self.record(&mut trace.recorder, || What::LostEntries { server: id, first, last });
@@ -71,7 +72,8 @@ impl World {
             }
         });
         let disk = self.server(id).map(Server::disk).ok_or(ActError::NoServer(id))?;
-        let (term, previous) = (disk.state.term.next(), disk.log.last());
+        let term = disk.state.term.next();
+        let previous = disk.log.last();
         let payload = Payload::Membership(Arc::new(Membership::with_learners([id], [])));
         let at = Position { term, index: previous.index.next() };
         let known_violations = self.checker.violations().len();
@@ -92,6 +94,7 @@ impl World {
         if self.server(id).is_some_and(Server::is_up) { self.crash(Who::Server(id), trace) } else { Ok(()) }
     }
 
+    /// Changes the disk of a server that is down.
     pub(super) fn on_disk(&mut self, id: ServerId, change: impl FnOnce(&mut Durable)) {
         if let Some(Server { host: Host::Down(disk), .. }) = self.server_mut(id) {
             change(disk);
@@ -117,13 +120,15 @@ impl World {
             if self.queue.remove(&(armed.due, armed.key)).is_none() {
                 continue;
             }
+            // The elapsed and the remaining time are both rescaled, so the timer keeps its fraction of progress.
             let since = Time(now.0.saturating_sub(before.instead_of(pace, now.since(armed.since)).0));
             let due = now + before.instead_of(pace, armed.due.since(now));
             let key = self.schedule(due, Event::Timer(id, timer));
-            if let Some(process) = self.server_mut(id).and_then(Server::process_mut) {
+            if let Some(process) = self.process_mut(id) {
                 *process.timers.of(timer) = Some(Armed { since, due, key });
             }
         }
+        // A leader measures the time to live of keys with the same clock.
         for key in self.queue.expiries(id) {
             if let Some(event) = self.queue.remove(&key) {
                 self.schedule(now + before.instead_of(pace, key.0.since(now)), event);

@@ -1,4 +1,7 @@
 //! The delivery of messages: departure, arrival and loss.
+//!
+//! Latency and random loss are decided at departure. A message that will be lost still travels part of its way, so that
+//! the page can show it. Cuts are checked again on arrival, along with the state of the receiver.
 
 use alloc::sync::Arc;
 
@@ -48,6 +51,7 @@ impl World {
         self.send_with(from, to, parcel, None);
     }
 
+    /// Sends a message, which the network may duplicate. Only Multi-Paxos attaches a `vote`.
     pub(super) fn send_with(&mut self, from: Place, to: Place, parcel: Parcel, vote: Option<Arc<Vote>>) {
         let nth = self.network.ordinal(from, to, self.now);
         let who = [from.number(), to.number()];
@@ -55,6 +59,7 @@ impl World {
         let percent = if between_servers { self.settings_between(from, to).duplicate_percent } else { 0 };
         let twice = self.setup.random.happens(percent, Purpose::Duplicate, who, self.now, nth);
         let copy = twice.then(|| parcel.clone());
+        // Originals get even numbers and copies odd ones, so that each has its own latency and loss.
         self.dispatch(from, to, parcel, vote.clone(), 2 * nth);
         if let Some(copy) = copy {
             self.dispatch(from, to, copy, vote, 2 * nth + 1);
@@ -66,6 +71,7 @@ impl World {
         self.flights
     }
 
+    /// Puts one message in flight. `nth` selects its random numbers among the messages of this link and instant.
     fn dispatch(&mut self, from: Place, to: Place, parcel: Parcel, vote: Option<Arc<Vote>>, nth: u64) {
         if self.is_full(&parcel) {
             self.network.full.get_or_insert(Full { since: self.now, is_reported: false });
@@ -83,9 +89,10 @@ impl World {
         } else {
             self.setup.random.happens(percent, Purpose::Loss, who, self.now, nth).then_some(Loss::Chance)
         };
-        let left = self.transmit(from, to, &parcel, vote.as_deref());
+        let departure = self.transmit(from, to, &parcel, vote.as_deref());
         let is_ordered = self.settings_between(from, to).ordered_links;
-        let due = self.network.in_order(from, to, parcel.lane(), is_ordered, left + travel_time);
+        let due = self.network.in_order(from, to, parcel.lane(), is_ordered, departure + travel_time);
+        // A held message stops halfway along its link.
         let half = self.now + Time(due.since(self.now).0 / 2);
         let by_hand = manual && between_servers && lost.is_none();
         let held = by_hand.then_some(half);
@@ -114,6 +121,7 @@ impl World {
         if sent <= FEW {
             return false;
         }
+        // Only a busy network pays for weighing each message by its entries.
         let sent = self.network.count_sent(self.now, (parcel.entries() / ENTRIES_PER_MESSAGE) as u64);
         if sent <= MOST_IN_SPAN_LATER {
             return false;
@@ -121,12 +129,15 @@ impl World {
         // The load is a number of writes per second.
         let of_load = u64::from(self.settings.all().load) * SPAN.0 / 1_000_000 * MAX_MESSAGES_PER_WRITE;
         let limit = MOST_IN_SPAN + of_load * self.servers.len() as u64;
+        // The flag is never reset: after one flood, the lower limit above applies, so that the run ends soon.
         self.network.is_flooded |= sent > limit;
         self.network.is_flooded
     }
 
     fn travel_time(&self, from: Place, to: Place, nth: u64) -> Time {
-        let (set, random, who) = (self.settings_between(from, to), self.setup.random, [from.number(), to.number()]);
+        let set = self.settings_between(from, to);
+        let random = self.setup.random;
+        let who = [from.number(), to.number()];
         if set.latency_slow > Time::ZERO && random.happens(set.slow_share, Purpose::SlowMessage, who, self.now, nth) {
             return set.latency_slow;
         }
@@ -143,10 +154,12 @@ impl World {
         // This cannot overflow: every message is far smaller than a terabyte.
         match (size * 1_000_000).checked_div(rate.into()) {
             Some(micros) => self.network.queue_up(from, to, parcel.lane(), self.now, Time(micros)),
+            // A rate of 0 means unlimited bandwidth.
             None => self.now,
         }
     }
 
+    /// Ends a flight: the message is lost, waits for a paused or blocked receiver, or is received.
     pub(crate) fn arrive(&mut self, flight: Arc<Flight>, trace: &mut Trace) {
         let kind = flight.kind();
         // A message that waits at a paused server has already crossed the network. A later cut does not affect it.
@@ -186,6 +199,12 @@ impl World {
             self.metrics.arrived(&flight);
         }
         self.record(&mut trace.recorder, || What::Arrived(flight.trip()));
+        self.receive(flight, trace);
+    }
+
+    /// Passes the content of a message to its receiver.
+    #[inline(always)]
+    fn receive(&mut self, flight: Arc<Flight>, trace: &mut Trace) {
         let Flight { from, to, parcel, vote, .. } = Arc::unwrap_or_clone(flight);
         if let Some(vote) = vote {
             return self.drive_paxos(vote.to, Some(raft_paxos::Input::Vote(vote)), trace);
@@ -193,6 +212,7 @@ impl World {
         match (to, parcel) {
             (Place::Server(id), Parcel::Raft(envelope)) => self.feed(id, Input::Message(envelope), trace),
             (Place::Server(id), Parcel::Request { serial, tries, operation }) => {
+                // A request from a server wraps a message between two programs: see `Parcel::from_program`.
                 if let Place::Server(from) = from
                     && let Operation::Set { value: body, .. } = operation
                 {
@@ -219,7 +239,7 @@ impl World {
 }
 
 impl Flight {
-    /// Returns the data of the message that its line in the story needs.
+    /// Returns the data of the message that its line in the event list needs.
     pub fn trip(&self) -> Trip {
         let gist = self.vote.as_deref().map_or_else(|| MessageSummary::of(&self.parcel), MessageSummary::of_vote);
         Trip { id: self.id, from: self.from, to: self.to, kind: self.kind(), sent: self.sent, gist }
@@ -227,7 +247,7 @@ impl Flight {
 }
 
 impl World {
-    /// Returns the settings for a message from one place to another. Messages of clients have the global ones.
+    /// Returns the settings for a message between two endpoints. Messages of clients have the global ones.
     fn settings_between(&self, from: Place, to: Place) -> &Settings {
         match (from, to) {
             (Place::Server(from), Place::Server(to)) => self.settings.of_link(from, to),

@@ -2,6 +2,8 @@
 //!
 //! Share links contain the digest. Its fields and their order are therefore frozen (version 1). It describes the
 //! visible state and not how the code stores it, so a later version of the code gives the same digest for the same run.
+//!
+//! The literal numbers in this file are tags that tell variants and optional fields apart. Never change or reuse one.
 
 use alloc::string::ToString;
 use core::hash::{Hash, Hasher};
@@ -20,14 +22,20 @@ pub use raft_sim_scenario::hasher::Digest;
 pub(crate) fn of_world(world: &World) -> u64 {
     let mut digest = FrozenFields(Digest::new());
     digest.word(world.now().0);
-    world.servers().iter().for_each(|server| {
+    for server in world.servers() {
         digest.server(server);
         digest.configuration(server, world.members_at_start());
         digest.limits(server);
-    });
-    world.flights().into_iter().for_each(|flight| digest.flight(flight));
-    world.clients().iter().for_each(|client| digest.client(client));
-    world.network.cuts.iter().for_each(|cut| cut.hash(&mut digest.0));
+    }
+    for flight in world.flights() {
+        digest.flight(flight);
+    }
+    for client in world.clients() {
+        digest.client(client);
+    }
+    for cut in &world.network.cuts {
+        cut.hash(&mut digest.0);
+    }
     if world.protocol() == Protocol::MultiPaxos {
         digest.words(&[26]);
     }
@@ -71,11 +79,13 @@ impl FrozenFields {
         self.word(view.leader.map_or(0, |leader| u64::from(leader.0)));
         self.word(view.commit.0);
         self.word(view.applied.0);
-        view.votes.iter().for_each(|vote| self.word(u64::from(vote.0)));
-        view.followers.iter().for_each(|progress| {
+        for vote in view.votes {
+            self.word(u64::from(vote.0));
+        }
+        for progress in view.followers {
             self.word(progress.matched.0);
             self.word(progress.next.0);
-        });
+        }
         self.word(server.election_timer().map_or(0, |(_, due)| due.0));
         self.word(server.heartbeat_timer().map_or(0, |(_, due)| due.0));
         // Fields of newer features are written only if they are in use: older runs keep their digest.
@@ -125,7 +135,9 @@ impl FrozenFields {
         if log.base() != Position::default() {
             self.words(&[log.base().index.0, log.base().term.0]);
         }
-        log.iter().for_each(|entry| self.entry(entry));
+        for entry in log.iter() {
+            self.entry(entry);
+        }
     }
 
     fn entry(&mut self, entry: &Entry) {
@@ -134,6 +146,7 @@ impl FrozenFields {
             Payload::Noop => self.word(0),
             Payload::Command(command) => {
                 self.0.write(command.bytes());
+                // With `entry-size`, a command counts as more bytes than it stores.
                 if command.len() != command.bytes().len() {
                     self.words(&[command.len() as u64]);
                 }
@@ -145,14 +158,18 @@ impl FrozenFields {
     fn members(&mut self, membership: &Membership) {
         for set in [&membership.voters, &membership.outgoing, &membership.learners] {
             self.word(set.len() as u64);
-            set.iter().for_each(|id| self.word(u64::from(id.0)));
+            for id in set {
+                self.word(u64::from(id.0));
+            }
         }
     }
 
     /// Adds a field of a later version as its length and its words. The first word is a tag from 10 on.
     fn words(&mut self, words: &[u64]) {
         self.word(words.len() as u64);
-        words.iter().for_each(|word| self.word(*word));
+        for word in words {
+            self.word(*word);
+        }
     }
 
     fn flight(&mut self, flight: &Flight) {
@@ -164,7 +181,9 @@ impl FrozenFields {
         self.word(u64::from(flight.lost.is_some()));
         if let Some(vote) = &flight.vote {
             self.words(&[27, vote.first.0, vote.is_last.into(), vote.snapshot.is_some().into()]);
-            vote.entries.iter().for_each(|entry| self.entry(entry));
+            for entry in vote.entries.iter() {
+                self.entry(entry);
+            }
         }
         match &flight.parcel {
             Parcel::Raft(envelope) => {
@@ -173,7 +192,9 @@ impl FrozenFields {
             }
             Parcel::Request { serial, .. } => {
                 self.word(*serial);
-                flight.parcel.of_program().into_iter().for_each(|body| self.0.write(body.as_bytes()));
+                if let Some(body) = flight.parcel.of_program() {
+                    self.0.write(body.as_bytes());
+                }
             }
             Parcel::Answer { serial, reply, .. } => {
                 self.word(*serial);
@@ -195,14 +216,18 @@ impl FrozenFields {
             Message::TimeoutNow => [8, 0, 0],
             Message::RequestVoteReply { refused } => [2, refusal_code(refused), 0],
             Message::AppendEntries { previous, entries, commit, .. } => {
-                entries.iter().for_each(|entry| self.entry(entry));
+                for entry in entries.iter() {
+                    self.entry(entry);
+                }
                 [3, previous.index.0, commit.0]
             }
             Message::AppendAccepted { matched, .. } => [4, matched.0, 0],
             Message::AppendRefused { previous, last, .. } => [5, previous.0, last.0],
             newer => return self.newer_message(newer),
         };
-        words.into_iter().for_each(|word| self.word(word));
+        for word in words {
+            self.word(word);
+        }
     }
 
     fn newer_message(&mut self, message: &Message) {
@@ -218,7 +243,9 @@ impl FrozenFields {
             Message::StreamOpen { epoch, last } => self.words(&[15, *epoch, last.index.0, last.term.0]),
             Message::StreamReset { epoch, at } => self.words(&[16, *epoch, at.index.0, at.term.0]),
             Message::StreamEntries { epoch, previous, entries, commit } => {
-                entries.iter().for_each(|entry| self.entry(entry));
+                for entry in entries.iter() {
+                    self.entry(entry);
+                }
                 self.words(&[17, *epoch, previous.index.0, commit.0]);
             }
             Message::StreamAck { epoch, matched } => self.words(&[18, *epoch, matched.0]),

@@ -18,7 +18,8 @@ use crate::world::World;
 impl World {
     /// Returns the duration of a disk write that starts now.
     fn write_time(&self, id: ServerId) -> Time {
-        let (set, who) = (self.settings.of_server(id), [u64::from(id.0), 0]);
+        let set = self.settings.of_server(id);
+        let who = [u64::from(id.0), 0];
         let random = self.setup.random;
         if set.fsync_slow > Time::ZERO && random.happens(set.slow_share, Purpose::SlowWrite, who, self.now, 0) {
             return set.fsync_slow;
@@ -26,7 +27,8 @@ impl World {
         set.fsync + random.time(&(Time::ZERO..set.fsync_jitter), Purpose::WriteTime, who, self.now, 0)
     }
 
-    /// Writes to a server's disk; the token comes back at once if that takes no time.
+    /// Starts a disk write. Returns its token if the server may treat it as complete at once: the write takes no time,
+    /// or a bug acknowledges it early.
     pub(super) fn persist(
         &mut self,
         id: ServerId,
@@ -34,7 +36,9 @@ impl World {
         write: Write,
         recorder: &mut Recorder,
     ) -> Option<Token> {
-        let (takes, now, habits) = (self.write_time(id), self.now, self.setup.in_force.habits);
+        let takes = self.write_time(id);
+        let now = self.now;
+        let habits = self.setup.in_force.habits;
         let blocks = self.settings.of_server(id).disk_blocks;
         let write = match write {
             Write::State(state) => Write::State((habits.persists)(state)),
@@ -49,6 +53,7 @@ impl World {
             // One flush for all that the server writes at one moment.
             Some(last) if blocks && last.since == now => last.due,
             last => {
+                // The disk completes one write after another.
                 let due = last.map_or(now, |last| last.due) + takes;
                 if blocks && takes >= self.settings.heartbeat(id) {
                     self.record(recorder, || What::Blocks(id, takes));
@@ -84,17 +89,22 @@ impl World {
 
     /// Returns the total duration of the write during which a server does nothing else; 0 if there is none.
     pub(crate) fn blocked_time(&self, id: ServerId) -> Time {
-        let unsynced = self.server(id).and_then(Server::process).map(|process| &process.disk.unsynced);
-        let ends = unsynced.and_then(|writes| Some((writes.front()?, writes.back()?)));
-        let blocks = || self.settings.of_server(id).disk_blocks;
-        ends.filter(|_| blocks()).map_or(Time::ZERO, |(first, last)| last.due.since(first.since))
+        if let Some(process) = self.server(id).and_then(Server::process)
+            && let Some(first) = process.disk.unsynced.front()
+            && let Some(last) = process.disk.unsynced.back()
+            && self.settings.of_server(id).disk_blocks
+        {
+            return last.due.since(first.since);
+        }
+        Time::ZERO
     }
 
     /// Returns the end of the write during which a server does nothing else.
     pub(crate) fn blocked_until(&self, id: ServerId) -> Option<Time> {
         let disk = &self.server(id).and_then(Server::process)?.disk;
-        let (first, last) = (disk.unsynced.front()?, disk.unsynced.back()?);
-        // What it does at one moment belongs together, also after a write began.
+        let first = disk.unsynced.front()?;
+        let last = disk.unsynced.back()?;
+        // A write blocks only after the instant at which it began, so that all inputs of that instant share one flush.
         (first.since < self.now && self.settings.of_server(id).disk_blocks).then_some(last.due)
     }
 
@@ -111,6 +121,7 @@ impl World {
         match self.server_mut(id).map(|server| &mut server.host) {
             Some(Host::Paused(_, inbox)) => inbox.push(Event::Input(id, Box::new(input))),
             Some(Host::Up(_)) => match input {
+                // The operator must see whether the leader accepts the change.
                 Input::Reconfigure(_, change) => self.change_members(id, change, trace),
                 input => self.feed(id, input, trace),
             },
@@ -127,7 +138,8 @@ impl World {
         let due = if timer.timer() == Ok(Timer::Election) { until + now.since(began) } else { until };
         let key = self.schedule_last(due, Event::Timer(id, timer));
         if let Some(armed) = self.process_mut(id).and_then(|process| process.timers.of(timer).as_mut()) {
-            (armed.due, armed.key) = (due, key);
+            armed.due = due;
+            armed.key = key;
         }
     }
 }

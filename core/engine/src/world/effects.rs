@@ -15,35 +15,37 @@ impl World {
     /// Executes a server's effects and gives it the inputs that follow at once, such as a completed write of a fast
     /// disk, until no effect is left.
     pub(crate) fn drive_server(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
-        if self.outside.is_some() {
+        if self.has_programs() {
             return self.drive_program(id, input, trace);
         }
         if self.protocol() == Protocol::MultiPaxos {
             return self.drive_paxos(id, input.map(Into::into), trace);
         }
-        let mut first = input;
+        let mut first_input = input;
         let known_violations = self.checker.violations().len();
-        let mut known = None;
+        let mut after_last_step = None;
         loop {
             self.execute_effects(id, trace);
-            let Some(input) = first.take().or_else(|| trace.inputs.pop_front()) else { break };
+            let Some(input) = first_input.take().or_else(|| trace.inputs.pop_front()) else { break };
             // The fields are borrowed separately, so that the rules can be read while the server changes.
             let server = server_index(&self.servers, id).and_then(|index| self.servers.get_mut(index));
             let Some(process) = server.and_then(Server::process_mut) else { break };
             let heartbeat_from = heartbeat_sender(&input);
-            // Only the server's own steps change this state.
-            let before = known.unwrap_or_else(|| Standing::of(&process.node));
+            // Only the server's own steps change this state, so it need not be read again between two of them.
+            let before = after_last_step.unwrap_or_else(|| Standing::of(&process.node));
             let Participant::Raft(node) = &mut process.node else { break };
             node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
             let after = Standing::of(&process.node);
-            known = Some(after);
+            after_last_step = Some(after);
             self.after_server_step(id, before, after, heartbeat_from, trace);
         }
+        // All servers share this buffer, so no input may remain for the next one.
         trace.inputs.clear();
         self.report_violations(known_violations, trace);
         self.continue_joins(id, trace);
     }
 
+    /// Executes the effects in the outbox. An effect that completes at once queues its result in `trace.inputs`.
     pub(super) fn execute_effects(&mut self, id: ServerId, trace: &mut Trace) {
         let Trace { outbox, recorder, inputs, marks, .. } = trace;
         for effect in outbox.drain() {
@@ -79,7 +81,8 @@ impl World {
     }
 
     fn send_envelope(&mut self, envelope: Envelope) {
-        let (from, to) = (Place::Server(envelope.from), Place::Server(envelope.to));
+        let from = Place::Server(envelope.from);
+        let to = Place::Server(envelope.to);
         self.send(from, to, Parcel::Raft(envelope));
     }
 }

@@ -1,4 +1,7 @@
-//! The events of a run as data, for the story, the scrub bar and the golden scripts.
+//! The events of a run as data, for the event list, the scrub bar and the golden scripts.
+//!
+//! One event, such as the arrival of a message, can produce several [`Record`]s. The caller collects them in a
+//! [`Trace`], which is not part of the world: recording never changes a run.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -155,9 +158,9 @@ pub enum What {
     },
     /// The scenario shows a text. The run continues.
     Says(String),
-    /// The scenario shows a text. The run pauses until the reader continues.
+    /// The scenario shows a text. The run pauses until the user continues.
     Stops(String),
-    /// The scenario asks a question. The run pauses until the reader answers.
+    /// The scenario asks a question. The run pauses until the user answers.
     Poses(Box<Quiz>),
     /// The scenario marks this moment.
     Marks(String),
@@ -233,7 +236,7 @@ pub struct Failure {
     pub found: Text,
 }
 
-/// The data of a message that its line in the story needs.
+/// The data of a message that its line in the event list needs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Trip {
     /// The message.
@@ -276,7 +279,7 @@ pub struct Marks {
 impl Marks {
     pub(crate) fn add(&mut self, server: ServerId, note: &Note) {
         if self.listening {
-            // A late vote is one of the outdated replies, and only the story tells them apart.
+            // A late vote is one of the outdated replies, and only the event list tells them apart.
             let decision = match note {
                 Note::LateVote { from, .. } => discriminant(&Note::IgnoresLate { from: *from }),
                 note => discriminant(note),
@@ -287,6 +290,7 @@ impl Marks {
 
     pub(crate) fn add_paxos(&mut self, server: ServerId, note: &raft_paxos::Note) {
         if self.listening {
+            // The bits are inverted to tell this note from Raft's note with the same discriminant.
             self.made.push((server, !Digest::of(&discriminant(note))));
         }
     }
@@ -333,8 +337,10 @@ impl Recorder {
     }
 
     pub(crate) fn record(&mut self, at: Time, event: u64, what: impl FnOnce() -> Option<What>) {
-        if !self.silent {
-            self.records.extend(what().map(|what| Record { at, event, what }));
+        if !self.silent
+            && let Some(what) = what()
+        {
+            self.records.push(Record { at, event, what });
         }
     }
 }

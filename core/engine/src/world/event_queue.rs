@@ -105,7 +105,7 @@ impl Queue {
         self.arrivals = self.events.iter().filter(|(_, event)| matches!(event, Event::Arrival(_))).count();
     }
 
-    /// Returns the places of the keys whose time to live a server measures.
+    /// Returns the queue keys of a server's [`Event::Expiry`] events.
     pub(crate) fn expiries(&self, id: ServerId) -> Vec<Key> {
         let is_its = |event: &Event| matches!(event, Event::Expiry(server, _) if *server == id);
         self.events.iter().filter(|(_, event)| is_its(event)).map(|(key, _)| *key).collect()

@@ -45,11 +45,13 @@ impl World {
         }
     }
 
+    /// Returns the key whose last write has this index, with its time to live.
     fn limit_of(&self, id: ServerId, written: Index) -> Option<(Arc<str>, Limit)> {
         let mut limits = self.server(id)?.store()?.limits();
         limits.find(|(_, limit)| limit.written == written).map(|(key, limit)| (key.clone(), *limit))
     }
 
+    /// Schedules the expiry of a key by the server's own clock. Does nothing unless the server leads.
     fn expire_after(&mut self, id: ServerId, key: Arc<str>, written: Index, measured: Time) {
         let Some(server) = self.server(id) else { return };
         let Some(term) = server.process().and_then(|process| Standing::of(&process.node).leads()) else { return };
@@ -65,8 +67,11 @@ impl World {
         let Expiry { key, written, term } = *expiry;
         let server = self.server(id).filter(|server| server.runs());
         let leads = server.and_then(Server::process).and_then(|process| Standing::of(&process.node).leads());
-        // The key was written again, or there is another leader.
-        let Some((_, limit)) = self.limit_of(id, written).filter(|_| leads == Some(term)) else { return };
+        // Expiry events are never cancelled. This one is outdated if the leader changed or the key was written again.
+        if leads != Some(term) {
+            return;
+        }
+        let Some((_, limit)) = self.limit_of(id, written) else { return };
         self.record(&mut trace.recorder, || What::Expires { server: id, key: key.clone(), ttl: limit.ttl });
         if !self.removals.iter().any(|removal| removal.written == written) {
             let removal = Removal { key: key.clone(), written, proposed: self.now, applied: None };
@@ -90,8 +95,7 @@ impl World {
         let removals = Arc::make_mut(&mut self.removals);
         match outcome {
             Outcome::Done => {
-                let of_it = removals.iter_mut().find(|removal| removal.written == written);
-                if let Some(removal) = of_it {
+                if let Some(removal) = removals.iter_mut().find(|removal| removal.written == written) {
                     removal.applied.get_or_insert(now);
                 }
             }

@@ -1,4 +1,7 @@
 //! The encoding of a store as the bytes of a snapshot (§7), with its client sessions (thesis §6.3).
+//!
+//! A version byte is followed by the values, the sessions and, in version 2, the keys that expire. Each list and each
+//! text starts with its length, and numbers are unsigned LEB128.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -15,8 +18,16 @@ const VERSION: u8 = 1;
 /// The version for a store with keys that expire.
 const WITH_LIMITS: u8 = 2;
 
-/// The byte in place of an answer that is no longer stored.
+// The tags of a session's last answer.
+const DONE: u8 = 0;
+const VALUE_NONE: u8 = 1;
+const VALUE_SOME: u8 = 2;
+const MISMATCH_NONE: u8 = 3;
+const MISMATCH_SOME: u8 = 4;
+/// The answer is no longer stored.
 const EXPIRED: u8 = 5;
+const TOKEN: u8 = 6;
+const OLD_TOKEN: u8 = 7;
 
 /// The reason why bytes are not a valid store.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -58,14 +69,16 @@ impl Store {
             put_number(&mut bytes, client.0.into());
             put_number(&mut bytes, session.serial);
             let (tag, value) = match session.answer.as_ref().map(|answer| &answer.outcome) {
-                Some(Outcome::Done) => (0, None),
-                Some(Outcome::Value(value)) => (1, value.as_ref()),
-                Some(Outcome::Mismatch(value)) => (3, value.as_ref()),
+                Some(Outcome::Done) => (DONE, None),
+                Some(Outcome::Value(None)) => (VALUE_NONE, None),
+                Some(Outcome::Value(Some(value))) => (VALUE_SOME, Some(value)),
+                Some(Outcome::Mismatch(None)) => (MISMATCH_NONE, None),
+                Some(Outcome::Mismatch(Some(value))) => (MISMATCH_SOME, Some(value)),
                 Some(Outcome::Expired) | None => (EXPIRED, None),
-                Some(Outcome::Token(_)) => (6, None),
-                Some(Outcome::OldToken) => (7, None),
+                Some(Outcome::Token(_)) => (TOKEN, None),
+                Some(Outcome::OldToken) => (OLD_TOKEN, None),
             };
-            bytes.push(tag + u8::from(value.is_some()));
+            bytes.push(tag);
             if let Some(value) = value {
                 put_text(&mut bytes, value);
             }
@@ -81,7 +94,9 @@ impl Store {
         }
         for (key, Limit { ttl, token, written }) in self.limits.iter() {
             put_text(&mut bytes, key);
-            [ttl.0, token.0, written.0].into_iter().for_each(|n| put_number(&mut bytes, n));
+            for n in [ttl.0, token.0, written.0] {
+                put_number(&mut bytes, n);
+            }
         }
         Image::from(&bytes[..])
     }
@@ -93,9 +108,12 @@ impl Store {
             Some((version @ (&VERSION | &WITH_LIMITS), rest)) => (*version, rest),
             Some((version, _)) => return Err(ImageError::Version(*version)),
         };
-        let (mut values, mut sessions, mut limits) = (SortedMap::new(), SortedMap::new(), SortedMap::new());
+        let mut values = SortedMap::new();
+        let mut sessions = SortedMap::new();
+        let mut limits = SortedMap::new();
         for _ in 0..take_number(&mut rest)? {
-            let (key, value) = (take_text(&mut rest)?, take_text(&mut rest)?);
+            let key = take_text(&mut rest)?;
+            let value = take_text(&mut rest)?;
             add(&mut values, key, value)?;
         }
         for _ in 0..take_number(&mut rest)? {
@@ -135,14 +153,14 @@ fn take_answer(rest: &mut &[u8]) -> Result<Option<Answered>, ImageError> {
     let (tag, after) = rest.split_first().ok_or(ImageError::Cut)?;
     *rest = after;
     let outcome = match *tag {
-        0 => Outcome::Done,
-        1 => Outcome::Value(None),
-        2 => Outcome::Value(Some(take_text(rest)?)),
-        3 => Outcome::Mismatch(None),
-        4 => Outcome::Mismatch(Some(take_text(rest)?)),
+        DONE => Outcome::Done,
+        VALUE_NONE => Outcome::Value(None),
+        VALUE_SOME => Outcome::Value(Some(take_text(rest)?)),
+        MISMATCH_NONE => Outcome::Mismatch(None),
+        MISMATCH_SOME => Outcome::Mismatch(Some(take_text(rest)?)),
         EXPIRED => return Ok(None),
-        6 => Outcome::Token(Index(take_number(rest)?)),
-        7 => Outcome::OldToken,
+        TOKEN => Outcome::Token(Index(take_number(rest)?)),
+        OLD_TOKEN => Outcome::OldToken,
         _ => return Err(ImageError::Content),
     };
     Ok(Some(Answered { outcome, used: Index(take_number(rest)?) }))
@@ -165,8 +183,9 @@ fn take_number(rest: &mut &[u8]) -> Result<u64, ImageError> {
         n |= u64::from(byte & 0x7f) << shift;
         if byte & 0x80 == 0 {
             // The encoder never writes a last byte of zero or a number that is too large.
-            let is_canonical = (*byte > 0 || shift == 0) && u64::from(*byte) << shift >> shift == u64::from(*byte);
-            return if is_canonical { Ok(n) } else { Err(ImageError::Content) };
+            let is_shortest = *byte > 0 || shift == 0;
+            let fits = (u64::from(*byte) << shift) >> shift == u64::from(*byte);
+            return if is_shortest && fits { Ok(n) } else { Err(ImageError::Content) };
         }
     }
     Err(ImageError::Content)

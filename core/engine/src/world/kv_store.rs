@@ -76,8 +76,8 @@ impl Store {
     /// Applies the command at this index of the log. A repeated serial number returns the first answer again (thesis
     /// §6.3).
     pub fn apply(&mut self, index: Index, request: &Request) -> Applied {
-        let client = request.client.filter(|_| request.sessions != Sessions::Off);
-        if let Some(session) = client.and_then(|client| self.sessions.get(&client))
+        if let Some(client) = request.session_client()
+            && let Some(session) = self.sessions.get(&client)
             && session.serial >= request.serial
         {
             let answer = session.answer.as_ref().map(|answer| answer.outcome.clone());
@@ -120,22 +120,26 @@ impl Store {
 
     /// Starts the time to live of a key, starts it again, or ends it: after a write without `ttl` the key stays.
     fn update_ttl(&mut self, index: Index, operation: &Operation) -> Outcome {
-        let (key, known) = (operation.key(), self.limits.get(operation.key()));
+        let key = operation.key();
+        let known = self.limits.get(operation.key());
         let Some(ttl) = operation.ttl() else {
             if known.is_some() {
                 Arc::make_mut(&mut self.limits).remove(key);
             }
             return Outcome::Done;
         };
-        let same = known.filter(|_| matches!(operation, Operation::Lock { .. }));
-        let token = same.map_or(index, |limit| limit.token);
+        let token = match (operation, known) {
+            // A client that renews its lock keeps its fencing token.
+            (Operation::Lock { .. }, Some(limit)) => limit.token,
+            _ => index,
+        };
         Arc::make_mut(&mut self.limits).insert(key.clone(), Limit { ttl, token, written: index });
         Outcome::Token(token)
     }
 
     /// Stores the last answer to a client, and removes the answers that were used least recently.
     fn update_session(&mut self, index: Index, request: &Request, outcome: Outcome) {
-        let Some(client) = request.client.filter(|_| request.sessions != Sessions::Off) else { return };
+        let Some(client) = request.session_client() else { return };
         let sessions = Arc::make_mut(&mut self.sessions);
         let session = sessions.get_or_insert_with(client, || Session { serial: 0, answer: None });
         if session.serial < request.serial {
@@ -189,6 +193,11 @@ const SESSIONS_OFF: u32 = 1 << 31;
 const SESSION_LIMIT_SHIFT: u32 = 8;
 
 impl Request {
+    /// Returns the client whose session detects retries of this request; `None` if sessions are off.
+    fn session_client(&self) -> Option<ClientId> {
+        if self.sessions == Sessions::Off { None } else { self.client }
+    }
+
     /// Encodes the command for the log: client and sessions, serial number, then the words of the operation. Operations
     /// of later versions begin with an empty word, which no key can be. A command that is shorter than `size` counts as
     /// `size` bytes.
@@ -250,6 +259,7 @@ impl Request {
             .map(|word| core::str::from_utf8(word).map(Arc::from))
             .collect::<Result<_, _>>()
             .ok()?;
+        // The number of words and of leading empty words identifies the operation: see `encode`.
         let operation = match words.as_slice() {
             [first, second, word, rest @ ..] if first.is_empty() && second.is_empty() => {
                 decode_ttl_operation(word, rest)?
@@ -265,10 +275,13 @@ impl Request {
         };
         let first = u32::from_le_bytes(*first);
         let client = first & ((1 << SESSION_LIMIT_SHIFT) - 1);
-        let sessions = match first & !SESSIONS_OFF {
-            _ if first & SESSIONS_OFF != 0 => Sessions::Off,
-            few if few >> SESSION_LIMIT_SHIFT == 0 => Sessions::All,
-            few => Sessions::Latest(u16::try_from(few >> SESSION_LIMIT_SHIFT).ok()?),
+        let max_sessions = (first & !SESSIONS_OFF) >> SESSION_LIMIT_SHIFT;
+        let sessions = if first & SESSIONS_OFF != 0 {
+            Sessions::Off
+        } else if max_sessions == 0 {
+            Sessions::All
+        } else {
+            Sessions::Latest(u16::try_from(max_sessions).ok()?)
         };
         Some(Request {
             client: (client > 0).then_some(ClientId(client)),

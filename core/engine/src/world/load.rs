@@ -1,8 +1,8 @@
 //! A steady load (`set load 1000/s`): writes of many clients that the page does not show.
 //!
 //! The leader receives each write at its due time, without a message: the load measures the cluster and not the
-//! clients. Each write is one entry, `load=1`, `load=2`, …, and no client waits for it. The story leaves out single
-//! entries during a load.
+//! clients. Each write is one entry, `load=1`, `load=2`, …, and no client waits for it. The event list leaves out
+//! single entries during a load.
 
 use raft_core::{Input, Note, ProposalId, ServerId, Time};
 use raft_sim_scenario::MessageKind;
@@ -64,6 +64,7 @@ impl World {
     /// Schedules the next write. The nth write is due n / rate seconds after the start, rounded down.
     fn next_load(&mut self) {
         self.load.nth += 1;
+        // With a rate of 0, there is no next write.
         let after = (self.load.nth * 1_000_000).checked_div(self.load.rate.into());
         self.load.next = after.map(|micros| {
             let due = self.load.since + Time(micros);
@@ -74,14 +75,11 @@ impl World {
     /// Executes one write of the load.
     pub(crate) fn load_writes(&mut self, trace: &mut Trace) {
         self.next_load();
-        let takes = self.leading().filter(|server| {
-            // With a broken rule, a leader can lack entries that it has committed. It takes no load.
-            let open = server.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0));
-            // A program that does not report its log only seems to lack them.
-            server.runs() && (self.hides_log(server.id) || open.is_some_and(|open| open < MAX_UNCOMMITTED))
-        });
-        let taker = takes.map(|server| (server.id, server.log().last_index().0 - server.log().base().index.0));
-        let Some((id, entries)) = taker else { return self.metrics.loaded(false) };
+        let Some(leader) = self.leading().filter(|leader| self.accepts_load(leader)) else {
+            return self.metrics.loaded(false);
+        };
+        let id = leader.id;
+        let entries = leader.log().last_index().0 - leader.log().base().index.0;
         let is_full = self.bytes_of_entries() >= MAX_BYTES;
         let was_full = core::mem::replace(&mut self.load.is_full, is_full);
         if is_full {
@@ -99,18 +97,32 @@ impl World {
         self.feed(id, Input::Propose(PROPOSAL, command), trace);
     }
 
+    /// Returns true if a leader is running and has room for another uncommitted entry.
+    fn accepts_load(&self, leader: &Server) -> bool {
+        // With a broken rule, a leader can lack entries that it has committed. It takes no load.
+        let uncommitted = leader.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0));
+        let has_room = uncommitted.is_some_and(|count| count < MAX_UNCOMMITTED);
+        // A program that does not report its log only seems to lack them.
+        leader.runs() && (has_room || self.hides_log(leader.id))
+    }
+
     /// Returns about how much memory the entries take. The checks keep an entry until each server has it in a snapshot.
     fn bytes_of_entries(&self) -> u64 {
-        let (mut copies, mut first, mut last) = (0, u64::MAX, 0);
+        let mut copies = 0;
+        let mut first = u64::MAX;
+        let mut last = 0;
         for log in self.servers.iter().map(Server::log) {
-            let (base, end) = (log.base().index.0, log.last_index().0);
+            let base = log.base().index.0;
+            let end = log.last_index().0;
             copies += end - base;
-            (first, last) = (first.min(base), last.max(end));
+            first = first.min(base);
+            last = last.max(end);
         }
         BYTES_PER_ENTRY * last.saturating_sub(first) + BYTES_PER_COPY * copies
     }
 
-    /// Returns the last leader that refused the load because of the memory that its entries need, and the length of its log.
+    /// Returns the last leader that refused the load because of the memory that its entries need, and the length of its
+    /// log.
     pub fn refused_load(&self) -> Option<(ServerId, u64)> {
         self.load.refused
     }

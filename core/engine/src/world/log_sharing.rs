@@ -1,5 +1,7 @@
 //! Shared memory for log entries. Servers and their disks mostly have the same entries, and a long run stores many
 //! keyframes, so equal entries are stored once.
+//!
+//! A log keeps its older entries in reference-counted chunks. Here, as in `raft_core::Log`, a *run* is such a chunk.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -17,14 +19,19 @@ impl World {
         let Some(process) = self.server(id).and_then(Server::process) else { return };
         let others = || self.servers().iter().filter(|server| server.id != id).filter_map(Server::process);
         let of_another = |first| others().find_map(|other| other.node.log().run_from(first));
-        let ended = process.node.log().runs_ending_in(applied);
-        let runs: Vec<(Index, Arc<[Entry]>)> = ended
-            .map(|(first, own)| (first, of_another(first).filter(|other| *other == own).unwrap_or(own).clone()))
-            .collect();
+        let mut runs: Vec<(Index, Arc<[Entry]>)> = Vec::new();
+        for (first, own) in process.node.log().runs_ending_in(applied) {
+            let shared = match of_another(first) {
+                Some(other) if other == own => other,
+                // The server can still share its chunk with its own disk.
+                _ => own,
+            };
+            runs.push((first, shared.clone()));
+        }
         if runs.is_empty() {
             return;
         }
-        let Some(process) = self.server_mut(id).and_then(Server::process_mut) else { return };
+        let Some(process) = self.process_mut(id) else { return };
         for (first, run) in &runs {
             process.node.share_log(*first, run);
             process.disk.durable.log.share(*first, run);

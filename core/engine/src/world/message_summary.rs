@@ -10,7 +10,8 @@ use super::network::Parcel;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct MessageSummary {
     term: u32,
-    last: (u32, u32),
+    last_term: u32,
+    last_index: u32,
     entries: u16,
     pub(super) is_redundant: bool,
 }
@@ -46,7 +47,8 @@ impl MessageSummary {
     fn new(term: Term, last: Position, entries: usize) -> MessageSummary {
         MessageSummary {
             term: saturating_u32(term.0),
-            last: (saturating_u32(last.term.0), saturating_u32(last.index.0)),
+            last_term: saturating_u32(last.term.0),
+            last_index: saturating_u32(last.index.0),
             entries: entries.try_into().unwrap_or(u16::MAX),
             is_redundant: false,
         }
@@ -60,12 +62,12 @@ impl MessageSummary {
     /// Returns the position in the sender's log that the message mentions: the end of the log, the last sent entry, or
     /// the last entry that matches the receiver's log. In the last case the term is 0, because the receiver knows it.
     pub fn last(self) -> Position {
-        Position { term: Term(self.last.0.into()), index: Index(self.last.1.into()) }
+        Position { term: Term(self.last_term.into()), index: Index(self.last_index.into()) }
     }
 
     /// Returns the index of the first entry in the message.
     pub fn first(self) -> Option<Index> {
-        let before = u64::from(self.last.1).checked_sub(self.entries.into())?;
+        let before = u64::from(self.last_index).checked_sub(self.entries.into())?;
         (self.entries > 0).then_some(Index(before + 1))
     }
 

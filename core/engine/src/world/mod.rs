@@ -2,6 +2,17 @@
 //!
 //! Events are ordered by *(due, sequence)*. The world has no clock and no random numbers except [`Random`], so it is a
 //! pure function of its scenario.
+//!
+//! This file has the state and the event loop ([`World::step`]). The submodules add the behaviour, each in its own
+//! `impl World`. To follow a client's write, read `client_retry`, `delivery`, `proposals` and `effects`.
+//!
+//! | Term | Meaning |
+//! |---|---|
+//! | node | the protocol's state machine, which does no I/O |
+//! | host | everything around a node: its disk, its timers and its key-value store |
+//! | program | a user's own Raft implementation that replaces the built-in node |
+//! | flight | a message between its departure and its arrival |
+//! | trace | the collector of *records*, which describe what happened |
 
 pub mod rng;
 pub mod network;
@@ -48,7 +59,7 @@ use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Log, Membership, ServerId, Term, Time, clone_by_field};
+use raft_core::{Membership, ServerId, Term, Time, clone_by_field};
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{Protocol, Scoped};
 
@@ -76,6 +87,7 @@ pub(crate) struct Setup {
     pub(crate) random: Random,
     /// The configuration at the start.
     pub(crate) members: Membership,
+    /// The rules that the servers follow, including the scenario's bugs.
     pub(crate) in_force: InForce,
     /// The highest term of an entry in a `start` line.
     pub(crate) given_term: Term,
@@ -87,10 +99,13 @@ pub struct World {
     pub(crate) setup: Arc<Setup>,
     pub(crate) settings: Arc<Scoped>,
     pub(crate) now: Time,
+    /// The number of events so far.
     pub(crate) events: u64,
     /// The number of applied entries. Entries that are applied again after a restart count again.
     applied: u64,
+    /// The sequence number of the last scheduled event. It orders the events that are due at the same time.
     sequence: u64,
+    /// The number of messages so far, which is also the ID of the last one.
     pub(crate) flights: u64,
     pub(crate) servers: Vec<Server>,
     pub(crate) clients: Arc<Vec<Client>>,
@@ -101,6 +116,7 @@ pub struct World {
     pub(crate) metrics: Metrics,
     pub(crate) progress: Progress,
     pub(crate) load: Load,
+    /// The unfinished requests to add a server.
     pub(crate) joins: Vec<Join>,
     /// The keys that expired.
     pub(crate) removals: Arc<Vec<Removal>>,
@@ -161,10 +177,17 @@ impl World {
     /// Returns the approximate memory of a clone that does not change: all data outside shared chunks, and the list of
     /// chunks.
     pub(crate) fn bytes_of_a_clone(&self) -> usize {
-        const OPEN: usize = 64 * 32;
-        let entries = |log: &Log| (log.last_index().0 - log.base().index.0) as usize;
-        let logs = self.servers.iter().map(|server| 2 * (OPEN + entries(server.log()) / 128));
-        logs.sum::<usize>() + 2_048 * self.servers.len() + 256 * self.queue.len()
+        const UNSHARED_BYTES_PER_LOG: usize = 64 * 32;
+        const ENTRIES_PER_BYTE_OF_CHUNK_LIST: usize = 128;
+        const BYTES_PER_SERVER: usize = 2_048;
+        const BYTES_PER_EVENT: usize = 256;
+        let mut bytes = BYTES_PER_EVENT * self.queue.len();
+        for log in self.servers.iter().map(Server::log) {
+            let entries = (log.last_index().0 - log.base().index.0) as usize;
+            // A server has its log twice: in memory and on disk.
+            bytes += BYTES_PER_SERVER + 2 * (UNSHARED_BYTES_PER_LOG + entries / ENTRIES_PER_BYTE_OF_CHUNK_LIST);
+        }
+        bytes
     }
 
     /// Returns the servers in ascending order.
@@ -256,7 +279,7 @@ impl World {
     pub fn flights(&self) -> Vec<&Flight> {
         let moving = self.queue.arrivals();
         let mut flights: Vec<&Flight> = moving.chain(&self.network.held).map(|flight| &**flight).collect();
-        // Each frame sorts them, so speed counts more than bytes.
+        // The page calls this for each frame, so it uses the fast sort instead of the small `compact::sort`.
         flights.sort_unstable_by_key(|flight| flight.id);
         flights
     }
@@ -310,6 +333,7 @@ impl World {
         if self.question().is_some() {
             return;
         }
+        // The metrics close their finished time intervals before the clock moves.
         self.turn_columns(time);
         self.now = self.now.max(time);
     }
@@ -328,10 +352,13 @@ impl World {
         self.report_full_network(trace);
     }
 
+    /// Adds a record to the current event. `what` is a closure, so that a silent recorder costs nothing.
     pub(crate) fn record(&self, recorder: &mut Recorder, what: impl FnOnce() -> What) {
         recorder.record(self.now, self.events, || {
             let what = what();
-            (self.settings.all().load == 0 || !what.is_of_an_entry()).then_some(what)
+            // Under a steady load, the records of single entries would bury all others.
+            let is_noise = self.settings.all().load > 0 && what.is_of_an_entry();
+            if is_noise { None } else { Some(what) }
         });
     }
 
@@ -342,8 +369,9 @@ impl World {
         self.sequence
     }
 
-    /// Puts an event behind all others of its time, and returns its place.
+    /// Puts an event behind all others of its time, and returns its sequence number.
     pub(crate) fn schedule_last(&mut self, due: Time, event: Event) -> u64 {
+        // With the top bit set, it also sorts after the events that `schedule` adds later.
         const LAST: u64 = 1 << 63;
         self.sequence += 1;
         let key = self.sequence | LAST;

@@ -10,7 +10,7 @@ use super::standing::Standing;
 use crate::world::{World, server_index};
 
 impl World {
-    /// Tells the checker about the log and the vote that a scenario puts on a disk.
+    /// Tells the checker about the log that a scenario puts on a disk.
     pub(super) fn check_initial_log(&mut self, id: ServerId, disk: &Durable) {
         let mut previous = Term(0);
         for (entry, index) in disk.log.iter().zip(1..) {
@@ -27,6 +27,7 @@ impl World {
             Write::Log { first, entries } => (first, entries),
             Write::Snapshot { snapshot, .. } => {
                 self.checker.imaged(now, id, snapshot.last, Digest::of(&snapshot.image));
+                // The checker no longer needs the entries that every server has compacted.
                 let bases = self.servers.iter().map(|server| server.disk().log.base().index);
                 return self.checker.forget(bases.min().unwrap_or_default());
             }
@@ -45,7 +46,8 @@ impl World {
         }
     }
 
-    /// Tells the checker and the metrics about a step of a server.
+    /// Tells the checker and the metrics about a step of a server. A new leader also starts timing the keys that
+    /// expire.
     #[inline(always)]
     pub(super) fn after_server_step(
         &mut self,
@@ -76,6 +78,7 @@ impl World {
             self.checker.elected(now, term, id, process.node.log());
             return;
         }
+        // The server already led this term, so it may only append to its log (Leader Append-Only, Figure 3).
         for effect in trace.outbox.effects() {
             if let Effect::Persist(_, Write::Log { first, .. }) = effect
                 && *first <= before.last

@@ -28,7 +28,7 @@ pub enum Place {
 pub enum Parcel {
     /// A message of Raft. Multi-Paxos has the same ones: see [`Flight::vote`].
     Raft(Envelope),
-    /// A client's request. Without an attempt, it is a [message of a program](Parcel::from_program).
+    /// A client's request. With `tries` 0, it is a [message of a program](Parcel::from_program).
     Request {
         /// The client's serial number.
         serial: u64,
@@ -62,6 +62,7 @@ impl Parcel {
     ///
     /// It has no variant of its own: programs that use this crate match all variants of version 0.1.
     pub(crate) fn from_program(kind: MessageKind, body: Arc<str>) -> Parcel {
+        // No client sends attempt 0, so that marks the message. `serial` holds the index of its kind.
         let serial = MessageKind::all().take_while(|other| *other != kind).count() as u64;
         Parcel::Request { serial, tries: 0, operation: Operation::Set { key: "message".into(), value: body } }
     }
@@ -159,6 +160,7 @@ impl Flight {
     pub fn kind(&self) -> MessageKind {
         match &self.parcel {
             Parcel::Raft(envelope) => envelope.message.kind().into(),
+            // A program's message: see `Parcel::from_program`.
             Parcel::Request { serial, tries: 0, .. } => {
                 MessageKind::all().nth(*serial as usize).unwrap_or(MessageKind::Request)
             }
@@ -171,12 +173,14 @@ impl Flight {
     pub fn progress(&self, now: Time) -> u64 {
         let at = self.held.unwrap_or(now).since(self.sent).0;
         let travel_time = self.due.since(self.sent).0;
+        // A message without travel time is shown halfway.
         at.saturating_mul(1_000).checked_div(travel_time).map_or(500, |part| part.min(1_000))
     }
 
     /// Returns the time of its next event: it arrives, or it is lost.
     pub fn ends(&self) -> Time {
         match self.lost {
+            // A lost message disappears after 60% of its way.
             Some(_) => self.sent + Time(self.due.since(self.sent).0 * 6 / 10),
             None => self.due,
         }
@@ -217,8 +221,9 @@ pub struct Network {
     /// on one link at one time different random numbers.
     sent_at: Time,
     sent_now: Vec<((Place, Place), u64)>,
-    /// The end of the time in which messages are counted, and their number so far.
-    lately: (Time, u64),
+    /// The end of the current [`SPAN`], in which messages are counted to detect a flood.
+    span_end: Time,
+    sent_in_span: u64,
     /// True if the servers once sent more messages than the network carries.
     pub(crate) is_flooded: bool,
     /// The first message that was dropped because there were too many.
@@ -233,7 +238,19 @@ pub(crate) struct Full {
     pub(crate) is_reported: bool,
 }
 
-clone_by_field!(Network { cuts, holds, held, busy, last_arrivals, sent_at, sent_now, lately, is_flooded, full });
+clone_by_field!(Network {
+    cuts,
+    holds,
+    held,
+    busy,
+    last_arrivals,
+    sent_at,
+    sent_now,
+    span_end,
+    sent_in_span,
+    is_flooded,
+    full
+});
 
 impl Network {
     /// Returns true if a link is cut in this direction.
@@ -249,8 +266,7 @@ impl Network {
         !self.holds.is_empty() || !self.held.is_empty()
     }
 
-    /// Returns the time at which a message has left that takes this long to send: after all earlier messages on its
-    /// lane.
+    /// Reserves a lane for the duration `takes`, after all earlier messages. Returns the end of the transmission.
     pub(crate) fn queue_up(&mut self, from: Place, to: Place, lane: Lane, now: Time, takes: Time) -> Time {
         let free = self.busy.get_or_default((from, to, lane));
         *free = now.max(*free) + takes;
@@ -276,11 +292,12 @@ impl Network {
     /// Counts messages, and returns their number in the current [`SPAN`].
     #[inline]
     pub(crate) fn count_sent(&mut self, now: Time, messages: u64) -> u64 {
-        if now >= self.lately.0 {
-            self.lately = (now + SPAN, 0);
+        if now >= self.span_end {
+            self.span_end = now + SPAN;
+            self.sent_in_span = 0;
         }
-        self.lately.1 += messages;
-        self.lately.1
+        self.sent_in_span += messages;
+        self.sent_in_span
     }
 
     /// Counts the messages of one link at one instant, from 0.

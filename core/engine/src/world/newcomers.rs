@@ -19,8 +19,11 @@ impl World {
     pub(crate) fn newcomers(&self, action: &Action) -> Result<Vec<ServerId>, ActError> {
         let mut newcomers = action.joining_servers();
         newcomers.retain(|id| self.server(*id).is_none());
-        let room = if self.outside.is_some() { 0 } else { MAX_SERVERS.saturating_sub(self.servers.len()) };
-        newcomers.get(room).copied().map_or(Ok(newcomers), |surplus| Err(ActError::NoServer(surplus)))
+        let room = if self.has_programs() { 0 } else { MAX_SERVERS.saturating_sub(self.servers.len()) };
+        if newcomers.len() > room {
+            return Err(ActError::NoServer(newcomers[room]));
+        }
+        Ok(newcomers)
     }
 
     /// Starts a server with an empty disk. During a partition, it is on the side of the server `near`.

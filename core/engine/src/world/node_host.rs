@@ -41,6 +41,7 @@ pub(crate) enum Host {
     Down(Durable),
 }
 
+// A derived `clone_from` would not reuse the allocations of the target.
 impl Clone for Host {
     fn clone(&self) -> Host {
         match self {
@@ -123,6 +124,7 @@ pub struct Disk {
 
 clone_by_field!(Disk { durable, unsynced });
 
+/// A disk write that has started. A crash before `due` loses it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[doc(hidden)]
 pub struct Unsynced {
@@ -143,7 +145,7 @@ pub(crate) struct Timers {
     custom: Vec<Option<Armed>>,
 }
 
-/// A timer of a server: one of Raft, or a further one of a program, by its place in the list.
+/// The ID of a server's timer. Raft's timers have the first numbers, and the custom timers of a user's program follow.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Alarm(usize);
 
@@ -154,12 +156,12 @@ impl From<Timer> for Alarm {
 }
 
 impl Alarm {
-    /// Returns a further timer of a program.
+    /// Returns the ID of a program's custom timer.
     pub(crate) fn custom(index: usize) -> Alarm {
         Alarm(Timer::ALL.len() + index)
     }
 
-    /// Returns the timer of Raft, or the place of a further one.
+    /// Returns the timer of Raft, or the index of a custom timer as the error.
     pub(crate) fn timer(self) -> Result<Timer, usize> {
         Timer::ALL.get(self.0).copied().ok_or_else(|| self.0 - Timer::ALL.len())
     }
@@ -174,6 +176,7 @@ pub(crate) struct Armed {
 }
 
 impl Timers {
+    /// Returns the slot of a timer, which is `None` while the timer is stopped.
     pub(crate) fn of(&mut self, alarm: impl Into<Alarm>) -> &mut Option<Armed> {
         let Alarm(index) = alarm.into();
         if index < Timer::ALL.len() {
@@ -221,7 +224,7 @@ impl Server {
         }
     }
 
-    /// Returns true if it is up (a paused server is, without knowing that it is paused).
+    /// Returns true unless it has crashed. A paused server counts as up.
     pub fn is_up(&self) -> bool {
         self.condition() != Condition::Down
     }
@@ -343,6 +346,7 @@ impl Server {
     /// Returns the other running timers and the times at which they expire.
     pub fn other_timers(&self) -> impl Iterator<Item = (Timer, Time)> {
         let timers = self.process().map(|process| &process.timers);
+        // The first two are the election timer and the heartbeat timer.
         Timer::ALL[2..].iter().copied().filter_map(move |timer| timers?.get(timer).map(|armed| (timer, armed.due)))
     }
 }

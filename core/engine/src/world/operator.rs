@@ -79,19 +79,23 @@ impl World {
         if self.joins.is_empty() {
             return;
         }
-        let Some(process) = self.server(leader).filter(|server| server.runs()) else { return };
-        let Some(view) = process.view().filter(|view| view.role == RoleName::Leader) else { return };
+        let Some(server) = self.server(leader).filter(|server| server.runs()) else { return };
+        let Some(view) = server.view().filter(|view| view.role == RoleName::Leader) else { return };
         let settled = view.members_index <= view.commit && !view.members.is_joint();
         let free = view.joining.is_none() && view.transfer.is_none();
         // A leader refuses every change until it has committed an entry of its own term.
-        let ready = settled && free && process.log().term(view.commit) == Some(view.term);
+        let ready = settled && free && server.log().term(view.commit) == Some(view.term);
         let term = view.term;
+        // Going backwards keeps the remaining indexes valid after a removal.
         for (index, join) in self.joins.clone().into_iter().enumerate().rev() {
             let votes =
                 self.server(leader).and_then(|server| server.view()).is_some_and(|v| v.members.votes(join.server));
             match join.term.cmp(&term) {
+                // This leader has finished the request, or has given up.
                 Ordering::Equal if self.is_joining(leader, join.server).is_none() => _ = self.joins.remove(index),
+                // An earlier leader already made the server a voter, so this one only has to commit that.
                 Ordering::Less if votes => self.joins[index].term = term,
+                // This leader does not know of the request. It handles one change at a time.
                 Ordering::Less if ready => {
                     self.joins[index].term = term;
                     self.record(&mut trace.recorder, || match join.term {

@@ -1,5 +1,6 @@
-//! Servers that are programs in any language. Their inputs and effects are those of [`raft_sim_scenario::programs::contract`]; the
-//! network, disks, clocks and clients are those of every server.
+//! Servers that are *programs*: a user's own Raft, in any language, running outside the simulator. Their inputs and
+//! effects are those of [`raft_sim_scenario::programs::contract`]; the network, disks, clocks and clients are simulated
+//! as for every server.
 //!
 //! A program handles one input at a time. Its effects happen in their order. A write without a number makes the server
 //! wait for its disk: later effects and inputs follow after the write.
@@ -60,7 +61,9 @@ pub(crate) struct Outside {
     seed: u64,
     /// The number of starts of each server.
     starts: BTreeMap<ServerId, u64>,
+    /// The number of inputs that count towards [`MOST_INPUTS`].
     inputs: usize,
+    /// The ID of the last request to any program.
     requests: u64,
     checks: Checks,
     majority: Majority,
@@ -81,7 +84,8 @@ pub(crate) struct Outside {
 impl Outside {
     /// Returns the state before the first server starts.
     pub(crate) fn new(scenario: &Scenario) -> Outside {
-        let (answers, majority) = (scenario.programs.clone(), Majority::of(&scenario.servers));
+        let answers = scenario.programs.clone();
+        let majority = Majority::of(&scenario.servers);
         Outside { answers, majority, seed: scenario.seed, ..Outside::default() }
     }
 }
@@ -126,7 +130,10 @@ impl World {
     pub(crate) fn can_wait_in_next(&self) -> bool {
         // A server that finishes a change lets the operator ask another server for the next one.
         let has_next_change = self.outside.as_ref().is_some_and(|outside| outside.changes.are_waiting());
-        let event = self.queue.first().map(|(_, event)| event).filter(|_| !has_next_change);
+        if has_next_change {
+            return false;
+        }
+        let event = self.queue.first().map(|(_, event)| event);
         matches!(event, Some(Event::Arrival(_) | Event::Timer(..) | Event::Synced(..) | Event::ClientTimeout(_)))
     }
 
@@ -214,8 +221,8 @@ impl World {
         self.process_mut(id)?.node.program_mut()
     }
 
-    /// Returns the latest index of the snapshots on a server's disk, if its state machine lacks it. The state machine is
-    /// empty after a restart.
+    /// Returns the latest index of the snapshots on a server's disk, if its state machine lacks it. The state machine
+    /// is empty after a restart.
     #[doc(hidden)]
     pub fn unrestored(&self, id: ServerId) -> Option<Index> {
         let saved = self.server(id)?.stored.as_ref()?.saved;

@@ -1,4 +1,4 @@
-//! The part of a server that decides: the Raft or the Multi-Paxos of this project, or a program that runs outside.
+//! The consensus implementation of a server: the built-in Raft, the built-in Multi-Paxos, or a user's own *program*.
 //!
 //! Conditions, metrics and pictures read all in the same way. A program shows only what it reports, so its state can
 //! lack parts.
@@ -20,7 +20,7 @@ use raft_sim_scenario::programs::extensions::InputContext;
 use super::outside::clock::ProgramClock;
 use crate::programs::checks::{ApplyProgress, Promise};
 
-/// The part of a server that decides.
+/// The consensus implementation of a server.
 #[derive(PartialEq, Eq, Hash, Debug)]
 #[allow(clippy::large_enum_variant, reason = "it is in a box already")]
 pub enum Participant {
@@ -32,6 +32,7 @@ pub enum Participant {
     Program(Box<Program>),
 }
 
+// A derived `clone_from` would not reuse the allocations of the target.
 impl Clone for Participant {
     fn clone(&self) -> Participant {
         match self {
@@ -216,6 +217,14 @@ pub(crate) struct ProgramDisk {
     pub(crate) saved: Index,
 }
 
+/// The difference between two successive logs that a program reported.
+pub(crate) struct LogChange {
+    /// The indexes of the new entries; empty if there are none.
+    pub(crate) appended: RangeInclusive<Index>,
+    /// The position of the first removed entry, and the index of the last one.
+    pub(crate) removed: Option<(Position, Index)>,
+}
+
 impl Program {
     /// Returns a program before its first input.
     pub(crate) fn new(id: ServerId, inputs_so_far: History, promise: Promise, members: Arc<Membership>) -> Program {
@@ -308,13 +317,8 @@ impl Program {
         }
     }
 
-    /// Follows a reported log. `known` has the contents of the entries. Returns the indexes of the new entries, and the
-    /// first removed position with the last removed index.
-    pub(crate) fn follow(
-        &mut self,
-        terms: &Terms,
-        known: impl Fn(Position) -> Payload,
-    ) -> (RangeInclusive<Index>, Option<(Position, Index)>) {
+    /// Makes the copy of the log match the reported terms. `known` returns the content of an entry.
+    pub(crate) fn follow(&mut self, terms: &Terms, known: impl Fn(Position) -> Payload) -> LogChange {
         let before = terms.first.previous();
         if before != self.log.base().index {
             let term = self.log.term(before).unwrap_or_default();
@@ -324,7 +328,7 @@ impl Program {
         let new = reported.clone().find(|(term, index)| self.log.term(Index(*index)) != Some(**term));
         let first = new.map_or(terms.last().next(), |(_, index)| Index(index));
         let last = self.log.last_index();
-        let removed = (first <= last).then(|| self.log.position(first)).flatten().map(|from| (from, last));
+        let removed = if first <= last { self.log.position(first).map(|from| (from, last)) } else { None };
         if removed.is_some() {
             self.log.truncate(first);
         }
@@ -332,7 +336,7 @@ impl Program {
             let payload = known(Position { term: *term, index: Index(index) });
             self.log.append(Entry { term: *term, payload });
         }
-        (first..=self.log.last_index(), removed)
+        LogChange { appended: first..=self.log.last_index(), removed }
     }
 
     /// Learns the content of an entry.
@@ -340,6 +344,7 @@ impl Program {
         if self.log.entry(index).is_none_or(|entry| entry.payload == *payload) {
             return;
         }
+        // A log cannot change an entry in place, so its tail is removed and appended again.
         let later: Vec<Entry> =
             Index::all(index..=self.log.last_index()).filter_map(|at| self.log.entry(at).cloned()).collect();
         self.log.truncate(index);

@@ -1,4 +1,5 @@
-//! The host of a server that runs Multi-Paxos. It executes the effects that Raft does not have, and passes on the others.
+//! The host of a server that runs Multi-Paxos. It executes the effects that Raft does not have, and passes on the
+//! others.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -26,7 +27,8 @@ impl World {
 
     /// Gives a server an input, and those that follow at once, and executes its effects.
     pub(super) fn drive_paxos(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
-        let (rules, known_violations) = (self.setup.in_force.paxos(), self.checker.violations().len());
+        let rules = self.setup.in_force.paxos();
+        let known_violations = self.checker.violations().len();
         let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
         let mut inputs = VecDeque::from_iter(input);
         loop {

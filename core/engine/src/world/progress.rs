@@ -47,19 +47,23 @@ impl Progress {
 impl World {
     /// Records a step of a server.
     pub(crate) fn record_progress(&mut self, id: ServerId, before: Standing, after: Standing) {
-        let (begins, commits) = (before.leads() != after.leads(), after.commit > before.commit);
-        if !begins && !commits && before.last == after.last {
+        let leadership_changed = before.leads() != after.leads();
+        let commits = after.commit > before.commit;
+        if !leadership_changed && !commits && before.last == after.last {
             return;
         }
-        let (now, leads) = (self.now, after.leads().is_some());
+        let now = self.now;
+        let leads = after.leads().is_some();
+        let had_nothing_to_commit = before.last <= before.commit;
         // A follower that stores missing entries makes progress, even with one entry per heartbeat.
-        if !leads || begins || commits || before.last <= before.commit {
+        if !leads || leadership_changed || commits || had_nothing_to_commit {
             self.progress.stalled = now;
         }
         for (server, learned) in self.servers.iter().zip(&mut self.progress.learned) {
             // A server that had all committed entries is behind only since now.
-            let anew = leads && (begins || commits && server.commit() >= before.commit);
-            if server.id == id || anew {
+            let falls_behind_now = leads && commits && server.commit() >= before.commit;
+            let has_new_leader = leads && leadership_changed;
+            if server.id == id || has_new_leader || falls_behind_now {
                 *learned = now;
             }
         }

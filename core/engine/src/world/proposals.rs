@@ -13,15 +13,47 @@ use crate::world::{World, load};
 /// The proposal number of requests to change the cluster. No client sends them.
 pub(crate) const OPERATOR: ProposalId = ProposalId(0);
 
+/// One attempt of a client's request. It is packed into the ID of a proposal or read, which the node returns with its
+/// answer, so the host needs no table to find the client.
+#[derive(Clone, Copy)]
+pub(super) struct AttemptId {
+    pub(super) client: ClientId,
+    /// The number of the attempt, from 1.
+    pub(super) tries: u32,
+    /// The serial number of the request.
+    pub(super) serial: u64,
+}
+
+impl AttemptId {
+    const CLIENT_SHIFT: u32 = 56;
+    const TRIES_SHIFT: u32 = 40;
+
+    /// Returns 8 bits for the client, 16 for the attempt and 40 for the serial number.
+    #[inline]
+    pub(super) fn pack(self) -> u64 {
+        (u64::from(self.client.0) << Self::CLIENT_SHIFT) | (u64::from(self.tries) << Self::TRIES_SHIFT) | self.serial
+    }
+
+    /// Reverses [`Self::pack`]. Returns `None` if the ID names no client: clients are numbered from 1.
+    #[inline]
+    pub(super) fn unpack(ProposalId(bits): ProposalId) -> Option<AttemptId> {
+        let client = ClientId((bits >> Self::CLIENT_SHIFT) as u32);
+        let tries = (bits >> Self::TRIES_SHIFT) as u32 & 0xffff;
+        let serial = bits & ((1 << Self::TRIES_SHIFT) - 1);
+        (client.0 > 0).then_some(AttemptId { client, tries, serial })
+    }
+}
+
 impl World {
+    /// Asks a server to append a client's request to its log.
     pub(crate) fn propose(&mut self, id: ServerId, client: ClientId, tries: u32, request: Request, trace: &mut Trace) {
-        let proposal = ProposalId(u64::from(client.0) << 56 | u64::from(tries) << 40 | request.serial);
+        let proposal = ProposalId(AttemptId { client, tries, serial: request.serial }.pack());
         let command = request.encode(self.settings.all().entry_size);
         self.feed(id, Input::Propose(proposal, command), trace);
     }
 
-    /// Sends the answer to the client. The number of the proposal contains the client, the attempt and the serial
-    /// number.
+    /// Handles a node's immediate answer to a proposal. A client hears of a redirect now, but of success only when its
+    /// entry is applied.
     pub(super) fn handle_proposal_answer(&mut self, id: ServerId, proposal: ProposalId, answer: Answer) {
         if proposal == OPERATOR {
             // The server's own notes report the result.
@@ -30,8 +62,8 @@ impl World {
         if proposal == load::PROPOSAL {
             return self.metrics.loaded(matches!(answer, Answer::Appended(_)));
         }
-        let Some((client, tries, serial)) = decode_proposal(proposal) else {
-            // The proposal removes a key that expired.
+        let Some(AttemptId { client, tries, serial }) = AttemptId::unpack(proposal) else {
+            // The proposal removes a key that expired, and its ID is the index of the write that set the key.
             if matches!(answer, Answer::HandingOver(_)) {
                 self.expire_later(id, Index(proposal.0));
             }
@@ -66,14 +98,16 @@ impl World {
                 self.checker.reconfigured(self.now, index, start, members);
             }
             self.checker.applied(self.now, id, term, index, &entry);
+            // No-ops and configurations do not concern the store or a client.
             let (Some(request), Some(applied)) = (request, applied) else { continue };
             if let Operation::Expire { written, .. } = request.operation {
                 self.record_removal(written, &applied.outcome);
             }
-            if applied.done && request.operation.ttl().is_some() {
-                self.measure_ttl(id, index);
-            }
+            // `done` is false for a retry that the client's session recognised.
             if applied.done {
+                if request.operation.ttl().is_some() {
+                    self.measure_ttl(id, index);
+                }
                 self.checker.done(self.now, id, index, &request);
                 self.checker.fresh().applied(&request, index);
             }
@@ -82,6 +116,7 @@ impl World {
             }
         }
         self.record(recorder, || What::Applied { server: id, first, last });
+        // Logs can share only full chunks of entries.
         if self.process_mut(id).is_some_and(|process| process.node.log().closed() >= first) {
             self.share_entries(id, first..=last);
         }
@@ -93,18 +128,11 @@ impl World {
     pub fn is_awaited(&self, entry: &Entry, waiting: &Waiting) -> bool {
         // In Multi-Paxos, a later leader can have given the entry another term.
         waiting.term == entry.term
-            || self.protocol() == Protocol::MultiPaxos && Request::is_in(entry, waiting.client, waiting.serial)
+            || (self.protocol() == Protocol::MultiPaxos && Request::is_in(entry, waiting.client, waiting.serial))
     }
 
     /// Sends a server's reply to one attempt of a client's request.
     pub(super) fn reply(&mut self, id: ServerId, client: ClientId, serial: u64, tries: u32, reply: Reply) {
         self.send(Place::Server(id), Place::Client(client), Parcel::Answer { serial, tries, reply });
     }
-}
-
-/// Returns the client behind a proposal, the number of its attempt, and the serial number of its request.
-pub(crate) fn decode_proposal(proposal: ProposalId) -> Option<(ClientId, u32, u64)> {
-    let client = ClientId((proposal.0 >> 56) as u32);
-    let (tries, serial) = ((proposal.0 >> 40) as u32 & 0xffff, proposal.0 & ((1 << 40) - 1));
-    (client.0 > 0).then_some((client, tries, serial))
 }

@@ -6,7 +6,8 @@ use raft_sim_scenario as scenario;
 use super::event_log::Trace;
 use super::kv_store::{ClientId, Operation, Outcome, Request};
 use super::network::Reply;
-use super::node_host::{Reading, Server};
+use super::node_host::Reading;
+use super::proposals::AttemptId;
 use crate::world::World;
 
 impl World {
@@ -26,6 +27,7 @@ impl World {
         match request.operation {
             Operation::Get { key } if self.reads_bypass_log() => {
                 let is_local = self.settings.all().reads == scenario::Reads::Local;
+                // A local read waits for no entry. Any other read first needs its index from the node.
                 let from = is_local.then_some(Index(0));
                 self.read(id, Reading { client, serial, tries, key, from }, trace);
             }
@@ -35,8 +37,8 @@ impl World {
 
     fn read(&mut self, id: ServerId, reading: Reading, trace: &mut Trace) {
         let Reading { client, serial, tries, .. } = reading;
-        let read = ReadId(u64::from(client.0) << 56 | u64::from(tries) << 40 | serial);
-        let Some(process) = self.server_mut(id).and_then(Server::process_mut) else { return };
+        let read = ReadId(AttemptId { client, tries, serial }.pack());
+        let Some(process) = self.process_mut(id) else { return };
         // A client has one operation in progress. Its earlier reads are obsolete.
         process.reads.retain(|_, other| other.client != client || other.serial >= serial);
         let is_local = reading.from.is_some();
@@ -54,7 +56,7 @@ impl World {
 
     /// Stores the index that ReadIndex returned for a read, or reports that the read failed.
     pub(crate) fn handle_read_answer(&mut self, id: ServerId, read: ReadId, answer: ReadAnswer) {
-        let Some(process) = self.server_mut(id).and_then(Server::process_mut) else { return };
+        let Some(process) = self.process_mut(id) else { return };
         match answer {
             ReadAnswer::At(index) => {
                 if let Some(reading) = process.reads.get_mut(&read) {
@@ -72,7 +74,7 @@ impl World {
     /// Answers the reads whose index is applied now.
     pub(crate) fn answer_reads(&mut self, id: ServerId) {
         let now = self.now;
-        while let Some(process) = self.server_mut(id).and_then(Server::process_mut) {
+        while let Some(process) = self.process_mut(id) {
             let applied = process.applied;
             let ready = process.reads.iter().find(|(_, reading)| reading.from.is_some_and(|from| from <= applied));
             let Some(read) = ready.map(|(read, _)| *read) else { return };

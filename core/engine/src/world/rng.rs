@@ -41,7 +41,8 @@ impl Random {
         Random { seed: mix(seed) }
     }
 
-    /// Returns a random number that depends only on the arguments and the seed.
+    /// Returns a random number that depends only on the arguments and the seed. `who` identifies a server or the two
+    /// ends of a link, and `nth` tells apart several numbers for them at one time.
     pub fn roll(self, purpose: Purpose, who: [u64; 2], when: Time, nth: u64) -> u64 {
         mix(self.state(purpose, who, when) ^ nth)
     }

@@ -17,7 +17,7 @@ pub struct InForce {
     pub bugs: Vec<Bug>,
     /// The edited rules, as the scenario lists them.
     pub edited: Vec<EditedRule>,
-    /// The answers that result from both.
+    /// The protocol's rules after both are applied.
     pub rules: RuleTable,
     /// The behaviour of the hosts.
     pub habits: Habits,
@@ -31,7 +31,8 @@ impl InForce {
 
     /// The rules with these bugs and edits. An edited rule has priority over a bug.
     pub fn with_edits(bugs: &[Bug], edited: &[EditedRule]) -> InForce {
-        let (mut rules, mut habits) = (RuleTable::default(), Habits::RIGHT);
+        let mut rules = RuleTable::default();
+        let mut habits = Habits::RIGHT;
         for bug in bugs {
             match bug.row().change {
                 Change::Rule(line) => rules.edit(EditedRule::parse(line).expect("the rule of a bug is valid")),
@@ -39,7 +40,9 @@ impl InForce {
                 Change::Statement | Change::Paxos(_) => {}
             }
         }
-        edited.iter().cloned().for_each(|edited| rules.edit(edited));
+        for rule in edited {
+            rules.edit(rule.clone());
+        }
         InForce { bugs: bugs.to_vec(), edited: edited.to_vec(), rules, habits }
     }
 
@@ -55,7 +58,7 @@ impl InForce {
     }
 }
 
-// The lists determine the rules. The address of a function says nothing.
+// The two lists determine the other fields, whose function pointers cannot be compared reliably.
 impl PartialEq for InForce {
     fn eq(&self, other: &InForce) -> bool {
         (&self.bugs, &self.edited) == (&other.bugs, &other.edited)

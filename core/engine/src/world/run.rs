@@ -4,6 +4,9 @@
 //! actions, or an expectation whose time is over. At the same time, events of the queue come first: the step `at 5ms`
 //! sees everything that was due until then. An action of a user, recorded with its time, therefore replays to the same
 //! world.
+//!
+//! The *script* is the scenario's list of steps. A *question* is an input that a user's own Raft program has not
+//! answered yet: the run cannot advance until the caller supplies the answer.
 
 #[doc(hidden)]
 pub mod by_move;
@@ -49,6 +52,7 @@ struct Cursor {
     halted: bool,
 }
 
+/// An `expect … within` that has not held yet: its position in the script, and its deadline.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Expectation {
     step: usize,
@@ -132,7 +136,10 @@ impl Run {
     /// Returns true if nothing more happens until `end`. Without a time, the end is the last step.
     #[doc(hidden)]
     pub fn has_reached(&self, end: Option<Time>) -> bool {
-        end.map_or_else(|| self.is_over(), |end| self.next_due().is_none_or(|due| due > end))
+        match end {
+            Some(end) => self.next_due().is_none_or(|due| due > end),
+            None => self.is_over(),
+        }
     }
 
     /// Returns the time of the next event, if there is one.
@@ -161,15 +168,22 @@ impl Run {
 
     /// Executes the next event. Returns false if there is none.
     pub fn step(&mut self, trace: &mut Trace) -> bool {
-        let begun = self.begin_event(trace);
-        if let Some(Begun::Step) = begun {
-            let scenario = self.scenario.clone();
-            let mut actions = scenario.steps[self.cursor.step].actions.iter().enumerate();
-            if actions.all(|(index, action)| self.take_action(index, action, trace)) {
-                self.end_step(trace);
+        let Some(begun) = self.begin_event(trace) else { return false };
+        if let Begun::Step = begun {
+            self.execute_step(trace);
+        }
+        true
+    }
+
+    /// Executes the actions of the current step. An impossible action halts the script, and leaves the step unfinished.
+    fn execute_step(&mut self, trace: &mut Trace) {
+        let scenario = self.scenario.clone();
+        for (index, action) in scenario.steps[self.cursor.step].actions.iter().enumerate() {
+            if !self.take_action(index, action, trace) {
+                return;
             }
         }
-        begun.is_some()
+        self.end_step(trace);
     }
 
     /// Executes the next event, except for the actions of a step. Returns `None` if there is none.
@@ -185,7 +199,13 @@ impl Run {
                 self.world.reach(script);
                 Some(self.begin_script_event(trace))
             }
-            _ => (self.world.step(trace) && self.close_met_expectations(trace)).then_some(Begun::Done),
+            _ => {
+                if !self.world.step(trace) {
+                    return None;
+                }
+                self.close_met_expectations(trace);
+                Some(Begun::Done)
+            }
         }
     }
 
@@ -275,6 +295,7 @@ impl Run {
         let mut scenario = Scenario::clone(&self.scenario);
         let passed = self.world.now.since(self.cursor.since);
         let next = scenario.steps.get_mut(self.cursor.step).map(|step| &mut step.trigger);
+        // The next step now waits from the inserted one, so the time that has passed is deducted.
         if let Some(Trigger::After(wait) | Trigger::When { within: Some(wait), .. }) = next {
             *wait = wait.since(passed);
         }
@@ -299,7 +320,8 @@ impl Run {
 
     /// Returns the time of the script's next action if no other event comes first.
     fn script_due(&self) -> Option<Time> {
-        let (now, since) = (self.world.now, self.cursor.since);
+        let now = self.world.now;
+        let since = self.cursor.since;
         let step = self.trigger().map(|trigger| match trigger {
             Trigger::At(time) => (*time).max(now),
             Trigger::After(wait) => (since + *wait).max(now),
@@ -328,6 +350,7 @@ impl Run {
         }
         let scenario = self.scenario.clone();
         let Some(step) = scenario.steps.get(self.cursor.step) else { return Begun::Done };
+        // A `when` step that is due although its condition is false has timed out.
         if let Trigger::When { predicate, within } = &step.trigger
             && !self.world.holds(predicate)
         {
@@ -384,7 +407,7 @@ impl Run {
     }
 
     /// Closes the open expectations that hold now. An event that waits for a program is not over, and decides none.
-    fn close_met_expectations(&mut self, trace: &mut Trace) -> bool {
+    fn close_met_expectations(&mut self, trace: &mut Trace) {
         let mut index = 0;
         while let Some(expectation) = self.cursor.open.get(index).cloned()
             && self.world.question().is_none()
@@ -397,7 +420,6 @@ impl Run {
                 index += 1;
             }
         }
-        true
     }
 
     fn expected(&self, step: usize, action: usize) -> Option<&Predicate> {
@@ -407,7 +429,7 @@ impl Run {
         }
     }
 
-    /// Decides an expectation finally.
+    /// Records an expectation as met or failed, according to the current world.
     fn decide_expectation(&mut self, step: usize, action: usize, trace: &mut Trace) {
         let Some(predicate) = self.expected(step, action).cloned() else { return };
         let wanted = format_predicate(&predicate);

@@ -6,7 +6,6 @@ use raft_sim_scenario::Who;
 use super::actions::ActError;
 use super::event_log::Trace;
 use super::kv_store::Store;
-use super::node_host::Server;
 use crate::world::World;
 
 impl World {
@@ -33,18 +32,20 @@ impl World {
     fn newer_image(&self, id: ServerId) -> Option<(Index, Image)> {
         let server = self.server(id)?;
         let view = server.view()?;
-        (view.applied > view.snapshot.index).then_some(())?;
+        if view.applied <= view.snapshot.index {
+            return None;
+        }
         Some((view.applied, self.image_of(server.store()?)))
     }
 
-    /// Returns the snapshot of a store: all of it.
+    /// Encodes a store for a snapshot. A bug of the scenario can leave out the sessions.
     fn image_of(&self, store: &Store) -> Image {
         (self.setup.in_force.habits.snapshot_state)(store).image()
     }
 
     /// Replaces a server's store by the content of a snapshot.
     pub(crate) fn restore(&mut self, id: ServerId, snapshot: &Snapshot) {
-        let Some(process) = self.server_mut(id).and_then(Server::process_mut) else { return };
+        let Some(process) = self.process_mut(id) else { return };
         process.store = Store::from_image(&snapshot.image).unwrap_or_default();
         // This server cannot tell whether the snapshot contains these clients' commands.
         process.waiting.retain(|index, _| *index > snapshot.last.index);

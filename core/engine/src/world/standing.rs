@@ -4,14 +4,16 @@ use raft_core::{Brief, Index, Input, Kind, Message, RoleName, ServerId, Term};
 
 use super::participant::Participant;
 
-/// A server, before and after a step.
+/// A summary of a server's state. A *step* is the handling of one input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Standing {
     pub(crate) role: RoleName,
     pub(crate) term: Term,
     pub(crate) leader: Option<ServerId>,
+    /// The index of its last log entry.
     pub(crate) last: Index,
     pub(crate) commit: Index,
+    /// The index of the entry with its current configuration.
     pub(crate) members: Index,
 }
 

@@ -33,13 +33,15 @@ impl World {
         ids.extend(scenario.spares.iter().filter(|id| !members.contains(**id)));
         compact::sort(&mut ids);
         ids.dedup();
+        let last_entries = scenario.starts.iter().filter_map(|start| start.log.last());
+        let given_term = last_entries.map(|(term, _)| *term).max().unwrap_or_default();
         let mut world = World {
             setup: Arc::new(Setup {
                 protocol: scenario.protocol,
                 random: Random::new(scenario.seed),
                 members,
                 in_force: InForce::with_edits(&scenario.bugs, &scenario.rules),
-                given_term: scenario.starts.iter().filter_map(|it| Some(it.log.last()?.0)).max().unwrap_or_default(),
+                given_term,
             }),
             settings: Arc::new(Scoped::new(&scenario.settings)),
             now: Time::ZERO,
@@ -92,9 +94,11 @@ impl World {
         if let Some(server) = self.server_mut(id) {
             server.host = Host::Up(Box::new(process));
         }
+        // A node has effects before its first input, such as starting its election timer.
         self.drive_server(id, None, trace);
     }
 
+    /// Returns the protocol settings of a server, after the scenario's bugs have changed them.
     pub(crate) fn config_of(&self, id: ServerId) -> Config {
         let mut config = self.settings.of_server(id).config();
         (self.setup.in_force.habits.sets)(&mut config);
@@ -102,6 +106,7 @@ impl World {
     }
 }
 
+/// Returns a disk with the term, vote and log of a scenario's `start` line; an empty disk without such a line.
 fn initial_disk(members: Membership, start: Option<&Start>) -> Durable {
     let mut disk = Durable::new(members);
     let Some(start) = start else { return disk };

@@ -11,11 +11,13 @@ use super::rng::Purpose;
 use crate::world::World;
 
 impl World {
+    /// Starts or restarts a timer with a random duration from `range`, measured by the server's own clock.
     pub(crate) fn arm(&mut self, id: ServerId, alarm: Alarm, range: &core::ops::Range<Time>) {
         self.disarm(id, alarm);
         let who = [u64::from(id.0), 0];
         let after = self.setup.random.time(range, Purpose::ElectionTimeout, who, self.now, 0);
         let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
+        // A timer that restarts itself with no delay would keep the time from advancing.
         let due = self.now + pace.lasts(after).max(Time(1));
         let key = self.schedule(due, Event::Timer(id, alarm));
         let since = self.now;
@@ -24,6 +26,7 @@ impl World {
         }
     }
 
+    /// Cancels a timer if it is running.
     pub(crate) fn disarm(&mut self, id: ServerId, alarm: Alarm) {
         if let Some(armed) = self.process_mut(id).and_then(|process| process.timers.of(alarm).take()) {
             self.queue.remove(&(armed.due, armed.key));
@@ -40,6 +43,7 @@ impl World {
                     return self.fire_after_write(id, alarm, until);
                 }
                 *process.timers.of(alarm) = None;
+                // A timer that Raft does not define belongs to a user's program.
                 let Ok(timer) = alarm.timer() else { return self.fire_program_timer(id, alarm, trace) };
                 if timer == Timer::Heartbeat {
                     self.record(&mut trace.recorder, || What::Heartbeats(id));

@@ -1,8 +1,8 @@
-//! The operator who changes the voters of a cluster of programs: one request after another, each repeated until a leader
-//! has committed it.
+//! The operator who changes the voters of a cluster of programs: one request after another, each repeated until a
+//! leader has committed it.
 //!
-//! This operator knows only the answers of the servers, so it waits for a timeout and then asks the next one. The one in
-//! `operator` serves the built-in servers: it sees the state of each leader, and needs no timer.
+//! This operator knows only the answers of the servers, so it waits for a timeout and then asks the next one. The one
+//! in `operator` serves the built-in servers: it sees the state of each leader, and needs no timer.
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -36,6 +36,7 @@ struct WantedVoters {
     via: Option<ServerId>,
 }
 
+/// The change in progress.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct OpenChange {
     wanted: WantedVoters,
@@ -138,7 +139,7 @@ impl World {
         self.queue.remove(&open.timeout);
         let due = self.now + PATIENCE;
         open.timeout = (due, self.schedule(due, Event::Operator));
-        // The next server is the one after `asked`.
+        // The timeout asks the server after `asked`. To reach the leader, `asked` becomes the server before it.
         let known = leader.and_then(|leader| self.servers.iter().position(|server| server.id == leader));
         if let Some(index) = known {
             open.asked = self.servers[(index + self.servers.len() - 1) % self.servers.len()].id;
@@ -151,6 +152,7 @@ impl World {
     /// The operator stops waiting for an answer, and asks the next server.
     pub(crate) fn operator_timeout(&mut self, trace: &mut Trace) {
         let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        // The operator gives up if the scenario addressed one server, or if the change takes too long.
         if open.wanted.via.is_some() || self.now.since(open.since) >= GIVE_UP_AFTER {
             return self.next_change(trace);
         }

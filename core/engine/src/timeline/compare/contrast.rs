@@ -83,13 +83,16 @@ impl Knob {
         setting.words.iter().position(|word| *word == value)
     }
 
-    fn set_value(self, original: &mut Scenario, value: usize) {
+    /// Gives a scenario the value with this index in [`Knob::values`].
+    fn set_value(self, scenario: &mut Scenario, value: usize) {
         match self.setting() {
             Some(setting) => {
-                setting.choice(value).into_iter().for_each(|change| replace(&mut original.settings, change))
+                if let Some(change) = setting.choice(value) {
+                    replace(&mut scenario.settings, change);
+                }
             }
-            None if self == Knob::PROTOCOL => *original = original.with_protocol(Protocol::ALL[value]),
-            None => original.servers = Scenario::first_servers(SERVERS[value]),
+            None if self == Knob::PROTOCOL => *scenario = scenario.with_protocol(Protocol::ALL[value]),
+            None => scenario.servers = Scenario::first_servers(SERVERS[value]),
         }
     }
 }
@@ -121,6 +124,7 @@ impl Contrast {
             return Contrast { knob, sides: [0, 1], load };
         }
         let with = |other| Contrast { knob, sides: [own, other], load };
+        // The values before the run's own are tried first, the nearest one first.
         let mut others = (0..own).rev().chain(own + 1..knob.values().len()).map(with);
         others.find(|contrast| contrast.scenarios(original).is_ok()).unwrap_or(with(own))
     }
@@ -136,8 +140,8 @@ impl Contrast {
         Ok(self.adapted(original)?.map(|(scenario, _)| scenario))
     }
 
-    /// Returns the two scenarios, each with the conditions and actions that it has lost: a step that was written for one
-    /// protocol can be impossible with the other one.
+    /// Returns the two scenarios, each with the conditions and actions that it has lost: a step that was written for
+    /// one protocol can be impossible with the other one.
     #[doc(hidden)]
     pub fn adapted(&self, original: &Scenario) -> Result<[(Scenario, Vec<String>); 2], Box<ParseError>> {
         let side = |value: usize| {
@@ -146,6 +150,7 @@ impl Contrast {
             if let Some(rate) = self.load {
                 replace(&mut variant.settings, Change::Load(rate));
             }
+            // The parser checks that the script is still valid with the new value.
             parse(&format(&variant)).map(|parsed| parsed.scenario).map_err(Box::new)
         };
         let [first, second] = self.sides;

@@ -67,7 +67,8 @@ impl Measure {
 
     /// Returns the value for a world; `None` if there is nothing to measure yet.
     pub fn of(self, world: &World) -> Option<u64> {
-        let (metrics, now) = (world.metrics(), world.now());
+        let metrics = world.metrics();
+        let now = world.now();
         let commits = metrics.commits();
         match self {
             Measure::CommitHalf => commits.quantile_if_any(500),

@@ -11,21 +11,20 @@ use crate::world::event_log::{Trace, What};
 use crate::world::network::links_between;
 
 impl World {
-    pub(super) fn cut(&mut self, from: Who, to: Who, both: bool, trace: &mut Trace) -> Result<(), ActError> {
-        let links = self.link(from, to, both)?;
+    pub(super) fn cut(&mut self, links: Vec<(ServerId, ServerId)>, trace: &mut Trace) {
         self.network.cuts.extend(&links);
         self.record(&mut trace.recorder, || What::Cut(links));
-        Ok(())
     }
 
     pub(super) fn heal(&mut self, heal: &Heal, trace: &mut Trace) -> Result<(), ActError> {
         let links = match heal {
             Heal::All => {
                 self.network.cuts.clear();
+                // In the record, an empty list means all links.
                 Vec::new()
             }
             Heal::Link { from, to, both } => {
-                let links = self.link(*from, *to, *both)?;
+                let links = self.links(*from, *to, *both)?;
                 self.network.cuts.retain(|link| !links.contains(link));
                 links
             }
@@ -41,6 +40,7 @@ impl World {
         if !rest.is_empty() {
             named.push(rest);
         }
+        // A partition replaces all earlier cuts.
         self.network.cuts = links_between(&named);
         self.record(&mut trace.recorder, || What::Partitioned(named));
         Ok(())
@@ -50,13 +50,14 @@ impl World {
         let id = self.resolve(who)?;
         let others = self.ids().filter(|other| *other != id);
         let links: Vec<_> = others.flat_map(|other| [(id, other), (other, id)]).collect();
-        self.network.cuts.extend(&links);
-        self.record(&mut trace.recorder, || What::Cut(links));
+        self.cut(links, trace);
         Ok(())
     }
 
-    fn link(&self, from: Who, to: Who, both: bool) -> Result<Vec<(ServerId, ServerId)>, ActError> {
-        let (from, to) = (self.resolve(from)?, self.resolve(to)?);
+    /// Returns the link from one server to another, and with `both` also the link back.
+    pub(super) fn links(&self, from: Who, to: Who, both: bool) -> Result<Vec<(ServerId, ServerId)>, ActError> {
+        let from = self.resolve(from)?;
+        let to = self.resolve(to)?;
         if from == to {
             return Err(ActError::SameEnds(from));
         }

@@ -14,6 +14,7 @@ use crate::world::event_queue::Event;
 use crate::world::network::{Flight, Loss, Parcel, Place};
 
 impl World {
+    /// Holds one numbered message. Any other selection adds a rule that holds future messages.
     pub(super) fn hold(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
         let Which::Nth(_) = select.which else {
             let hold = self.filter_of(select)?;
@@ -36,6 +37,8 @@ impl World {
         Ok(())
     }
 
+    /// Releases one numbered message. Any other selection releases all that match, and removes the rules that it
+    /// covers.
     pub(super) fn release(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
         if let Which::Nth(_) = select.which {
             let id = self.one_selected(select)?;
@@ -66,6 +69,7 @@ impl World {
             }
             let moved = Arc::make_mut(&mut flight);
             let held_for = self.now.since(moved.held.take().unwrap_or(self.now));
+            // Shifting both times keeps the fraction of the way that the message has covered.
             moved.sent = moved.sent + held_for;
             moved.due = (moved.due + held_for).max(self.now);
             self.record(&mut trace.recorder, || What::Released(flight.trip()));
@@ -73,17 +77,18 @@ impl World {
         }
     }
 
-    /// Delivers a message that the reader chose. A server makes no decision about entries that it already has, so
+    /// Delivers a message that the user chose. A server makes no decision about entries that it already has, so
     /// the record of the arrival says why nothing happens.
     pub(super) fn deliver_by_hand(&mut self, id: u64, trace: &mut Trace) {
         let Some(flight) = self.take_flight(id) else { return };
         let gist = flight.trip().gist;
         let receiver = flight.to.server();
+        // The end of the receiver's log, if the message carries entries and the log has the last of them.
         let end_of_log = |world: &World| {
             let log = world.server(receiver?)?.log();
             (gist.first().is_some() && log.holds(gist.last())).then(|| log.last())
         };
-        let before = end_of_log(self).filter(|_| self.protocol() == scenario::Protocol::Raft);
+        let before = if self.protocol() == scenario::Protocol::Raft { end_of_log(self) } else { None };
         trace.delivered += 1;
         self.arrive(flight, trace);
         if let Some(What::Arrived(trip)) = trace.recorder.last_mut()

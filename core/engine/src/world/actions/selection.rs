@@ -30,6 +30,7 @@ impl World {
         let hold = self.filter_of(select)?;
         let matches = |flight: &Flight| hold.matches(flight);
         let one = match select.which {
+            // `n` counts from 1, and the first message is found without sorting.
             Which::Nth(n @ 2..) => self.in_order(matches).get(n as usize - 1).copied(),
             _ => self.oldest(matches),
         };
@@ -49,11 +50,13 @@ impl World {
         })
     }
 
+    /// Returns the oldest message among a group of servers and the clients. An empty group means all servers.
     pub(super) fn next_to_settle(&self, group: &[ServerId]) -> Option<u64> {
         let inside = |endpoint: Place| match endpoint {
             Place::Server(id) => group.is_empty() || group.contains(&id),
             Place::Client(_) => true,
         };
+        // A message that waits for a blocked server would only be queued again, and then be chosen forever.
         let waits =
             |flight: &Flight| flight.waited && flight.to.server().is_some_and(|to| self.blocked_until(to).is_some());
         self.oldest(|flight| inside(flight.from) && inside(flight.to) && !waits(flight))
@@ -76,6 +79,7 @@ impl World {
         ids
     }
 
+    /// Returns the link and the kind of a selection, with names such as `leader` resolved.
     pub(super) fn filter_of(&self, select: &Select) -> Result<Hold, ActError> {
         let link = match select.link {
             Some((from, to)) => Some((self.resolve_endpoint(from)?, self.resolve_endpoint(to)?)),

@@ -12,17 +12,22 @@ use crate::world::event_queue::Event;
 use crate::world::node_host::{Alarm, Host, Server};
 
 impl World {
+    /// Fires a server's election or heartbeat timer now.
     pub(super) fn time_out(&mut self, who: Who, timer: Timer, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.running(who)?;
         let leads = self.server(id).is_some_and(Server::leads);
-        match timer {
-            _ if self.outside.is_some() && !(timer == Timer::Election && self.extensions().timeout) => {
-                let set = self.process_mut(id).and_then(|process| *process.timers.of(timer));
-                set.ok_or(ActError::NotSet(id, timer))?;
+        // A user's program manages its own timers, so only a running one can fire. With the `timeout` extension, it
+        // accepts an election timeout as a built-in server does.
+        let accepts_forced_timeout = timer == Timer::Election && self.extensions().timeout;
+        if self.has_programs() && !accepts_forced_timeout {
+            let is_armed = self.process_mut(id).is_some_and(|process| process.timers.of(timer).is_some());
+            if !is_armed {
+                return Err(ActError::NotSet(id, timer));
             }
-            Timer::Election if leads => return Err(ActError::Leads(id)),
-            Timer::Heartbeat if !leads => return Err(ActError::NotLeading(id)),
-            _ => {}
+        } else if timer == Timer::Election && leads {
+            return Err(ActError::Leads(id));
+        } else if timer == Timer::Heartbeat && !leads {
+            return Err(ActError::NotLeading(id));
         }
         self.disarm(id, timer.into());
         if timer == Timer::Heartbeat {
@@ -32,8 +37,10 @@ impl World {
         Ok(())
     }
 
+    /// Asks the leader `via` to transfer its leadership (thesis §3.10).
     pub(super) fn transfer(&mut self, to: Who, via: Who, trace: &mut Trace) -> Result<(), ActError> {
-        let (to, via) = (self.resolve(to)?, self.running(via)?);
+        let to = self.resolve(to)?;
+        let via = self.running(via)?;
         if !self.server(via).is_some_and(Server::leads) {
             return Err(ActError::NotLeading(via));
         }
@@ -50,10 +57,14 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), ActError> {
         let newcomers = self.newcomers(action)?;
-        if self.outside.is_some() {
+        if self.has_programs() {
             return self.want_voters(change, via, trace);
         }
-        if let (Reconfiguration::Add(_), [newcomer], None) = (change, &newcomers[..], via) {
+        // A plain `add` of a new server needs no leader now: the request waits until one is ready.
+        if matches!(change, Reconfiguration::Add(_))
+            && via.is_none()
+            && let [newcomer] = &newcomers[..]
+        {
             self.start_newcomer(*newcomer, self.leader().unwrap_or(self.servers[0].id), trace);
             self.join_when_ready(*newcomer, trace);
             return Ok(());
@@ -73,9 +84,14 @@ impl World {
             Reconfiguration::Remove(who) => raft_core::Change::Remove(self.resolve(*who)?),
             Reconfiguration::Promote(who) => raft_core::Change::Promote(self.resolve(*who)?),
         };
-        newcomers.into_iter().for_each(|id| self.start_newcomer(id, via, trace));
+        for id in newcomers {
+            self.start_newcomer(id, via, trace);
+        }
         self.record(&mut trace.recorder, || What::Wants(via, format_action(action)));
-        if let (scenario::Protocol::MultiPaxos, raft_core::Change::Remove(removed)) = (self.protocol(), &change) {
+        // This Multi-Paxos has no membership changes, so the operator edits the configuration of one server.
+        if self.protocol() == scenario::Protocol::MultiPaxos
+            && let raft_core::Change::Remove(removed) = &change
+        {
             return self.edit_members(via, *removed, trace);
         }
         self.cancel_joins(&change);
@@ -90,9 +106,11 @@ impl World {
         let Some(process) = server.process_mut() else { return Err(ActError::IsDown(id)) };
         // A crash loses the writes that are not complete. The data on the disk stays.
         let mut disk = core::mem::take(&mut process.disk);
+        // This changes the disk only if the scenario has a bug that loses data.
         after_crash(&mut disk.durable, process.node.brief().commit);
         let timers = core::mem::take(&mut process.timers);
         let View { commit, durable, .. } = process.node.view();
+        // The commit index is volatile (Figure 2), except on a server that no longer votes.
         server.kept_commit = if process.node.needs_commit_at_start() { commit.min(durable) } else { Index(0) };
         server.host = Host::Down(disk.durable);
         for (_, armed) in timers.all() {
@@ -132,6 +150,7 @@ impl World {
 
     pub(super) fn resume(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
+        // On a running server, `resume` restarts the timers that are longer than the current settings allow.
         if self.restart_stretched_timers(id) {
             return Ok(());
         }
@@ -165,6 +184,7 @@ impl World {
         Ok(())
     }
 
+    /// Queues a timer that expired during a pause, and updates its key so that the server can still cancel it.
     fn rearm_now(&mut self, id: ServerId, alarm: Alarm) {
         let now = self.now;
         let key = self.schedule(now, Event::Timer(id, alarm));

@@ -99,7 +99,8 @@ fn the_least_recently_used_session_expires_and_its_retry_is_refused() {
     let mut store = Store::default();
     let ask = |client, serial| request(client, serial, append("a"), Sessions::Latest(2));
     let results = applied(&mut store, &[ask(1, 1), ask(2, 1), ask(1, 1), ask(3, 1), ask(2, 1), ask(1, 1), ask(2, 2)]);
-    let (done, again) = ((true, Outcome::Done), (false, Outcome::Done));
+    let done = (true, Outcome::Done);
+    let again = (false, Outcome::Done);
     let expired = (false, Outcome::Expired);
     assert_eq!(results, [done.clone(), done.clone(), again.clone(), done.clone(), expired, again, done]);
     assert_eq!(store.value("x"), Some("aaaa"));

@@ -1,4 +1,7 @@
-//! The answers of the programs: their reports, and the decisions that these show.
+//! The answers of *programs*, the user's own Raft servers.
+//!
+//! A program answers each input with effects and a *report* of its role, term, vote and log. Unlike a built-in server,
+//! it does not explain its decisions, so this module infers the [`Note`]s for the event list from successive reports.
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
@@ -12,7 +15,7 @@ use crate::programs::checks::Problem;
 use crate::world::World;
 use crate::world::event_log::{Trace, What};
 use crate::world::node_host::{Host, Server};
-use crate::world::participant::{Participant, Program};
+use crate::world::participant::{LogChange, Participant, Program};
 use crate::world::standing::Standing;
 
 impl World {
@@ -25,25 +28,25 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), Problem> {
         let answer = &extended.answer;
-        let index = self.servers.iter().position(|server| server.id == id);
-        let (Some(outside), Some(Server { host: Host::Up(process), stored: Some(stored), .. })) =
-            (&mut self.outside, index.map(|index| &mut self.servers[index]))
-        else {
-            return Ok(());
-        };
+        let Some(outside) = &mut self.outside else { return Ok(()) };
+        let server = self.servers.iter_mut().find(|server| server.id == id);
+        let Some(Server { host: Host::Up(process), stored: Some(stored), .. }) = server else { return Ok(()) };
         let before = Standing::of(&process.node);
         let Participant::Program(program) = &mut process.node else { return Ok(()) };
         if matches!(input, Input::Start(_)) {
             program.supports.clone_from(&answer.supports);
-            (program.context.extensions, outside.extensions) = (extended.extensions, extended.extensions);
-        }
-        if let Some(fields) = outside.fields.get_mut(&id).filter(|_| matches!(input, Input::Start(_))) {
-            Arc::make_mut(fields).restart(self.now);
+            program.context.extensions = extended.extensions;
+            outside.extensions = extended.extensions;
+            if let Some(fields) = outside.fields.get_mut(&id) {
+                Arc::make_mut(fields).restart(self.now);
+            }
         }
         if !extended.fields.is_empty() {
             Arc::make_mut(outside.fields.entry(id).or_default()).update(self.now, extended);
         }
         program.effects.extend(answer.effects.iter().cloned());
+        // The term and vote before this report. A failed check is returned only at the end, so that the event list
+        // still shows what the program did.
         let promised = program.promise;
         let checked = outside.checks.report(id, &mut program.promise, &program.report, &answer.report);
         let is_same_log = answer.report.log.is_none() || answer.report.log == program.report.log;
@@ -51,7 +54,8 @@ impl World {
         let checked = checked
             .and_then(|()| outside.majority.report(id, &answer.report, &program.report))
             .and_then(|()| outside.elections.check(id, input, answer, promised, &program.report));
-        let (applied, last) = (program.progress.index, answer.report.log.as_ref().map(Terms::last));
+        let applied = program.progress.index;
+        let last = answer.report.log.as_ref().map(Terms::last);
         let lacks_first =
             stored.saved > Index(0) && answer.report.log.as_ref().is_some_and(|log| log.first == Index(1));
         let checked = match last.filter(|last| *last < applied) {
@@ -61,7 +65,7 @@ impl World {
             None => checked,
         };
         let mut notes = Vec::new();
-        if let Some(log) = answer.report.log.as_ref().filter(|_| !is_same_log) {
+        if !is_same_log && let Some(log) = &answer.report.log {
             notes.extend(follow_log(program, input, log, &outside.commands, &mut outside.entries));
         }
         if matches!(input, Input::Start(_)) {
@@ -73,13 +77,13 @@ impl World {
             Input::Message { from, .. } => Some(*from),
             _ => None,
         };
-        let has_heard = after.term > before.term && from.is_some();
-        if before.role == RoleName::Leader && after.role != RoleName::Leader && !has_heard {
+        let saw_higher_term = after.term > before.term && from.is_some();
+        if before.role == RoleName::Leader && after.role != RoleName::Leader && !saw_higher_term {
             self.record(&mut trace.recorder, || What::GivesUp(id));
         }
-        let changes =
-            self.infer_decisions(id, from, promised.vote.filter(|_| promised.term == after.term), (before, after));
-        // The log lines of each heartbeat would bury the story.
+        let earlier_vote = if promised.term == after.term { promised.vote } else { None };
+        let changes = self.infer_decisions(id, from, earlier_vote, before, after);
+        // The log lines of each heartbeat would bury the event list.
         let is_routine =
             |effect: &Effect| matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. } | Effect::StopTimer(_));
         let matters =
@@ -87,7 +91,8 @@ impl World {
         for note in changes.into_iter().chain(notes) {
             self.record(&mut trace.recorder, || What::Decided(id, note));
         }
-        for text in extended.printed.iter().filter(|_| matters).chain(&answer.note) {
+        let printed = if matters { &extended.printed[..] } else { &[] };
+        for text in printed.iter().chain(&answer.note) {
             self.record(&mut trace.recorder, || What::Notes(id, text.clone()));
         }
         let after = self.server(id).and_then(Server::process).map_or(after, |process| Standing::of(&process.node));
@@ -95,25 +100,30 @@ impl World {
         checked
     }
 
-    /// Returns the decisions that a report shows.
+    /// Returns the decisions that a report shows, and updates the program's known votes and leader. `from` is the
+    /// sender if the input was a message, and `earlier_vote` is the vote that the program had already cast in its
+    /// current term.
     fn infer_decisions(
         &mut self,
         id: ServerId,
         from: Option<ServerId>,
-        vote: Option<ServerId>,
-        (before, after): (Standing, Standing),
+        earlier_vote: Option<ServerId>,
+        before: Standing,
+        after: Standing,
     ) -> Vec<Note> {
         let sender = from.and_then(|from| self.program(from));
-        let leads = sender.is_some_and(|sender| {
+        // The format of a message is the program's own, so the sender's state stands in for its content.
+        let sender_leads = sender.is_some_and(|sender| {
             sender.report.role == Some(RoleName::Leader) && sender.report.term == Some(after.term)
         });
-        let votes = sender.is_some_and(|sender| sender.promise.vote == Some(id) && sender.promise.term == after.term);
+        let has_senders_vote =
+            sender.is_some_and(|sender| sender.promise.vote == Some(id) && sender.promise.term == after.term);
         let end_of = |id: ServerId| self.program(id).map(|program| program.log.last()).unwrap_or_default();
-        let is_new = after.term > before.term;
+        let is_new_term = after.term > before.term;
+        let became = |role| after.role == role && (is_new_term || before.role != role);
+        let vote = self.program(id).and_then(|program| program.report.vote.flatten());
         let mut notes = Vec::new();
-        let now = self.program(id).and_then(|program| program.report.vote.flatten());
-        let stood = matches!(after.role, RoleName::Candidate) && (is_new || before.role != RoleName::Candidate);
-        if is_new && after.role == RoleName::Follower {
+        if is_new_term && after.role == RoleName::Follower {
             match from {
                 Some(from) if before.role != RoleName::Follower => notes.push(Note::StepsDown {
                     reason: StepDown::HigherTerm { term: after.term, from },
@@ -123,27 +133,39 @@ impl World {
                 None => {}
             }
         }
-        if stood || after.role == RoleName::Leader && is_new {
+        // A single voter wins at once, and never reports that it is a candidate.
+        let won_at_once = after.role == RoleName::Leader && is_new_term;
+        if became(RoleName::Candidate) || won_at_once {
             notes.push(Note::Campaigns { term: after.term, cause: Cause::Timeout });
         }
-        if let Some(to) = now.filter(|to| *to != id && vote.is_none()) {
+        if let Some(to) = vote
+            && to != id
+            && earlier_vote.is_none()
+        {
             notes.push(Note::GrantsVote { to, theirs: end_of(to), ours: end_of(id) });
         }
-        let is_leader = after.role == RoleName::Leader && (is_new || before.role != RoleName::Leader);
-        let follows = after.role == RoleName::Follower && leads;
+        let follows = after.role == RoleName::Follower && sender_leads;
         let Some(program) = self.program_mut(id) else { return notes };
-        if is_new || stood {
+        if is_new_term || became(RoleName::Candidate) {
             program.votes.clear();
             program.leader = None;
-            program.votes.extend(now.filter(|to| *to == id));
+            if vote == Some(id) {
+                program.votes.push(id);
+            }
         }
-        if let Some(from) = from.filter(|from| votes && !program.votes.contains(from)) {
+        if let Some(from) = from
+            && has_senders_vote
+            && !program.votes.contains(&from)
+        {
             program.votes.push(from);
         }
-        if is_leader {
+        if became(RoleName::Leader) {
             notes.push(Note::Leads { term: after.term, votes: program.votes.clone() });
         }
-        if let Some(leader) = from.filter(|from| follows && program.leader != Some(*from)) {
+        if let Some(leader) = from
+            && follows
+            && program.leader != Some(leader)
+        {
             program.leader = Some(leader);
             notes.push(Note::Follows { leader, term: after.term });
         }
@@ -151,7 +173,8 @@ impl World {
     }
 }
 
-/// Follows a reported log, and returns the changes.
+/// Updates the world's copy of a program's log, and returns the changes. A report has only the terms of the entries, so
+/// `entries` collects the contents that are known.
 fn follow_log(
     program: &mut Program,
     input: &Input,
@@ -169,16 +192,18 @@ fn follow_log(
     if let Some((at, content)) = added.zip(content) {
         Arc::make_mut(entries).entry(at).or_insert(content);
     }
-    let (new, removed) = program.follow(log, |at| entries.get(&at).cloned().unwrap_or(Payload::Noop));
+    let LogChange { appended, removed } = program.follow(log, |at| entries.get(&at).cloned().unwrap_or(Payload::Noop));
     let leads = program.report.role == Some(RoleName::Leader);
     let mut notes = Vec::new();
     if let Some((from, last)) = removed {
         let theirs = program.log.term(from.index).unwrap_or_default();
         notes.push(Note::Truncates { from, last, theirs });
     }
-    let (first, last) = new.into_inner();
+    let (first, last) = appended.into_inner();
+    if first > last {
+        return notes;
+    }
     match program.log.entry(last).map(|entry| &entry.payload) {
-        _ if first > last => {}
         Some(Payload::Command(_)) if leads => notes.push(Note::AppendsCommand { at: program.log.last() }),
         Some(Payload::Noop) if leads => notes.push(Note::AppendsNoop { at: program.log.last() }),
         _ if leads => {}

@@ -1,4 +1,7 @@
-//! The clock of a program that keeps its own time, and its wake-ups.
+//! The clock of a user's program that supports the `clock` extension. Such a program gets its local time with each
+//! input, and answers with the time of its next *wake-up*: a timer input that lets it check its own deadlines.
+//!
+//! *True time* is the world's time, and a clock's *pace* is its speed relative to that.
 
 use raft_core::{ServerId, Time};
 use raft_sim_scenario::clock::Pace;
@@ -38,7 +41,8 @@ impl ProgramClock {
 
     /// Ends the time in which the clock had this pace.
     pub(crate) fn end_pace(&mut self, now: Time, pace: Pace) {
-        (self.showed, self.since) = (self.shows(now, pace), now);
+        self.showed = self.shows(now, pace);
+        self.since = now;
     }
 }
 
@@ -46,6 +50,7 @@ impl Program {
     /// Takes the next input that waits, and sets its context.
     pub(super) fn next_input(&mut self, now: Time, pace: Pace) -> Option<(Input, InputContext)> {
         let extensions = self.context.extensions;
+        // A forced election timeout is outdated once the program leads.
         if self.leads() {
             self.inputs.retain(|input| !extensions.is_timeout(input));
         }
@@ -54,8 +59,8 @@ impl Program {
             return Some((input, self.context));
         }
         let mut shown = self.clock.shows(now, pace).max(self.context.now);
-        // A wake-up that is due comes first, so that its effects do not look like those of another input. It does so only
-        // once: with a slow disk, the next wake-up can always be due.
+        // A wake-up that is due comes first, so that its effects do not look like those of another input. It does so
+        // only once: with a slow disk, the next wake-up can always be due.
         let has_woken = self.last.iter().chain([&input]).any(|input| extensions.is_wake(input));
         if !has_woken && self.clock.wake.is_some_and(|wake| wake <= shown) {
             self.inputs.push_front(core::mem::replace(&mut input, Input::Timer(WAKE.into())));
@@ -73,11 +78,15 @@ impl Program {
 impl World {
     /// Replaces the next wake-up of a program that has just answered.
     pub(super) fn set_wake_up(&mut self, id: ServerId, wake: Option<Time>) -> Result<(), Problem> {
-        let (now, pace) = (self.now, self.server(id).map_or(Pace::TRUE, Server::pace));
+        let now = self.now;
+        let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
         let Some(program) = self.program_mut(id).filter(|program| program.context.extensions.clock) else {
+            if wake.is_none() {
+                return Ok(());
+            }
             let text = "The answer has the field \"wake\". Add \"clock\" to \"supports\" in the answer to \"start\".";
-            let fault = |_| Fault { kind: "wake without a clock", text: text.into() };
-            return wake.map(fault).map_or(Ok(()), |fault| Err(Problem::Program { server: id, fault }));
+            let fault = Fault { kind: "wake without a clock", text: text.into() };
+            return Err(Problem::Program { server: id, fault });
         };
         let clock = &mut program.clock;
         clock.wake = wake.map(|wake| wake.max(clock.earliest_wake));

@@ -1,4 +1,5 @@
-//! The effects of the programs: messages, timers, disk writes, applied commands and answers to clients.
+//! The effects of *programs*, the user's own Raft servers: messages, timers, disk writes, applied commands and answers
+//! to clients. A program can be wrong, so an effect can fail with a [`Problem`], which stops all programs.
 
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
@@ -20,7 +21,7 @@ use crate::world::kv_store::{Operation, Request};
 use crate::world::network::{Parcel, Place, Reply};
 use crate::world::node_host::{Alarm, Host, Server, Waiting};
 use crate::world::participant::{OpenRequest, Program, ProgramDisk, Writing};
-use crate::world::proposals::decode_proposal;
+use crate::world::proposals::AttemptId;
 use crate::world::standing::Standing;
 
 impl World {
@@ -58,6 +59,7 @@ impl World {
                 program.written += 1;
                 let token = Token(program.written);
                 program.writes.push_back(Writing { token, id: number, data });
+                // The data stays in `program.writes`. A write of the term and vote gives it the timing of the disk.
                 let state = HardState { term: program.promise.term, voted_for: program.promise.vote };
                 if let Some(token) = self.persist(id, token, Write::State(state), &mut trace.recorder) {
                     self.complete_program_write(id, token);
@@ -99,6 +101,7 @@ impl World {
         }
     }
 
+    /// Checks that a program may apply a command, applies it to the server's store, and replies to the waiting client.
     fn apply_command(
         &mut self,
         id: ServerId,
@@ -107,12 +110,9 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), Problem> {
         let unrestored = self.unrestored(id).filter(|saved| index > *saved);
-        let slot = self.servers.iter().position(|server| server.id == id);
-        let (Some(outside), Some(process)) =
-            (&mut self.outside, slot.and_then(|slot| self.servers[slot].process_mut()))
-        else {
-            return Ok(());
-        };
+        let Some(outside) = &mut self.outside else { return Ok(()) };
+        let server = self.servers.iter_mut().find(|server| server.id == id);
+        let Some(process) = server.and_then(Server::process_mut) else { return Ok(()) };
         let Some(encoded) = outside.commands.get(command).cloned() else {
             return Err(Problem::UnknownCommand { server: id, command: command.clone() });
         };
@@ -125,7 +125,7 @@ impl World {
         };
         let committed = outside.majority.apply(id, &program.report, index);
         match outside.checks.apply(id, &mut program.progress, index, command) {
-            // An entry that is not committed is the reason for another command.
+            // Applying an uncommitted entry is the cause of differing commands, so it is reported instead of them.
             Ok(()) | Err(Problem::AppliedDifferently { .. }) if committed.is_err() => committed?,
             applied => applied?,
         }
@@ -135,10 +135,10 @@ impl World {
         if term > Term(0) {
             Arc::make_mut(&mut outside.entries).insert(Position { term, index }, payload);
         }
-        let is_it = |asked: &OpenRequest| matches!(asked, OpenRequest::Command(_, text) if text == command);
+        let is_this_command = |asked: &OpenRequest| matches!(asked, OpenRequest::Command(_, text) if text == command);
         let asked: Vec<ProposalId> = program
             .requests
-            .extract_if(.., |_, asked| is_it(asked))
+            .extract_if(.., |_, asked| is_this_command(asked))
             .filter_map(|(_, asked)| if let OpenRequest::Command(proposal, _) = asked { Some(proposal) } else { None })
             .collect();
         let applied = process.store.apply(index, &request);
@@ -146,11 +146,15 @@ impl World {
         process.applied = index;
         let known_committed = outside.committed;
         outside.committed = known_committed.max(index);
-        let (after, arrival) = (Standing::of(&process.node), outside.arrivals.remove(command));
+        let after = Standing::of(&process.node);
+        let arrival = outside.arrivals.remove(command);
         self.measure(id, before, after, None);
-        if let Some(arrival) = arrival.filter(|_| index > known_committed) {
+        if let Some(arrival) = arrival
+            && index > known_committed
+        {
             self.measure_commit_since(arrival);
         }
+        // A program does not say where it appends a command, so the client's index is known only now.
         for proposal in asked {
             self.handle_proposal_answer(id, proposal, Answer::Appended(Position { term, index }));
         }
@@ -176,12 +180,14 @@ impl World {
         let Problem::NotCommitted { index, term, cause, .. } = &mut problem else { return problem };
         let Some(program) = self.program(id) else { return problem };
         let Some(Input::Message { from, body }) = &program.last else { return problem };
-        let Some(Report { role, term: now, log: Some(log), .. }) = self.program(*from).map(|sender| &sender.report)
+        let Some(Report { role, term: sender_term, log: Some(log), .. }) =
+            self.program(*from).map(|sender| &sender.report)
         else {
             return problem;
         };
-        let (theirs, message) = (log.term(*index), quoted_kind(body));
-        if *now != program.report.term || *index < log.first || theirs == Some(*term) {
+        let theirs = log.term(*index);
+        let message = quoted_kind(body);
+        if *sender_term != program.report.term || *index < log.first || theirs == Some(*term) {
             return problem;
         }
         *cause = match (role, program.report.role) {
@@ -223,7 +229,8 @@ impl World {
         }
         // A snapshot that the program has not seen yet is older.
         program.inputs.retain(|input| !matches!(input, Input::Snapshot { .. }));
-        (program.progress, program.saved) = (progress, index);
+        program.progress = progress;
+        program.saved = index;
         let last = Position { term: program.log.term(index).unwrap_or_default(), index };
         let membership = program.members.clone();
         self.restore(id, &Snapshot { last, membership, image });
@@ -244,6 +251,7 @@ impl World {
                 if let Some(snapshot) = unrestored {
                     return Err(Problem::NotRestored { server: id, snapshot });
                 }
+                // The program has decided that the read is safe now, so it waits for no index.
                 self.handle_read_answer(id, read, ReadAnswer::At(Index(0)));
             }
             OpenRequest::Change => self.change_done(trace),
@@ -264,7 +272,7 @@ impl World {
         let is_late = !matches!(program.last, Some(Input::Command { id: last, .. }) if last == request);
         match program.requests.remove(&request) {
             Some(OpenRequest::Command(proposal, _)) => {
-                if let Some((client, _, serial)) = decode_proposal(proposal).filter(|_| is_late) {
+                if is_late && let Some(AttemptId { client, serial, .. }) = AttemptId::unpack(proposal) {
                     self.may_arrive_later(client, serial);
                 }
                 self.handle_proposal_answer(id, proposal, Answer::NotLeader(leader));
@@ -277,7 +285,7 @@ impl World {
 }
 
 impl Program {
-    /// Returns the place of a timer. New names get a new one.
+    /// Returns the ID of the timer with this name. An unknown name gets a new ID.
     fn alarm(&mut self, timer: &Arc<str>) -> Alarm {
         let own = [Timer::Election, Timer::Heartbeat].into_iter().find(|own| name_of(*own) == &**timer);
         if let Some(own) = own {

@@ -1,4 +1,7 @@
-//! The inputs of the programs: what happens to a server, until its program has to answer.
+//! The inputs of *programs*, the user's own Raft servers.
+//!
+//! Inputs wait in a queue until the program's earlier effects are done. The world then looks up the recorded answer to
+//! the next input. Without one, it stops with a [`Question`], which the caller passes to the real program.
 
 use alloc::boxed::Box;
 use alloc::string::{String, ToString};
@@ -25,19 +28,22 @@ use crate::world::participant::{OpenRequest, Participant, Program};
 impl World {
     /// Returns the program of a server that starts, with its first input.
     pub(crate) fn new_program(&mut self, id: ServerId) -> Option<Program> {
-        if self.outside.is_some() { self.start_program(id) } else { None }
+        if self.has_programs() { self.start_program(id) } else { None }
     }
 
     fn start_program(&mut self, id: ServerId) -> Option<Program> {
         let first = self.setup.members.clone();
         let outside = self.outside.as_mut()?;
         let starts = *outside.starts.entry(id).and_modify(|starts| *starts += 1).or_insert(1);
-        let (inputs, seed) = (History::new(outside.starts.values().sum()), outside.seed);
+        let inputs = History::new(outside.starts.values().sum());
+        let seed = outside.seed;
         let members = outside.changes.members(&first);
         let stored = self.server_mut(id)?.stored.get_or_insert_default();
-        let (data, promise) = (stored.data.clone().into_iter().collect(), stored.promise);
+        let data = stored.data.clone().into_iter().collect();
+        let promise = stored.promise;
         let mut program = Program::new(id, inputs, promise, members);
-        (program.context.seed, program.context.starts) = (seed, starts);
+        program.context.seed = seed;
+        program.context.starts = starts;
         program.clock = ProgramClock::new(self.now);
         program.inputs.push_back(Input::Start(Start {
             server: id,
@@ -49,7 +55,7 @@ impl World {
         Some(program)
     }
 
-    /// Gives a program the input that a server of this project gets.
+    /// Translates the input of a built-in server for a program, and runs the program.
     pub(crate) fn drive_program(&mut self, id: ServerId, input: Option<raft_core::Input>, trace: &mut Trace) {
         use raft_core::Input as RaftInput;
         match input {
@@ -84,7 +90,7 @@ impl World {
         let now = self.now;
         let Some(timer) = self.program(id).map(|program| program.name(alarm)) else { return };
         let Some(outside) = &mut self.outside else { return };
-        // The clock limits the wake-ups.
+        // Wake-ups cannot cause a storm: the program's clock already limits their rate.
         let is_wake = outside.extensions.clock && &*timer == WAKE;
         if !is_wake && outside.storms.count(now, id, Repeated::Timer(timer.clone())) {
             return self.fail_with_storm(id, Repeated::Timer(timer), "", trace);
@@ -92,12 +98,13 @@ impl World {
         self.feed_program(id, Input::Timer(timer), trace);
     }
 
+    /// Stops the programs because of a *storm*: one of them repeats a message or a timer far too often.
     pub(super) fn fail_with_storm(&mut self, id: ServerId, action: Repeated, body: &str, trace: &mut Trace) {
         let last = self.program(id).and_then(|program| program.last.as_ref());
         self.fail(Problem::Storm(Storm::new(id, action, body, last)), trace);
     }
 
-    /// Numbers a request at a server.
+    /// Stores a request until the program answers it, and returns its new ID.
     pub(crate) fn register_request(&mut self, id: ServerId, asked: OpenRequest) -> Option<u64> {
         let outside = self.outside.as_mut()?;
         outside.requests += 1;
@@ -113,9 +120,12 @@ impl World {
             Some(client) => alloc::format!("{client}#{serial} {operation}").into(),
             None => operation.to_string().into(),
         };
-        let arrival = self.hides_log(id).then(|| (text.clone(), self.now));
+        let hides_log = self.hides_log(id);
         if let Some(outside) = &mut self.outside {
-            outside.arrivals.extend(arrival);
+            // Without a reported log, the commit latency is measured from the command's arrival.
+            if hides_log {
+                outside.arrivals.insert(text.clone(), self.now);
+            }
             Arc::make_mut(&mut outside.commands).entry(text.clone()).or_insert(command);
         }
         if let Some(request) = self.register_request(id, OpenRequest::Command(proposal, text.clone())) {
@@ -133,7 +143,7 @@ impl World {
         }
     }
 
-    /// Lets a server do what it can do now.
+    /// Executes a program's queued effects and inputs until none is left, or it has to wait for its disk or an answer.
     pub(crate) fn run_program(&mut self, id: ServerId, trace: &mut Trace) {
         let now = self.now;
         while self.question().is_none() && self.problem().is_none() {
@@ -175,7 +185,11 @@ impl World {
             return;
         };
         let is_idle = matches!(&*reply, Ok(extended) if extended.answer.effects.is_empty());
-        outside.inputs += usize::from(!(is_idle && context.extensions.is_wake(&input)));
+        // A program that polls its clock is not in an endless loop.
+        let is_idle_wake_up = is_idle && context.extensions.is_wake(&input);
+        if !is_idle_wake_up {
+            outside.inputs += 1;
+        }
         let is_endless = outside.inputs > MOST_INPUTS;
         let Some(program) = self.program_mut(id) else { return };
         program.inputs_so_far = inputs;
@@ -198,14 +212,16 @@ impl World {
     /// Stops the programs because of a mistake.
     fn fail(&mut self, problem: Problem, trace: &mut Trace) {
         let Some(outside) = self.outside.as_mut().filter(|outside| outside.problem.is_none()) else { return };
-        let text = match outside.extensions.lab {
-            true => in_lab_words(&problem, |term| outside.checks.leader_of(term)),
-            false => problem.to_string(),
+        let text = if outside.extensions.lab {
+            in_lab_words(&problem, |term| outside.checks.leader_of(term))
+        } else {
+            problem.to_string()
         };
         outside.problem = Some(problem);
-        // The further lines, such as a traceback, are too long for the story.
+        // The further lines, such as a traceback, are too long for the event list.
         let sentence = text.lines().next().unwrap_or_default().trim_end_matches('.');
-        let (at, found) = (self.now, Text::verbatim(sentence));
+        let at = self.now;
+        let found = Text::verbatim(sentence);
         let failure = Failure { step: 0, action: None, at, what: text, text: found.clone(), found };
         self.record(&mut trace.recorder, || What::Fails(Box::new(failure)));
     }

@@ -72,6 +72,7 @@ impl RunByMove {
 
     /// Returns the first line that is not finished.
     pub fn next_line(&self) -> Line {
+        // A halted script stays at the action that failed.
         let impossible = self.run.failures().iter().rfind(|failure| failure.step == self.run.steps_done());
         let action = self.open.as_ref().map(|open| open.actions_done).or_else(|| impossible?.action);
         Line::new(self.run.steps_done(), action.unwrap_or(0))
@@ -134,12 +135,21 @@ impl RunByMove {
             None => self.begin_action(line.action, action, trace),
         };
         // Looking ahead lets the last delivery finish its action, so no move is empty.
-        open.deliveries = left.and_then(|mut left| Some((self.run.world.next_delivery(action, &mut left)?, left)));
-        open.actions_done += usize::from(open.deliveries.is_none());
-        match self.run.is_halted() {
-            true => {}
-            false if open.actions_done == actions.len() => self.run.end_step(trace),
-            false => self.open = Some(open),
+        open.deliveries = None;
+        if let Some(mut later) = left
+            && let Some(next) = self.run.world.next_delivery(action, &mut later)
+        {
+            open.deliveries = Some((next, later));
+        } else {
+            open.actions_done += 1;
+        }
+        // An impossible action halts the script, so its step neither ends nor stays open.
+        if !self.run.is_halted() {
+            if open.actions_done == actions.len() {
+                self.run.end_step(trace);
+            } else {
+                self.open = Some(open);
+            }
         }
         Some(Moved::Action(line))
     }
@@ -150,8 +160,13 @@ impl RunByMove {
             self.run.take_action(index, action, trace);
             return None;
         }
-        let begun = self.run.world.begin_action(action, trace);
-        let mut deliveries = begun.map_err(|error| self.run.halt_at(index, error, trace)).ok()?;
+        let mut deliveries = match self.run.world.begin_action(action, trace) {
+            Ok(deliveries) => deliveries,
+            Err(error) => {
+                self.run.halt_at(index, error, trace);
+                return None;
+            }
+        };
         // `settle` and `deliver all` have done nothing yet.
         if !matches!(deliveries, Deliveries::Due(_)) {
             let first = self.run.world.next_delivery(action, &mut deliveries)?;
