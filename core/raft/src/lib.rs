@@ -14,7 +14,7 @@
 //! 6. [`rules`]: the rules on which Raft's safety properties depend, one function each;
 //!    [`quorum`]: majorities (§5.2, §6).
 //! 7. [`node`]: a server with its term and role, and the rules for all servers (§5.1).
-//! 8. `election`: elections (§5.2) and their restriction (§5.4.1). `prevote` (thesis §9.6) and `lease` (thesis
+//! 8. `election`: elections (§5.2) and their restriction (§5.4.1). `prevote` (thesis §9.6) and `check_quorum` (thesis
 //!    §4.2.3, §6.2) protect a healthy leader, and `transfer` (thesis §3.10) replaces it on request.
 //! 9. `replication`: log replication (§5.3) and the commit rule (§5.4.2);
 //!    [`progress`]: a leader's knowledge of one follower, and the messages in flight to it
@@ -84,18 +84,25 @@ pub mod message;
 pub mod step;
 pub mod rules;
 pub mod quorum;
+mod config;
 pub mod node;
+mod receive;
 mod election;
 mod prevote;
-mod lease;
+mod check_quorum;
 mod transfer;
 mod replication;
+mod follower;
+mod commit;
 pub mod progress;
 mod stream;
 pub mod durable;
 pub mod snapshot;
 pub mod reconfiguration;
+mod catch_up;
+mod removal;
 mod read;
+mod read_lease;
 pub mod note;
 mod view;
 #[cfg(feature = "serde")]

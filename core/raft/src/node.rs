@@ -3,153 +3,24 @@
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use core::ops::Range;
 
+use crate::catch_up::JoiningServer;
 use crate::compact;
-use crate::durable::{Durable, HardState, Storage, Token};
-use crate::ids::{Index, Position, ServerId, Term, Time};
-use crate::log::{Batch, Entry, Log};
+use crate::durable::{Durable, Storage, Token};
+use crate::ids::{Index, Position, ServerId, Term};
+use crate::log::{Entry, Log};
 use crate::membership::Membership;
 use crate::message::{Envelope, Message};
-use crate::note::{AppendRefusal, Note, StepDown, VoteRefusal};
+use crate::note::{Note, StepDown};
 use crate::progress::Progress;
 use crate::quorum::Tally;
 use crate::read::LeaderReads;
-use crate::reconfiguration::JoiningServer;
 use crate::rules::RuleSet;
 use crate::snapshot::{PartialSnapshot, Snapshot};
 use crate::step::{Effect, Input, ReadId, Sink, Timer};
 use crate::stream::FollowerStream;
 
-/// The way in which a leader sends entries.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum Replication {
-    /// One message at a time to each follower (§5.3).
-    #[default]
-    StopAndWait,
-    /// Several messages at a time to each follower (thesis §10.2.2).
-    Pipelined(Flow),
-    /// A long-lived stream of entries, separate from heartbeats.
-    Streaming(Flow),
-}
-
-/// The limits of the unacknowledged messages to one follower.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Flow {
-    /// The maximum number of messages with entries.
-    pub messages: usize,
-    /// The maximum size of their commands in bytes. One message is always allowed.
-    pub bytes: usize,
-    /// True if a message waits for more entries while others are in flight. Batches then grow under load.
-    pub adaptive: bool,
-}
-
-/// The place at which a leader continues after a follower rejected entries (§5.3).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum Backtrack {
-    /// One entry back, or to the end of the follower's log.
-    #[default]
-    Entry,
-    /// The last position at which both logs can match: one step per term.
-    Term,
-}
-
-/// The way in which a leader answers reads (thesis §6.4).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum ReadMode {
-    /// A round of heartbeats that a majority answers.
-    #[default]
-    Index,
-    /// A lease from the last round of heartbeats. It relies on clocks, and on CheckQuorum, because voters then do not
-    /// vote against their leader (thesis §6.4.1).
-    Lease,
-}
-
-/// The way in which a server starts an election after its election timeout.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum Election {
-    /// At once (§5.2).
-    #[default]
-    Plain,
-    /// After a majority has granted pre-votes (thesis §9.6).
-    PreVote,
-    /// Never: the server votes and stores entries, and another server leads.
-    Never,
-}
-
-/// The configuration of a server, which can change while the server runs.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Config {
-    /// The range of the random election timeout (§5.2).
-    pub election_timeout: Range<Time>,
-    /// The heartbeat interval (§5.2).
-    pub heartbeat: Time,
-    /// The way in which the server starts an election.
-    pub election: Election,
-    /// True if a leader without replies from a majority steps down (thesis §6.2), and servers that hear from a leader
-    /// reject vote requests (thesis §4.2.3).
-    pub check_quorum: bool,
-    /// True if a new leader appends an empty entry (§8).
-    pub no_op: bool,
-    /// The limits of one message.
-    pub batch: Batch,
-    /// The way in which a leader sends entries.
-    pub replication: Replication,
-    /// The place at which a leader continues after a follower rejected entries.
-    pub backtrack: Backtrack,
-    /// True if a leader announces a new commit index at once, and not with its next message.
-    pub eager_commit: bool,
-    /// The number of entries before a snapshot that are kept for slow followers (§7).
-    pub keep_entries: u64,
-    /// The size of a chunk of a snapshot in bytes (§7).
-    pub snapshot_piece: usize,
-    /// The way in which a leader answers reads.
-    pub reads: ReadMode,
-    /// The maximum difference between the rates of two clocks, for leases (thesis §6.4.1): the slowest clock loses at
-    /// most this share of the time that the fastest clock measures.
-    pub clock_drift_percent: u64,
-}
-
-impl Default for Config {
-    /// The paper's timing: election timeouts of 150–300 ms (§9.3).
-    fn default() -> Config {
-        Config {
-            election_timeout: Time::millis_range(150, 300),
-            heartbeat: Time::millis(50),
-            election: Election::Plain,
-            check_quorum: false,
-            no_op: true,
-            batch: Batch { entries: 64, bytes: usize::MAX },
-            replication: Replication::StopAndWait,
-            backtrack: Backtrack::Entry,
-            eager_commit: false,
-            keep_entries: 0,
-            snapshot_piece: 64 * 1024,
-            reads: ReadMode::Index,
-            clock_drift_percent: 0,
-        }
-    }
-}
-
-impl Config {
-    /// Returns true if servers remember the time since they heard from a leader.
-    pub(crate) fn keeps_lease(&self) -> bool {
-        self.check_quorum || self.election != Election::Plain
-    }
-
-    /// Returns true if entries are sent on separate streams.
-    pub(crate) fn streams(&self) -> bool {
-        matches!(self.replication, Replication::Streaming(_))
-    }
-
-    /// Returns the limits of the unacknowledged messages to a follower.
-    pub(crate) fn flow(&self) -> Flow {
-        match self.replication {
-            Replication::StopAndWait => Flow { messages: 1, bytes: usize::MAX, adaptive: false },
-            Replication::Pipelined(flow) | Replication::Streaming(flow) => flow,
-        }
-    }
-}
+pub use crate::config::{Backtrack, Config, Election, Flow, ReadMode, Replication};
 
 /// The role of a server in its term, with the data of this role (§5.1).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -329,126 +200,6 @@ impl Node {
         self.storage.memberships().latest()
     }
 
-    fn receive(&mut self, envelope: Envelope, rules: &impl RuleSet, out: &mut impl Sink) {
-        let Envelope { from, term, message, .. } = envelope;
-        // These three checks come before the term is adopted: the newer term of an ignored candidate would make a
-        // healthy leader step down (thesis §4.2.3).
-        if self.refuses_removed(from, &message, out) {
-            return;
-        }
-        if let Message::RequestVote { transfer, .. } = message
-            && let Some(leader) = self.protected_leader(rules, transfer)
-        {
-            return out.note(|| Note::IgnoresCandidate { from, leader });
-        }
-        if self.lease_forbids_vote(term, &message, rules) {
-            return out.note(|| match self.respects_lease {
-                true => Note::KeepsPromise { from },
-                false => Note::IgnoresCandidate { from, leader: ServerId(0) },
-            });
-        }
-        let newer = term > self.term();
-        if newer && rules.adopts_term(&message) {
-            self.adopt_term(term, from, rules, out);
-        }
-        let stale = term < self.term();
-        // A server that asks for votes does not hear this leader, so it does not count for CheckQuorum.
-        if !stale && !message.asks_for_votes() {
-            self.mark_active(from);
-        }
-        let outdated = match message {
-            Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
-            _ => stale,
-        };
-        if !outdated && message.is_of_a_leader() {
-            if self.leads() {
-                // Two leaders of one term are impossible, except with a broken rule. They then continue.
-                return;
-            }
-            self.recognise_leader(from, term, rules, out);
-        }
-        match message {
-            // Requests for votes get a reply also if their term is old: it tells the candidate the current term.
-            Message::RequestPreVote { next, last } => self.receive_pre_vote_request(from, next, last, rules, out),
-            Message::RequestVote { last, .. } => self.receive_vote_request(from, term, last, rules, out),
-            // Committed entries stay committed, whatever the term of the message is.
-            Message::RequestVoteReply { refused: Some(VoteRefusal::Removed { committed }) }
-            | Message::PreVoteReply { refused: Some(VoteRefusal::Removed { committed }), .. } => {
-                self.hear_of_removal(from, committed, rules, out);
-            }
-            message if outdated => self.receive_stale(from, term, &message, rules, out),
-            Message::AppendEntries { previous, entries, commit, round } => {
-                self.receive_append(from, previous, entries, commit, round, rules, out);
-            }
-            Message::InstallSnapshot { last, membership, offset, of, piece } => {
-                self.receive_piece(from, last, membership, offset, of, &piece, rules, out);
-            }
-            Message::Heartbeat { commit, sent, round } => self.receive_heartbeat(from, commit, sent, round, rules, out),
-            Message::TimeoutNow => self.receive_timeout_now(from, rules, out),
-            Message::ReadIndex { id } => self.receive_read_index(from, id, rules, out),
-            Message::StreamOpen { epoch, last } => self.receive_stream_open(from, epoch, last, rules, out),
-            // A reply of a newer term does not count for this one. Its term has already been adopted.
-            _ if newer => {}
-            Message::PreVoteReply { next, refused } => self.receive_pre_vote(from, next, refused, rules, out),
-            Message::RequestVoteReply { refused } => self.receive_vote(from, refused, rules, out),
-            Message::AppendAccepted { matched, round } => self.receive_accepted(from, matched, round, rules, out),
-            Message::AppendRefused { previous, last, hint, round } => {
-                self.receive_refused(from, previous, last, hint, round, rules, out);
-            }
-            Message::PieceAccepted { last, offset, received } => {
-                self.receive_piece_accepted(from, last, offset, received, out);
-            }
-            Message::ReadIndexReply { id, index } => self.receive_read_index_reply(from, id, index, out),
-            Message::HeartbeatReply { verified, round } => {
-                self.receive_heartbeat_reply(from, verified, round, rules, out)
-            }
-            Message::StreamReset { epoch, at } => self.receive_stream_reset(from, epoch, at, out),
-            Message::StreamEntries { epoch, previous, entries, commit } => {
-                self.receive_stream_entries(from, epoch, previous, entries, commit, rules, out);
-            }
-            Message::StreamAck { epoch, matched } => self.receive_stream_ack(from, epoch, matched, rules, out),
-        }
-    }
-
-    /// Handles a message of an older term: informs an old leader of the newer term, and ignores everything else (§5.1).
-    fn receive_stale(
-        &mut self,
-        from: ServerId,
-        term: Term,
-        message: &Message,
-        rules: &impl RuleSet,
-        out: &mut impl Sink,
-    ) {
-        let previous = match message {
-            Message::AppendEntries { previous, .. } => *previous,
-            Message::InstallSnapshot { last, .. } => *last,
-            Message::Heartbeat { .. } => Position::default(),
-            _ => return out.note(|| Note::IgnoresStale { from, term }),
-        };
-        self.reset_timer(Contact::Rejected, rules, out);
-        let ours = self.term();
-        if rules.answers_old_leader(term, ours) {
-            self.refuse_old_leader(from, term, previous, out);
-        } else if term < ours {
-            out.note(|| Note::IgnoresStale { from, term });
-        } else {
-            // Only a broken rule rejects a leader whose term is not old.
-            out.note(|| Note::RefusesAppend { from, reason: AppendRefusal::StaleTerm { theirs: term, ours } });
-        }
-    }
-
-    /// Adopts a newer term as a follower, whatever the message is (§5.1).
-    fn adopt_term(&mut self, term: Term, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let lapses = rules.vote_lapses(self.term(), term);
-        let voted_for = self.storage.voted_for().filter(|_| !lapses);
-        self.storage.set_state(HardState { term, voted_for });
-        match self.role {
-            Role::Follower { .. } => out.note(|| Note::AdoptsTerm { term, from }),
-            _ => self.note_step_down(StepDown::HigherTerm { term, from }, out),
-        }
-        self.follow(None, rules, out);
-    }
-
     /// Becomes (or stays) a follower of the current term.
     pub(crate) fn follow(&mut self, leader: Option<ServerId>, rules: &impl RuleSet, out: &mut impl Sink) {
         let goes_on = matches!(self.role, Role::Follower { leader: known, .. } if known == leader);
@@ -489,19 +240,6 @@ impl Node {
         if self.advance_commit(rules, out) {
             self.after_commit(rules, out);
         }
-    }
-
-    /// Advances the commit index and gives the newly committed entries to the host in order.
-    pub(crate) fn commit_to(&mut self, index: Index, why: impl FnOnce(&Node, Index) -> Note, out: &mut impl Sink) {
-        // A broken rule, or a commit index that the host has stored, can be beyond the log.
-        let index = index.min(self.log().last_index());
-        if index <= self.commit {
-            return;
-        }
-        let first = self.commit.next();
-        self.commit = index;
-        out.note(|| why(self, index));
-        out.push_with(|| Effect::Apply(first..=index));
     }
 
     /// Restarts the election timer after a message, if the rule says so.

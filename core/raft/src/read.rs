@@ -6,10 +6,11 @@
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-use crate::ids::{Index, ServerId, Term, Time};
+use crate::ids::{Index, ServerId, Term};
 use crate::message::Message;
-use crate::node::{Config, Node, ReadMode, Role};
+use crate::node::{Node, ReadMode, Role};
 use crate::note::{Confirmed, Note};
+use crate::read_lease::{LEASE_TIMERS, ReadLease};
 use crate::rules::RuleSet;
 use crate::step::{Effect, ReadAnswer, ReadId, Sink, Timer};
 
@@ -34,10 +35,10 @@ pub(crate) struct LeaderReads {
     /// The reads that wait until an entry of this term is committed.
     too_early: Vec<ReadOrigin>,
     /// The current lease, and its successor.
-    leases: [Option<ReadLease>; 2],
+    pub(crate) leases: [Option<ReadLease>; 2],
     /// True if the leader has sent a TimeoutNow request. Voters then vote for its target although they hear from this
     /// leader, whenever the request arrives. No lease is valid in this term any more.
-    sent_timeout_now: bool,
+    pub(crate) sent_timeout_now: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -55,18 +56,6 @@ enum ReadOrigin {
     /// A client of a follower.
     Follower(ServerId, ReadId),
 }
-
-/// A lease: after its round of heartbeats, a majority votes for no other candidate for some time (thesis §6.4.1). Its
-/// timer starts with the round, so late replies do not extend it.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct ReadLease {
-    round: u64,
-    /// True if a majority has answered.
-    confirmed: bool,
-}
-
-/// The timers of the two leases.
-const LEASE_TIMERS: [Timer; 2] = [Timer::ReadLease, Timer::OtherReadLease];
 
 impl LeaderReads {
     /// Starts a round, for the heartbeat timer or for a read, and returns its number.
@@ -232,7 +221,7 @@ impl Node {
         }
     }
 
-    fn is_confirmed(&self, round: u64, rules: &impl RuleSet) -> bool {
+    pub(crate) fn is_confirmed(&self, round: u64, rules: &impl RuleSet) -> bool {
         let answered = |id| id == self.id || self.progress_of(id).is_some_and(|progress| progress.answered >= round);
         self.tally(rules, answered).agreed
     }
@@ -274,103 +263,6 @@ impl Node {
         for origin in waiting.into_iter().map(|waiting| waiting.origin).chain(early).chain(forwarded_reads) {
             self.fail_read(origin, leader, out);
         }
-    }
-}
-
-impl Config {
-    /// Returns true if leaders use leases, and voters respect them. This needs CheckQuorum.
-    pub(crate) fn leases(&self) -> bool {
-        self.reads == ReadMode::Lease && self.check_quorum
-    }
-
-    /// Returns the length of a lease on the leader's clock. It is shorter than the shortest election timeout on the
-    /// fastest clock.
-    fn read_lease(&self) -> Time {
-        Time(self.election_timeout.start.0 * 100u64.saturating_sub(self.clock_drift_percent) / 100)
-    }
-}
-
-/// The leader's side of the lease (thesis §6.4.1).
-impl Node {
-    /// Starts a lease together with a round, if leases are possible.
-    pub(crate) fn begin_lease(&mut self, round: u64, out: &mut impl Sink) {
-        let (leases, length) = (self.config.leases(), self.config.read_lease());
-        let Role::Leader { reads, .. } = &mut self.role else { return };
-        if !leases || reads.sent_timeout_now || length == Time::ZERO {
-            return;
-        }
-        if let Some(place) = reads.leases.iter().position(Option::is_none) {
-            reads.leases[place] = Some(ReadLease { round, confirmed: false });
-            out.push(Effect::Arm(LEASE_TIMERS[place], length..length));
-        }
-    }
-
-    /// Confirms a lease after a majority has answered its round. These voters vote for no other candidate for a minimum
-    /// election timeout on their own clocks. The new lease replaces the old one.
-    fn extend_lease(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        for place in 0..LEASE_TIMERS.len() {
-            let Role::Leader { reads, .. } = &self.role else { return };
-            let Some(ReadLease { round, confirmed: false }) = reads.leases[place] else { continue };
-            if !self.is_confirmed(round, rules) {
-                continue;
-            }
-            let Role::Leader { reads, .. } = &mut self.role else { return };
-            reads.leases[place] = Some(ReadLease { round, confirmed: true });
-            let other = 1 - place;
-            if reads.leases[other].take_if(|other| other.round < round).is_some() {
-                out.push(Effect::Disarm(LEASE_TIMERS[other]));
-            }
-        }
-    }
-
-    /// Ends a lease whose time is over.
-    pub(crate) fn lose_read_lease(&mut self, timer: Timer, rules: &impl RuleSet) {
-        if let Role::Leader { reads, .. } = &mut self.role
-            && let Some(place) = LEASE_TIMERS.iter().position(|of| *of == timer)
-        {
-            reads.leases[place].take_if(|lease| rules.lease_ends(lease.confirmed));
-        }
-    }
-
-    /// Ends all leases after a change of the settings, because voters may not respect them any more.
-    pub(crate) fn end_read_leases(&mut self) {
-        if let Role::Leader { reads, .. } = &mut self.role {
-            reads.leases = [None; 2];
-        }
-    }
-
-    /// Returns true if another server was told to start an election and the transfer has not ended. Its log is as long
-    /// as this leader's only as long as nothing is appended here (thesis §3.10).
-    pub(crate) fn awaits_successor(&self) -> bool {
-        matches!(&self.role, Role::Leader { transfer: Some(_), reads, .. } if reads.sent_timeout_now)
-    }
-
-    /// Gives up all leases after a TimeoutNow request, because a majority can now vote for its target.
-    pub(crate) fn give_up_read_leases(&mut self) {
-        self.end_read_leases();
-        if let Role::Leader { reads, .. } = &mut self.role {
-            reads.sent_timeout_now = true;
-        }
-    }
-}
-
-/// The voters' side of the lease.
-impl Node {
-    /// Respects a possible lease after a restart: the server may have answered a leader shortly before, and has
-    /// forgotten it.
-    pub(crate) fn respect_lease_at_start(&mut self, out: &mut impl Sink) {
-        if self.term() > Term(0) && self.config.leases() {
-            let least = self.config.election_timeout.start;
-            out.push(Effect::Arm(Timer::Lease, least..least));
-            self.respect_lease();
-        }
-    }
-
-    /// Records that the server has answered a leader. It votes for no other candidate for a minimum election timeout,
-    /// even if it learns of a newer term, because the leader may not know this term. The timer for the end is already
-    /// running.
-    pub(crate) fn respect_lease(&mut self) {
-        self.respects_lease |= self.config.leases();
     }
 }
 

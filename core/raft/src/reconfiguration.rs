@@ -5,13 +5,12 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::compact;
-use crate::ids::{Index, Position, ServerId, Term};
+use crate::ids::{Index, ServerId, Term};
 use crate::log::{Entry, Payload};
 use crate::membership::Membership;
-use crate::message::Message;
 use crate::node::{Node, Role};
-use crate::note::{NoChange, Note, StepDown, VoteRefusal};
-use crate::progress::{Progress, State};
+use crate::note::{NoChange, Note, StepDown};
+use crate::progress::Progress;
 use crate::rules::RuleSet;
 use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
 
@@ -47,27 +46,6 @@ pub enum Way {
     /// Joint consensus that lasts until [`Change::Leave`].
     JointUntilLeave,
 }
-
-/// A new server that catches up (thesis §4.2.1).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct JoiningServer {
-    pub(crate) server: ServerId,
-    /// The number of the round, from 1. Each round sends the entries that were added during the previous one.
-    round: u32,
-    /// The last index of the round.
-    to: Index,
-    /// True if the round takes longer than a minimum election timeout.
-    slow: bool,
-    /// The data that had arrived at the last check.
-    seen: (Index, usize),
-    /// The number of minimum election timeouts without progress.
-    silent_timeouts: u32,
-    /// True if it has caught up and becomes a voter as soon as the configuration can change.
-    ready: bool,
-}
-
-/// The maximum number of rounds, and of election timeouts without progress, for a new server (thesis §4.2.1).
-const MAX_CATCH_UP_ROUNDS: u32 = 10;
 
 /// Changes of the configuration.
 impl Node {
@@ -139,7 +117,7 @@ impl Node {
 
     /// Checks that the previous change is committed, and an entry of the leader's own term (thesis §4.1, corrected in
     /// 2015).
-    fn may_change(&self, rules: &impl RuleSet) -> Result<(), NoChange> {
+    pub(crate) fn may_change(&self, rules: &impl RuleSet) -> Result<(), NoChange> {
         let index = self.storage.memberships().latest_index();
         if !rules.may_change_again(index, self.commit) {
             return Err(NoChange::Pending { index: if index <= self.commit { Index(0) } else { index } });
@@ -157,7 +135,7 @@ impl Node {
     }
 
     /// Appends a configuration, which is active at once (thesis §4.1).
-    fn append_members(&mut self, membership: Membership, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn append_members(&mut self, membership: Membership, rules: &impl RuleSet, out: &mut impl Sink) {
         let membership = Arc::new(membership);
         if !rules.changes_by_log() {
             self.storage.replace_membership(membership.clone());
@@ -263,184 +241,5 @@ impl Node {
             true => Note::HasMembers { index, membership },
             false => Note::HasSnapshotMembers { last: self.snapshot().last.index, membership },
         });
-    }
-}
-
-/// A removed server learns of its removal (§6). The leader sends it nothing more, so it starts elections. A server that
-/// knows the configuration without it to be committed answers so, and does not adopt its term.
-impl Node {
-    /// Returns true if the committed configuration leaves this server out, and it knows so.
-    pub fn is_removed(&self) -> bool {
-        let memberships = self.storage.memberships();
-        let latest = memberships.latest();
-        let committed = memberships.latest_index() <= self.commit && !latest.voters.is_empty();
-        committed && !latest.contains(self.id)
-    }
-
-    /// Returns true if the host must store the commit index for the next [start](Node::start): the committed
-    /// configuration gives this server no vote. Without the commit index, it could believe in an earlier one that does.
-    pub fn needs_commit_at_start(&self) -> bool {
-        let memberships = self.storage.memberships();
-        let committed = memberships.latest_index() <= self.commit;
-        let was_voter = || memberships.possible(Index(0)).any(|membership| membership.votes(self.id));
-        self.is_removed() || committed && !memberships.latest().votes(self.id) && was_voter()
-    }
-
-    /// Returns true if a configuration that may be in force gives this server a vote.
-    pub(crate) fn may_be_voter(&self) -> bool {
-        let committed = self.commit.max(self.removed_at.index);
-        let mut possible = self.storage.memberships().possible(committed);
-        self.log().last() >= self.removed_at && possible.any(|membership| membership.votes(self.id))
-    }
-
-    /// Refuses a candidate that is not a voter of the committed configuration, so that it learns of its removal. This is
-    /// not in the paper. A candidate whose log ends after what is committed here may have a later configuration: it is
-    /// treated as any other.
-    pub(crate) fn refuses_removed(&self, from: ServerId, message: &Message, out: &mut impl Sink) -> bool {
-        let (Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. }) = message else { return false };
-        let memberships = self.storage.memberships();
-        let latest = memberships.latest();
-        if latest.votes(from) || latest.voters.is_empty() || memberships.latest_index() > self.commit {
-            return false;
-        }
-        let Some(committed) = self.log().position(self.commit).filter(|committed| last <= committed) else {
-            return false;
-        };
-        let reason = VoteRefusal::Removed { committed };
-        if let Message::RequestPreVote { next, .. } = message {
-            out.note(|| Note::WouldNotVote { to: from, reason });
-            self.send(from, Message::PreVoteReply { next: *next, refused: Some(reason) }, out);
-        } else {
-            out.note(|| Note::RefusesVote { to: from, reason });
-            self.send(from, Message::RequestVoteReply { refused: Some(reason) }, out);
-        }
-        true
-    }
-
-    /// Records the report of another server: this server is not a voter at that committed position.
-    pub(crate) fn hear_of_removal(
-        &mut self,
-        from: ServerId,
-        committed: Position,
-        rules: &impl RuleSet,
-        out: &mut impl Sink,
-    ) {
-        if self.leads() || committed.index <= self.commit || committed <= self.removed_at {
-            return out.note(|| Note::IgnoresLate { from });
-        }
-        out.note(|| Note::HearsRefusal { from, reason: VoteRefusal::Removed { committed } });
-        if self.log().holds(committed) {
-            self.commit_to(committed.index, |_, index| Note::LearnsCommit { index }, out);
-        } else {
-            self.removed_at = committed;
-        }
-        if !matches!(self.role, Role::Follower { .. }) && !self.may_be_voter() {
-            self.follow(None, rules, out);
-        }
-    }
-}
-
-/// Catching up in rounds (thesis §4.2.1).
-impl Node {
-    /// Checks that no other server is being added. The next one can follow when the current one has caught up.
-    fn may_join(&self) -> Result<(), NoChange> {
-        match self.role {
-            Role::Leader { joining: Some(JoiningServer { server, .. }), .. } => Err(NoChange::CatchingUp { server }),
-            _ => Ok(()),
-        }
-    }
-
-    fn begin_join(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
-        self.may_join()?;
-        let (to, seen) = (self.log().last_index(), self.replicated_to(server));
-        let Role::Leader { joining, .. } = &mut self.role else { return Ok(()) };
-        *joining = Some(JoiningServer { server, round: 1, to, slow: false, seen, silent_timeouts: 0, ready: false });
-        self.begin_catch_up(out);
-        // A learner may already have the whole log.
-        self.check_catch_up(server, rules, out);
-        Ok(())
-    }
-
-    fn begin_catch_up(&self, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(JoiningServer { server, round, to, .. }), .. } = self.role else { return };
-        out.note(|| Note::CatchesUp { server, round, to });
-        self.arm_catch_up(out);
-    }
-
-    fn arm_catch_up(&self, out: &mut impl Sink) {
-        let patience = self.config.election_timeout.start;
-        out.push(Effect::Arm(Timer::CatchUp, patience..patience));
-    }
-
-    /// Returns how much of the log, or of a snapshot, a server is known to have.
-    fn replicated_to(&self, server: ServerId) -> (Index, usize) {
-        match self.progress_of(server) {
-            Some(Progress { matched, state: State::Snapshot { offset, .. }, .. }) => (*matched, *offset),
-            Some(progress) => (progress.matched, 0),
-            None => (Index(0), 0),
-        }
-    }
-
-    /// Ends a round that was too slow. It must take less than an election timeout, so that the cluster never waits
-    /// longer for the new server than for a new leader. The leader gives up a server without progress.
-    pub(crate) fn catch_up_timeout(&mut self, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(JoiningServer { server, .. }), .. } = self.role else { return };
-        let arrived = self.replicated_to(server);
-        let Role::Leader { joining, .. } = &mut self.role else { return };
-        let Some(current) = joining.as_mut().filter(|joining| !joining.ready) else { return };
-        current.slow = true;
-        current.silent_timeouts = if arrived == current.seen { current.silent_timeouts + 1 } else { 0 };
-        current.seen = arrived;
-        if current.silent_timeouts == MAX_CATCH_UP_ROUNDS {
-            return self.give_up_catch_up(out);
-        }
-        self.arm_catch_up(out);
-    }
-
-    fn give_up_catch_up(&mut self, out: &mut impl Sink) {
-        if let Role::Leader { joining, .. } = &mut self.role
-            && let Some(JoiningServer { server, .. }) = joining.take()
-        {
-            out.push(Effect::Disarm(Timer::CatchUp));
-            out.note(|| Note::GivesUpCatchUp { server });
-        }
-    }
-
-    /// Checks after an acknowledgement whether the new server has finished its round.
-    pub(crate) fn check_catch_up(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(_), .. } = self.role else { return };
-        let last = self.log().last_index();
-        let Some(matched) = self.progress_of(server).map(|progress| progress.matched) else { return };
-        let Role::Leader { joining, .. } = &mut self.role else { return };
-        let Some(current) = joining.as_mut().filter(|j| j.server == server && !j.ready && matched >= j.to) else {
-            return;
-        };
-        if !current.slow {
-            current.ready = true;
-            out.push(Effect::Disarm(Timer::CatchUp));
-            return self.promote_if_ready(rules, out);
-        }
-        if current.round == MAX_CATCH_UP_ROUNDS {
-            return self.give_up_catch_up(out);
-        }
-        *current = JoiningServer { round: current.round + 1, to: last, slow: false, ..*current };
-        self.begin_catch_up(out);
-        // If no entries were added, the next round ends at once.
-        self.check_catch_up(server, rules, out);
-    }
-
-    fn promote_if_ready(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        let Role::Leader { joining: Some(JoiningServer { server, ready: true, .. }), .. } = self.role else {
-            return;
-        };
-        if self.members().is_joint() || self.may_change(rules).is_err() || self.awaits_successor() {
-            return;
-        }
-        let now = self.members();
-        let next = Membership::with_learners(
-            now.voters.iter().copied().chain([server]),
-            now.learners.iter().copied().filter(|id| *id != server),
-        );
-        self.append_members(next, rules, out);
     }
 }

@@ -1,20 +1,16 @@
 //! Log replication (§5.3) and the rule for commitment (§5.3, §5.4.2).
 
 use alloc::vec::Vec;
-use core::cmp::Ordering;
 
-use crate::durable::HardState;
-use crate::ids::{Index, Position, ServerId, Term};
-use crate::log::{Command, Entries, Entry, Payload};
+use crate::ids::{Index, Position, ServerId};
+use crate::log::{Command, Entries, Payload};
 use crate::message::Message;
-use crate::node::{Backtrack, Contact, Node, Replication, Role};
-use crate::note::{AppendRefusal, NotYet, Note, StepDown};
+use crate::node::{Backtrack, Node, Replication, Role};
+use crate::note::Note;
 use crate::progress::{Progress, State, Window};
-use crate::quorum::Tally;
 use crate::rules::RuleSet;
 use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
 
-/// The leader.
 impl Node {
     /// Handles a client's command: the leader appends and replicates it, and other servers name the leader (§5.3, §8).
     pub(crate) fn propose(&mut self, id: ProposalId, command: Command, out: &mut impl Sink) {
@@ -103,7 +99,7 @@ impl Node {
     }
 
     /// Sends a follower the commit index for the entries that it is known to have, without new entries.
-    fn send_commit(&mut self, place: usize, out: &mut impl Sink) {
+    pub(crate) fn send_commit(&mut self, place: usize, out: &mut impl Sink) {
         let (commit, round) = (self.commit, self.round());
         let Some(progress) = self.follower_mut(place) else { return };
         let (server, matched) = (progress.server, progress.matched);
@@ -319,33 +315,6 @@ impl Node {
         self.replicate_to(place, out);
     }
 
-    /// Handles the consequences of a commit: the leader may step down, joint consensus may end, reads may be answered,
-    /// and the followers may have to learn the commit index.
-    pub(crate) fn after_commit(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        if self.config.eager_commit {
-            self.announce_commit(out);
-        }
-        self.continue_reconfiguration(rules, out);
-        self.answer_early_reads(rules, out);
-    }
-
-    fn announce_commit(&mut self, out: &mut impl Sink) {
-        let Role::Leader { followers, .. } = &self.role else { return };
-        for place in 0..followers.len() {
-            self.announce_commit_to(place, out);
-        }
-    }
-
-    /// Sends a follower the commit index if it is new for the follower.
-    pub(crate) fn announce_commit_to(&mut self, place: usize, out: &mut impl Sink) {
-        let commit = self.commit;
-        if let Some(progress) = self.follower_mut(place)
-            && progress.told < commit.min(progress.matched)
-        {
-            self.send_commit(place, out);
-        }
-    }
-
     /// Returns the number of the last round of heartbeats.
     pub(crate) fn round(&self) -> u64 {
         match &self.role {
@@ -381,179 +350,6 @@ impl Node {
         match &self.role {
             Role::Leader { followers, .. } => followers.iter().find(|p| p.server == server),
             _ => None,
-        }
-    }
-
-    /// Commits the last entry that a majority stores, if it is of this term (§5.3, §5.4.2).
-    pub(crate) fn advance_commit(&mut self, rules: &impl RuleSet, out: &mut impl Sink) -> bool {
-        if !self.leads() {
-            return false;
-        }
-        let index = self.members().agreed_index(self.commit, rules, |id| self.stored_by(id));
-        if index == self.commit {
-            return false;
-        }
-        // An entry of an older term can still be replaced, although a majority stores it (§5.4.2, Figure 8).
-        if !self.log().term(index).is_some_and(|term| rules.counts_for_commit(term, self.term())) {
-            return false;
-        }
-        if self.members().is_joint() && !out.is_deaf() {
-            let both = self.members().joint_tally(rules, |id| self.stored_by(id) >= index);
-            both.into_iter().for_each(|(old, new)| out.note(|| Note::CountsJointCopies { index, old, new }));
-        }
-        let commits = |node: &Node, index| {
-            let voters = node.members().all_voters();
-            let copies = voters.iter().filter(|id| node.stored_by(**id) >= index).count();
-            Note::Commits { index, copies, of: voters.len() }
-        };
-        self.commit_to(index, commits, out);
-        true
-    }
-
-    /// Returns the last index that a server has on disk, as far as this leader knows.
-    fn stored_by(&self, server: ServerId) -> Index {
-        if server == self.id {
-            return self.storage.durable();
-        }
-        self.progress_of(server).map_or(Index(0), |progress| progress.matched)
-    }
-
-    fn note_not_committed(&self, index: Index, rules: &impl RuleSet, out: &mut impl Sink) {
-        if out.is_deaf() {
-            return;
-        }
-        let Some(at) = self.log().position(index).filter(|at| at.index > self.commit) else { return };
-        let stores = |id| self.stored_by(id) >= index;
-        let Tally { have, need, .. } = self.tally(rules, stores);
-        let why = match have.cmp(&need) {
-            Ordering::Less => match self.members().joint_tally(rules, stores) {
-                Some((old, new)) => NotYet::NoJointMajority { old, new },
-                None => NotYet::TooFewCopies { have, need },
-            },
-            Ordering::Equal => NotYet::OldTerm { entry: at.term, current: self.term() },
-            // This was reported when the majority was reached.
-            Ordering::Greater => return,
-        };
-        out.note(|| Note::NotCommitted { at, why });
-    }
-}
-
-/// The follower (Figure 2, AppendEntries RPC).
-impl Node {
-    /// Rejects a request of an older term. The reply has this server's term and no round: the old leader may lead this
-    /// term when the reply arrives, and rounds are counted separately in each term (thesis §6.4).
-    pub(crate) fn refuse_old_leader(&mut self, from: ServerId, term: Term, previous: Position, out: &mut impl Sink) {
-        let reason = AppendRefusal::StaleTerm { theirs: term, ours: self.term() };
-        self.refuse_append(from, previous, 0, reason, out);
-    }
-
-    fn refuse_append(
-        &mut self,
-        from: ServerId,
-        previous: Position,
-        round: u64,
-        reason: AppendRefusal,
-        out: &mut impl Sink,
-    ) {
-        out.note(|| Note::RefusesAppend { from, reason });
-        let (last, hint) = (self.log().last_index(), self.log().last_not_newer(previous.index, previous.term));
-        self.send(from, Message::AppendRefused { previous: previous.index, last, hint, round }, out);
-    }
-
-    #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
-    pub(crate) fn receive_append(
-        &mut self,
-        from: ServerId,
-        previous: Position,
-        entries: Entries,
-        commit: Index,
-        round: u64,
-        rules: &impl RuleSet,
-        out: &mut impl Sink,
-    ) {
-        match self.accept_entries(previous, entries, commit, rules, out) {
-            Ok(matched) => {
-                let reply = self.envelope(from, Message::AppendAccepted { matched, round });
-                self.storage.send_when_durable(reply, out);
-            }
-            Err(reason) => self.refuse_append(from, previous, round, reason, out),
-        }
-    }
-
-    /// Stores entries after a matching position and learns the commit index. Returns the last matching index.
-    pub(crate) fn accept_entries(
-        &mut self,
-        previous: Position,
-        entries: Entries,
-        commit: Index,
-        rules: &impl RuleSet,
-        out: &mut impl Sink,
-    ) -> Result<Index, AppendRefusal> {
-        let base = self.log().base();
-        // The entries in a snapshot are committed, and therefore equal in every leader's log (§7).
-        let own_term = if previous.index < base.index { Some(previous.term) } else { self.log().term(previous.index) };
-        if !rules.previous_matches(previous, own_term) {
-            return Err(match own_term {
-                Some(ours) => AppendRefusal::Conflict { previous, ours },
-                None => AppendRefusal::Missing { previous, last: self.log().last_index() },
-            });
-        }
-        // The log can be longer, but this message proves nothing about the later entries.
-        let matched = Index(previous.index.0 + entries.len() as u64);
-        self.store_entries(previous.index, entries, rules, out);
-        let commit = rules.follower_commit(commit, matched, self.log().last_index());
-        self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
-        Ok(matched)
-    }
-
-    /// Follows the leader of the term `led` and restarts the election timer (§5.2). Only with a broken rule, `led` is
-    /// not this server's term.
-    pub(crate) fn recognise_leader(&mut self, leader: ServerId, led: Term, rules: &impl RuleSet, out: &mut impl Sink) {
-        let term = self.term();
-        let known = match self.role {
-            Role::Follower { leader, .. } => leader,
-            _ if led != term => None,
-            _ => {
-                self.note_step_down(StepDown::LostTo { leader }, out);
-                None
-            }
-        };
-        if known != Some(leader) {
-            out.note(|| Note::Follows { leader, term: led });
-            // Only a broken rule lets a vote end within its term.
-            if rules.vote_lapses(term, term) {
-                self.storage.set_state(HardState { term, voted_for: None });
-            }
-        }
-        self.follow(Some(leader), rules, out);
-        self.reset_timer(Contact::Leader, rules, out);
-    }
-
-    /// Stores new entries. Removes existing ones only after a conflict (§5.3).
-    fn store_entries(&mut self, previous: Index, entries: Entries, rules: &impl RuleSet, out: &mut impl Sink) {
-        let base = self.log().base().index;
-        // A late or repeated message must not remove entries that the follower has acknowledged since.
-        let is_new = |(entry, index): (&Entry, u64)| {
-            let own = self.log().term(Index(index));
-            Index(index) > base && own.is_none_or(|own| rules.conflicts(own, entry.term))
-        };
-        // If the entries start at the end of the log, all of them are new.
-        let Some(skip) = entries.iter().zip(previous.0 + 1..).position(is_new) else { return };
-        let first = Index(previous.0 + 1 + skip as u64);
-        let last = self.log().last_index();
-        if first <= last
-            && let Some(removed) = self.log().position(first)
-        {
-            let theirs = entries[skip].term;
-            out.note(|| Note::Truncates { from: removed, last, theirs });
-        }
-        let new = if skip == 0 { entries } else { entries[skip..].iter().cloned().collect() };
-        let before = (!out.is_deaf()).then(|| self.storage.memberships().latest().clone());
-        self.storage.replace_from(first, new, out);
-        // A broken rule can accept entries after a gap. They then get the next indexes.
-        out.note(|| Note::Stores { first: first.min(last.next()), last: self.log().last_index() });
-        if let Some(before) = before {
-            self.note_members(&before, out);
         }
     }
 }

@@ -1,0 +1,139 @@
+//! A new server catches up before it votes (thesis §4.2.1).
+
+use crate::ids::{Index, ServerId};
+use crate::membership::Membership;
+use crate::node::{Node, Role};
+use crate::note::{NoChange, Note};
+use crate::progress::{Progress, State};
+use crate::rules::RuleSet;
+use crate::step::{Effect, Sink, Timer};
+
+/// A new server that catches up (thesis §4.2.1).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct JoiningServer {
+    pub(crate) server: ServerId,
+    /// The number of the round, from 1. Each round sends the entries that were added during the previous one.
+    round: u32,
+    /// The last index of the round.
+    to: Index,
+    /// True if the round takes longer than a minimum election timeout.
+    slow: bool,
+    /// The data that had arrived at the last check.
+    seen: (Index, usize),
+    /// The number of minimum election timeouts without progress.
+    silent_timeouts: u32,
+    /// True if it has caught up and becomes a voter as soon as the configuration can change.
+    ready: bool,
+}
+
+/// The maximum number of rounds, and of election timeouts without progress, for a new server (thesis §4.2.1).
+const MAX_CATCH_UP_ROUNDS: u32 = 10;
+
+impl Node {
+    /// Checks that no other server is being added. The next one can follow when the current one has caught up.
+    pub(crate) fn may_join(&self) -> Result<(), NoChange> {
+        match self.role {
+            Role::Leader { joining: Some(JoiningServer { server, .. }), .. } => Err(NoChange::CatchingUp { server }),
+            _ => Ok(()),
+        }
+    }
+
+    pub(crate) fn begin_join(
+        &mut self,
+        server: ServerId,
+        rules: &impl RuleSet,
+        out: &mut impl Sink,
+    ) -> Result<(), NoChange> {
+        self.may_join()?;
+        let (to, seen) = (self.log().last_index(), self.replicated_to(server));
+        let Role::Leader { joining, .. } = &mut self.role else { return Ok(()) };
+        *joining = Some(JoiningServer { server, round: 1, to, slow: false, seen, silent_timeouts: 0, ready: false });
+        self.begin_catch_up(out);
+        // A learner may already have the whole log.
+        self.check_catch_up(server, rules, out);
+        Ok(())
+    }
+
+    fn begin_catch_up(&self, out: &mut impl Sink) {
+        let Role::Leader { joining: Some(JoiningServer { server, round, to, .. }), .. } = self.role else { return };
+        out.note(|| Note::CatchesUp { server, round, to });
+        self.arm_catch_up(out);
+    }
+
+    fn arm_catch_up(&self, out: &mut impl Sink) {
+        let patience = self.config.election_timeout.start;
+        out.push(Effect::Arm(Timer::CatchUp, patience..patience));
+    }
+
+    /// Returns how much of the log, or of a snapshot, a server is known to have.
+    fn replicated_to(&self, server: ServerId) -> (Index, usize) {
+        match self.progress_of(server) {
+            Some(Progress { matched, state: State::Snapshot { offset, .. }, .. }) => (*matched, *offset),
+            Some(progress) => (progress.matched, 0),
+            None => (Index(0), 0),
+        }
+    }
+
+    /// Ends a round that was too slow. It must take less than an election timeout, so that the cluster never waits
+    /// longer for the new server than for a new leader. The leader gives up a server without progress.
+    pub(crate) fn catch_up_timeout(&mut self, out: &mut impl Sink) {
+        let Role::Leader { joining: Some(JoiningServer { server, .. }), .. } = self.role else { return };
+        let arrived = self.replicated_to(server);
+        let Role::Leader { joining, .. } = &mut self.role else { return };
+        let Some(current) = joining.as_mut().filter(|joining| !joining.ready) else { return };
+        current.slow = true;
+        current.silent_timeouts = if arrived == current.seen { current.silent_timeouts + 1 } else { 0 };
+        current.seen = arrived;
+        if current.silent_timeouts == MAX_CATCH_UP_ROUNDS {
+            return self.give_up_catch_up(out);
+        }
+        self.arm_catch_up(out);
+    }
+
+    fn give_up_catch_up(&mut self, out: &mut impl Sink) {
+        if let Role::Leader { joining, .. } = &mut self.role
+            && let Some(JoiningServer { server, .. }) = joining.take()
+        {
+            out.push(Effect::Disarm(Timer::CatchUp));
+            out.note(|| Note::GivesUpCatchUp { server });
+        }
+    }
+
+    /// Checks after an acknowledgement whether the new server has finished its round.
+    pub(crate) fn check_catch_up(&mut self, server: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+        let Role::Leader { joining: Some(_), .. } = self.role else { return };
+        let last = self.log().last_index();
+        let Some(matched) = self.progress_of(server).map(|progress| progress.matched) else { return };
+        let Role::Leader { joining, .. } = &mut self.role else { return };
+        let Some(current) = joining.as_mut().filter(|j| j.server == server && !j.ready && matched >= j.to) else {
+            return;
+        };
+        if !current.slow {
+            current.ready = true;
+            out.push(Effect::Disarm(Timer::CatchUp));
+            return self.promote_if_ready(rules, out);
+        }
+        if current.round == MAX_CATCH_UP_ROUNDS {
+            return self.give_up_catch_up(out);
+        }
+        *current = JoiningServer { round: current.round + 1, to: last, slow: false, ..*current };
+        self.begin_catch_up(out);
+        // If no entries were added, the next round ends at once.
+        self.check_catch_up(server, rules, out);
+    }
+
+    pub(crate) fn promote_if_ready(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
+        let Role::Leader { joining: Some(JoiningServer { server, ready: true, .. }), .. } = self.role else {
+            return;
+        };
+        if self.members().is_joint() || self.may_change(rules).is_err() || self.awaits_successor() {
+            return;
+        }
+        let now = self.members();
+        let next = Membership::with_learners(
+            now.voters.iter().copied().chain([server]),
+            now.learners.iter().copied().filter(|id| *id != server),
+        );
+        self.append_members(next, rules, out);
+    }
+}

@@ -1,0 +1,136 @@
+//! The settings of a server: its timing (§5.6), and the optional features from the thesis that it uses.
+
+use core::ops::Range;
+
+use crate::ids::Time;
+use crate::log::Batch;
+
+/// The way in which a leader sends entries.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Replication {
+    /// One message at a time to each follower (§5.3).
+    #[default]
+    StopAndWait,
+    /// Several messages at a time to each follower (thesis §10.2.2).
+    Pipelined(Flow),
+    /// A long-lived stream of entries, separate from heartbeats.
+    Streaming(Flow),
+}
+
+/// The limits of the unacknowledged messages to one follower.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Flow {
+    /// The maximum number of messages with entries.
+    pub messages: usize,
+    /// The maximum size of their commands in bytes. One message is always allowed.
+    pub bytes: usize,
+    /// True if a message waits for more entries while others are in flight. Batches then grow under load.
+    pub adaptive: bool,
+}
+
+/// The place at which a leader continues after a follower rejected entries (§5.3).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Backtrack {
+    /// One entry back, or to the end of the follower's log.
+    #[default]
+    Entry,
+    /// The last position at which both logs can match: one step per term.
+    Term,
+}
+
+/// The way in which a leader answers reads (thesis §6.4).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum ReadMode {
+    /// A round of heartbeats that a majority answers.
+    #[default]
+    Index,
+    /// A lease from the last round of heartbeats. It relies on clocks, and on CheckQuorum, because voters then do not
+    /// vote against their leader (thesis §6.4.1).
+    Lease,
+}
+
+/// The way in which a server starts an election after its election timeout.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Election {
+    /// At once (§5.2).
+    #[default]
+    Plain,
+    /// After a majority has granted pre-votes (thesis §9.6).
+    PreVote,
+    /// Never: the server votes and stores entries, and another server leads.
+    Never,
+}
+
+/// The configuration of a server, which can change while the server runs.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Config {
+    /// The range of the random election timeout (§5.2).
+    pub election_timeout: Range<Time>,
+    /// The heartbeat interval (§5.2).
+    pub heartbeat: Time,
+    /// The way in which the server starts an election.
+    pub election: Election,
+    /// True if a leader without replies from a majority steps down (thesis §6.2), and servers that hear from a leader
+    /// reject vote requests (thesis §4.2.3).
+    pub check_quorum: bool,
+    /// True if a new leader appends an empty entry (§8).
+    pub no_op: bool,
+    /// The limits of one message.
+    pub batch: Batch,
+    /// The way in which a leader sends entries.
+    pub replication: Replication,
+    /// The place at which a leader continues after a follower rejected entries.
+    pub backtrack: Backtrack,
+    /// True if a leader announces a new commit index at once, and not with its next message.
+    pub eager_commit: bool,
+    /// The number of entries before a snapshot that are kept for slow followers (§7).
+    pub keep_entries: u64,
+    /// The size of a chunk of a snapshot in bytes (§7).
+    pub snapshot_piece: usize,
+    /// The way in which a leader answers reads.
+    pub reads: ReadMode,
+    /// The maximum difference between the rates of two clocks, for leases (thesis §6.4.1): the slowest clock loses at
+    /// most this share of the time that the fastest clock measures.
+    pub clock_drift_percent: u64,
+}
+
+impl Default for Config {
+    /// The paper's timing: election timeouts of 150–300 ms (§9.3).
+    fn default() -> Config {
+        Config {
+            election_timeout: Time::millis_range(150, 300),
+            heartbeat: Time::millis(50),
+            election: Election::Plain,
+            check_quorum: false,
+            no_op: true,
+            batch: Batch { entries: 64, bytes: usize::MAX },
+            replication: Replication::StopAndWait,
+            backtrack: Backtrack::Entry,
+            eager_commit: false,
+            keep_entries: 0,
+            snapshot_piece: 64 * 1024,
+            reads: ReadMode::Index,
+            clock_drift_percent: 0,
+        }
+    }
+}
+
+impl Config {
+    /// Returns true if servers remember the time since they heard from a leader.
+    pub(crate) fn keeps_lease(&self) -> bool {
+        self.check_quorum || self.election != Election::Plain
+    }
+
+    /// Returns true if entries are sent on separate streams.
+    pub(crate) fn streams(&self) -> bool {
+        matches!(self.replication, Replication::Streaming(_))
+    }
+
+    /// Returns the limits of the unacknowledged messages to a follower.
+    pub(crate) fn flow(&self) -> Flow {
+        match self.replication {
+            Replication::StopAndWait => Flow { messages: 1, bytes: usize::MAX, adaptive: false },
+            Replication::Pipelined(flow) | Replication::Streaming(flow) => flow,
+        }
+    }
+}

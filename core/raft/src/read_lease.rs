@@ -1,0 +1,115 @@
+//! Read leases (thesis §6.4.1).
+
+use crate::ids::{Term, Time};
+use crate::node::{Config, Node, ReadMode, Role};
+use crate::rules::RuleSet;
+use crate::step::{Effect, Sink, Timer};
+
+/// A lease: after its round of heartbeats, a majority votes for no other candidate for some time (thesis §6.4.1). Its
+/// timer starts with the round, so late replies do not extend it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct ReadLease {
+    round: u64,
+    /// True if a majority has answered.
+    pub(crate) confirmed: bool,
+}
+
+/// The timers of the two leases.
+pub(crate) const LEASE_TIMERS: [Timer; 2] = [Timer::ReadLease, Timer::OtherReadLease];
+
+impl Config {
+    /// Returns true if leaders use leases, and voters respect them. This needs CheckQuorum.
+    pub(crate) fn leases(&self) -> bool {
+        self.reads == ReadMode::Lease && self.check_quorum
+    }
+
+    /// Returns the length of a lease on the leader's clock. It is shorter than the shortest election timeout on the
+    /// fastest clock.
+    fn read_lease(&self) -> Time {
+        Time(self.election_timeout.start.0 * 100u64.saturating_sub(self.clock_drift_percent) / 100)
+    }
+}
+
+/// The leader's side of the lease (thesis §6.4.1).
+impl Node {
+    /// Starts a lease together with a round, if leases are possible.
+    pub(crate) fn begin_lease(&mut self, round: u64, out: &mut impl Sink) {
+        let (leases, length) = (self.config.leases(), self.config.read_lease());
+        let Role::Leader { reads, .. } = &mut self.role else { return };
+        if !leases || reads.sent_timeout_now || length == Time::ZERO {
+            return;
+        }
+        if let Some(place) = reads.leases.iter().position(Option::is_none) {
+            reads.leases[place] = Some(ReadLease { round, confirmed: false });
+            out.push(Effect::Arm(LEASE_TIMERS[place], length..length));
+        }
+    }
+
+    /// Confirms a lease after a majority has answered its round. These voters vote for no other candidate for a minimum
+    /// election timeout on their own clocks. The new lease replaces the old one.
+    pub(crate) fn extend_lease(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
+        for place in 0..LEASE_TIMERS.len() {
+            let Role::Leader { reads, .. } = &self.role else { return };
+            let Some(ReadLease { round, confirmed: false }) = reads.leases[place] else { continue };
+            if !self.is_confirmed(round, rules) {
+                continue;
+            }
+            let Role::Leader { reads, .. } = &mut self.role else { return };
+            reads.leases[place] = Some(ReadLease { round, confirmed: true });
+            let other = 1 - place;
+            if reads.leases[other].take_if(|other| other.round < round).is_some() {
+                out.push(Effect::Disarm(LEASE_TIMERS[other]));
+            }
+        }
+    }
+
+    /// Ends a lease whose time is over.
+    pub(crate) fn lose_read_lease(&mut self, timer: Timer, rules: &impl RuleSet) {
+        if let Role::Leader { reads, .. } = &mut self.role
+            && let Some(place) = LEASE_TIMERS.iter().position(|of| *of == timer)
+        {
+            reads.leases[place].take_if(|lease| rules.lease_ends(lease.confirmed));
+        }
+    }
+
+    /// Ends all leases after a change of the settings, because voters may not respect them any more.
+    pub(crate) fn end_read_leases(&mut self) {
+        if let Role::Leader { reads, .. } = &mut self.role {
+            reads.leases = [None; 2];
+        }
+    }
+
+    /// Returns true if another server was told to start an election and the transfer has not ended. Its log is as long
+    /// as this leader's only as long as nothing is appended here (thesis §3.10).
+    pub(crate) fn awaits_successor(&self) -> bool {
+        matches!(&self.role, Role::Leader { transfer: Some(_), reads, .. } if reads.sent_timeout_now)
+    }
+
+    /// Gives up all leases after a TimeoutNow request, because a majority can now vote for its target.
+    pub(crate) fn give_up_read_leases(&mut self) {
+        self.end_read_leases();
+        if let Role::Leader { reads, .. } = &mut self.role {
+            reads.sent_timeout_now = true;
+        }
+    }
+}
+
+/// The voters' side of the lease.
+impl Node {
+    /// Respects a possible lease after a restart: the server may have answered a leader shortly before, and has
+    /// forgotten it.
+    pub(crate) fn respect_lease_at_start(&mut self, out: &mut impl Sink) {
+        if self.term() > Term(0) && self.config.leases() {
+            let least = self.config.election_timeout.start;
+            out.push(Effect::Arm(Timer::Lease, least..least));
+            self.respect_lease();
+        }
+    }
+
+    /// Records that the server has answered a leader. It votes for no other candidate for a minimum election timeout,
+    /// even if it learns of a newer term, because the leader may not know this term. The timer for the end is already
+    /// running.
+    pub(crate) fn respect_lease(&mut self) {
+        self.respects_lease |= self.config.leases();
+    }
+}

@@ -1,0 +1,131 @@
+//! The term checks for every incoming message (§5.1), and its dispatch.
+
+use crate::durable::HardState;
+use crate::ids::{Position, ServerId, Term};
+use crate::message::{Envelope, Message};
+use crate::node::{Contact, Node, Role};
+use crate::note::{AppendRefusal, Note, StepDown, VoteRefusal};
+use crate::rules::RuleSet;
+use crate::step::Sink;
+
+impl Node {
+    pub(crate) fn receive(&mut self, envelope: Envelope, rules: &impl RuleSet, out: &mut impl Sink) {
+        let Envelope { from, term, message, .. } = envelope;
+        // These three checks come before the term is adopted: the newer term of an ignored candidate would make a
+        // healthy leader step down (thesis §4.2.3).
+        if self.refuses_removed(from, &message, out) {
+            return;
+        }
+        if let Message::RequestVote { transfer, .. } = message
+            && let Some(leader) = self.protected_leader(rules, transfer)
+        {
+            return out.note(|| Note::IgnoresCandidate { from, leader });
+        }
+        if self.lease_forbids_vote(term, &message, rules) {
+            return out.note(|| match self.respects_lease {
+                true => Note::KeepsPromise { from },
+                false => Note::IgnoresCandidate { from, leader: ServerId(0) },
+            });
+        }
+        let newer = term > self.term();
+        if newer && rules.adopts_term(&message) {
+            self.adopt_term(term, from, rules, out);
+        }
+        let stale = term < self.term();
+        // A server that asks for votes does not hear this leader, so it does not count for CheckQuorum.
+        if !stale && !message.asks_for_votes() {
+            self.mark_active(from);
+        }
+        let outdated = match message {
+            Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
+            _ => stale,
+        };
+        if !outdated && message.is_of_a_leader() {
+            if self.leads() {
+                // Two leaders of one term are impossible, except with a broken rule. They then continue.
+                return;
+            }
+            self.recognise_leader(from, term, rules, out);
+        }
+        match message {
+            // Requests for votes get a reply also if their term is old: it tells the candidate the current term.
+            Message::RequestPreVote { next, last } => self.receive_pre_vote_request(from, next, last, rules, out),
+            Message::RequestVote { last, .. } => self.receive_vote_request(from, term, last, rules, out),
+            // Committed entries stay committed, whatever the term of the message is.
+            Message::RequestVoteReply { refused: Some(VoteRefusal::Removed { committed }) }
+            | Message::PreVoteReply { refused: Some(VoteRefusal::Removed { committed }), .. } => {
+                self.hear_of_removal(from, committed, rules, out);
+            }
+            message if outdated => self.receive_stale(from, term, &message, rules, out),
+            Message::AppendEntries { previous, entries, commit, round } => {
+                self.receive_append(from, previous, entries, commit, round, rules, out);
+            }
+            Message::InstallSnapshot { last, membership, offset, of, piece } => {
+                self.receive_piece(from, last, membership, offset, of, &piece, rules, out);
+            }
+            Message::Heartbeat { commit, sent, round } => self.receive_heartbeat(from, commit, sent, round, rules, out),
+            Message::TimeoutNow => self.receive_timeout_now(from, rules, out),
+            Message::ReadIndex { id } => self.receive_read_index(from, id, rules, out),
+            Message::StreamOpen { epoch, last } => self.receive_stream_open(from, epoch, last, rules, out),
+            // A reply of a newer term does not count for this one. Its term has already been adopted.
+            _ if newer => {}
+            Message::PreVoteReply { next, refused } => self.receive_pre_vote(from, next, refused, rules, out),
+            Message::RequestVoteReply { refused } => self.receive_vote(from, refused, rules, out),
+            Message::AppendAccepted { matched, round } => self.receive_accepted(from, matched, round, rules, out),
+            Message::AppendRefused { previous, last, hint, round } => {
+                self.receive_refused(from, previous, last, hint, round, rules, out);
+            }
+            Message::PieceAccepted { last, offset, received } => {
+                self.receive_piece_accepted(from, last, offset, received, out);
+            }
+            Message::ReadIndexReply { id, index } => self.receive_read_index_reply(from, id, index, out),
+            Message::HeartbeatReply { verified, round } => {
+                self.receive_heartbeat_reply(from, verified, round, rules, out)
+            }
+            Message::StreamReset { epoch, at } => self.receive_stream_reset(from, epoch, at, out),
+            Message::StreamEntries { epoch, previous, entries, commit } => {
+                self.receive_stream_entries(from, epoch, previous, entries, commit, rules, out);
+            }
+            Message::StreamAck { epoch, matched } => self.receive_stream_ack(from, epoch, matched, rules, out),
+        }
+    }
+
+    /// Handles a message of an older term: informs an old leader of the newer term, and ignores everything else (§5.1).
+    fn receive_stale(
+        &mut self,
+        from: ServerId,
+        term: Term,
+        message: &Message,
+        rules: &impl RuleSet,
+        out: &mut impl Sink,
+    ) {
+        let previous = match message {
+            Message::AppendEntries { previous, .. } => *previous,
+            Message::InstallSnapshot { last, .. } => *last,
+            Message::Heartbeat { .. } => Position::default(),
+            _ => return out.note(|| Note::IgnoresStale { from, term }),
+        };
+        self.reset_timer(Contact::Rejected, rules, out);
+        let ours = self.term();
+        if rules.answers_old_leader(term, ours) {
+            self.refuse_old_leader(from, term, previous, out);
+        } else if term < ours {
+            out.note(|| Note::IgnoresStale { from, term });
+        } else {
+            // Only a broken rule rejects a leader whose term is not old.
+            out.note(|| Note::RefusesAppend { from, reason: AppendRefusal::StaleTerm { theirs: term, ours } });
+        }
+    }
+
+    /// Adopts a newer term as a follower, whatever the message is (§5.1).
+    fn adopt_term(&mut self, term: Term, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
+        let lapses = rules.vote_lapses(self.term(), term);
+        let voted_for = self.storage.voted_for().filter(|_| !lapses);
+        self.storage.set_state(HardState { term, voted_for });
+        match self.role {
+            Role::Follower { .. } => out.note(|| Note::AdoptsTerm { term, from }),
+            _ => self.note_step_down(StepDown::HigherTerm { term, from }, out),
+        }
+        self.follow(None, rules, out);
+    }
+}

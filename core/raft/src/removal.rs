@@ -1,0 +1,80 @@
+//! A removed server learns of its removal (§6).
+
+use crate::ids::{Index, Position, ServerId};
+use crate::message::Message;
+use crate::node::{Node, Role};
+use crate::note::{Note, VoteRefusal};
+use crate::rules::RuleSet;
+use crate::step::Sink;
+
+impl Node {
+    /// Returns true if the committed configuration leaves this server out, and it knows so.
+    pub fn is_removed(&self) -> bool {
+        let memberships = self.storage.memberships();
+        let latest = memberships.latest();
+        let committed = memberships.latest_index() <= self.commit && !latest.voters.is_empty();
+        committed && !latest.contains(self.id)
+    }
+
+    /// Returns true if the host must store the commit index for the next [start](Node::start): the committed
+    /// configuration gives this server no vote. Without the commit index, it could believe in an earlier one that does.
+    pub fn needs_commit_at_start(&self) -> bool {
+        let memberships = self.storage.memberships();
+        let committed = memberships.latest_index() <= self.commit;
+        let was_voter = || memberships.possible(Index(0)).any(|membership| membership.votes(self.id));
+        self.is_removed() || committed && !memberships.latest().votes(self.id) && was_voter()
+    }
+
+    /// Returns true if a configuration that may be in force gives this server a vote.
+    pub(crate) fn may_be_voter(&self) -> bool {
+        let committed = self.commit.max(self.removed_at.index);
+        let mut possible = self.storage.memberships().possible(committed);
+        self.log().last() >= self.removed_at && possible.any(|membership| membership.votes(self.id))
+    }
+
+    /// Refuses a candidate that is not a voter of the committed configuration, so that it learns of its removal. This is
+    /// not in the paper. A candidate whose log ends after what is committed here may have a later configuration: it is
+    /// treated as any other.
+    pub(crate) fn refuses_removed(&self, from: ServerId, message: &Message, out: &mut impl Sink) -> bool {
+        let (Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. }) = message else { return false };
+        let memberships = self.storage.memberships();
+        let latest = memberships.latest();
+        if latest.votes(from) || latest.voters.is_empty() || memberships.latest_index() > self.commit {
+            return false;
+        }
+        let Some(committed) = self.log().position(self.commit).filter(|committed| last <= committed) else {
+            return false;
+        };
+        let reason = VoteRefusal::Removed { committed };
+        if let Message::RequestPreVote { next, .. } = message {
+            out.note(|| Note::WouldNotVote { to: from, reason });
+            self.send(from, Message::PreVoteReply { next: *next, refused: Some(reason) }, out);
+        } else {
+            out.note(|| Note::RefusesVote { to: from, reason });
+            self.send(from, Message::RequestVoteReply { refused: Some(reason) }, out);
+        }
+        true
+    }
+
+    /// Records the report of another server: this server is not a voter at that committed position.
+    pub(crate) fn hear_of_removal(
+        &mut self,
+        from: ServerId,
+        committed: Position,
+        rules: &impl RuleSet,
+        out: &mut impl Sink,
+    ) {
+        if self.leads() || committed.index <= self.commit || committed <= self.removed_at {
+            return out.note(|| Note::IgnoresLate { from });
+        }
+        out.note(|| Note::HearsRefusal { from, reason: VoteRefusal::Removed { committed } });
+        if self.log().holds(committed) {
+            self.commit_to(committed.index, |_, index| Note::LearnsCommit { index }, out);
+        } else {
+            self.removed_at = committed;
+        }
+        if !matches!(self.role, Role::Follower { .. }) && !self.may_be_voter() {
+            self.follow(None, rules, out);
+        }
+    }
+}
