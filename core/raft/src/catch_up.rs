@@ -61,8 +61,8 @@ impl Node {
     }
 
     fn arm_catch_up(&self, out: &mut impl Sink) {
-        let patience = self.config.election_timeout.start;
-        out.push(Effect::Arm(Timer::CatchUp, patience..patience));
+        let timeout = self.config.election_timeout.start;
+        out.push(Effect::Arm(Timer::CatchUp, timeout..timeout));
     }
 
     /// Returns how much of the log, or of a snapshot, a server is known to have.
@@ -129,10 +129,10 @@ impl Node {
         if self.members().is_joint() || self.may_change(rules).is_err() || self.awaits_successor() {
             return;
         }
-        let now = self.members();
+        let current = self.members();
         let next = Membership::with_learners(
-            now.voters.iter().copied().chain([server]),
-            now.learners.iter().copied().filter(|id| *id != server),
+            current.voters.iter().copied().chain([server]),
+            current.learners.iter().copied().filter(|id| *id != server),
         );
         self.append_members(next, rules, out);
     }

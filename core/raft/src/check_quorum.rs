@@ -68,8 +68,8 @@ impl Node {
 
     pub(crate) fn arm_quorum(&self, out: &mut impl Sink) {
         if self.config.check_quorum {
-            let every = self.config.election_timeout.start;
-            out.push(Effect::Arm(Timer::Quorum, every..every));
+            let interval = self.config.election_timeout.start;
+            out.push(Effect::Arm(Timer::Quorum, interval..interval));
         }
     }
 

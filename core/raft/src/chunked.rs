@@ -17,23 +17,23 @@ const MIN_SHARED_RUN: usize = 16;
 
 /// A growing list whose clones share all but their last few items, so that a snapshot of a
 /// long run costs little; runs of items are shared with whoever brought them. Items keep their
-/// places: when the start is forgotten, the rest stays where it is.
+/// offsets: when the start is forgotten, the rest stays where it is.
 #[derive(Debug)]
 pub struct Chunked<T> {
     /// In order. A chunk ends where the next one begins, or the tail: what it holds beyond that
     /// was cut off.
     chunks: GroupedList<Chunk<T>>,
-    /// The place of the first item of the tail.
+    /// The offset of the first item of the tail.
     tail_at: usize,
     /// The last items; fewer than [`CHUNK_LEN`].
     tail: Arc<Vec<T>>,
-    /// The place of the first item that is not forgotten.
+    /// The offset of the first item that is not forgotten.
     start: usize,
 }
 
 #[derive(Debug)]
 struct Chunk<T> {
-    /// The place of its first item.
+    /// The offset of its first item.
     at: usize,
     items: Arc<[T]>,
 }
@@ -70,17 +70,17 @@ impl<T> Default for Chunked<T> {
 }
 
 impl<T> Chunked<T> {
-    /// An empty list whose first item will have this place.
-    pub fn starting_at(place: usize) -> Self {
-        Chunked { chunks: GroupedList::default(), tail_at: place, tail: Arc::default(), start: place }
+    /// An empty list whose first item will have this offset.
+    pub fn starting_at(offset: usize) -> Self {
+        Chunked { chunks: GroupedList::default(), tail_at: offset, tail: Arc::default(), start: offset }
     }
 
-    /// The place of the first item.
+    /// The offset of the first item.
     pub fn start(&self) -> usize {
         self.start
     }
 
-    /// The place after the last item; how many items there are, if none was forgotten.
+    /// The offset after the last item; how many items there are, if none was forgotten.
     pub fn end(&self) -> usize {
         self.tail_at + self.tail.len()
     }
@@ -95,16 +95,16 @@ impl<T> Chunked<T> {
         self.len() == 0
     }
 
-    /// The item at a place.
-    pub fn at(&self, place: usize) -> Option<&T> {
-        if place < self.start {
+    /// The item at an offset.
+    pub fn at(&self, offset: usize) -> Option<&T> {
+        if offset < self.start {
             return None;
         }
-        if let Some(inside) = place.checked_sub(self.tail_at) {
+        if let Some(inside) = offset.checked_sub(self.tail_at) {
             return self.tail.get(inside);
         }
-        let chunk = self.chunks.get(self.chunk_of(place))?;
-        chunk.items.get(place - chunk.at)
+        let chunk = self.chunks.get(self.chunk_of(offset))?;
+        chunk.items.get(offset - chunk.at)
     }
 
     /// The last item.
@@ -122,27 +122,27 @@ impl<T> Chunked<T> {
         self.at(self.tail_at.checked_sub(1)?)
     }
 
-    /// The items from a place on.
-    pub fn iter_from(&self, place: usize) -> impl Iterator<Item = &T> {
-        let place = place.max(self.start);
-        let first = if place < self.tail_at { self.chunk_of(place) } else { self.chunks.len() };
-        let head = self.chunk_from(first, place).unwrap_or_default();
+    /// The items from an offset on.
+    pub fn iter_from(&self, offset: usize) -> impl Iterator<Item = &T> {
+        let offset = offset.max(self.start);
+        let first = if offset < self.tail_at { self.chunk_of(offset) } else { self.chunks.len() };
+        let head = self.chunk_from(first, offset).unwrap_or_default();
         let middle = (first + 1..self.chunks.len()).flat_map(|number| self.chunk(number).unwrap_or_default());
-        let tail = self.tail.get(place.saturating_sub(self.tail_at)..).unwrap_or_default();
+        let tail = self.tail.get(offset.saturating_sub(self.tail_at)..).unwrap_or_default();
         head.iter().chain(middle).chain(tail)
     }
 
-    /// The items of a range of places, a piece at a time: as many as lie side by side.
-    pub fn pieces(&self, places: Range<usize>) -> impl Iterator<Item = &[T]> {
-        let mut next = places.start.max(self.start);
+    /// The items of a range of offsets, a piece at a time: as many as lie side by side.
+    pub fn pieces(&self, offsets: Range<usize>) -> impl Iterator<Item = &[T]> {
+        let mut next = offsets.start.max(self.start);
         core::iter::from_fn(move || {
-            let side_by_side = match next.checked_sub(self.tail_at) {
+            let contiguous = match next.checked_sub(self.tail_at) {
                 Some(inside) => self.tail.get(inside..)?,
                 None => self.chunk_from(self.chunk_of(next), next)?,
             };
-            let wanted = side_by_side.len().min(places.end.saturating_sub(next));
+            let wanted = contiguous.len().min(offsets.end.saturating_sub(next));
             next += wanted;
-            (wanted > 0).then_some(&side_by_side[..wanted])
+            (wanted > 0).then_some(&contiguous[..wanted])
         })
     }
 
@@ -151,22 +151,22 @@ impl<T> Chunked<T> {
         self.iter_from(self.start)
     }
 
-    /// The items of one chunk that count, if that chunk begins at this place.
-    pub fn run_at(&self, place: usize) -> Option<&Arc<[T]>> {
-        if place >= self.tail_at || place < self.start {
+    /// The items of one chunk that count, if that chunk begins at this offset.
+    pub fn run_at(&self, offset: usize) -> Option<&Arc<[T]>> {
+        if offset >= self.tail_at || offset < self.start {
             return None;
         }
-        let number = self.chunk_of(place);
+        let number = self.chunk_of(offset);
         let chunk = self.chunks.get(number)?;
-        (chunk.at == place && self.chunk(number)?.len() == chunk.items.len()).then_some(&chunk.items)
+        (chunk.at == offset && self.chunk(number)?.len() == chunk.items.len()).then_some(&chunk.items)
     }
 
-    /// The place after the last item that lies in a run; what follows may move yet.
+    /// The offset after the last item that lies in a run; what follows may move yet.
     pub fn closed(&self) -> usize {
         self.tail_at
     }
 
-    /// The runs that share an allocation and end at one of these places, each with the place of its
+    /// The runs that share an allocation and end at one of these offsets, each with the offset of its
     /// first item.
     pub fn runs_ending_in(&self, ends: RangeInclusive<usize>) -> impl Iterator<Item = (usize, &Arc<[T]>)> {
         let first = self.chunk_of(ends.start().saturating_sub(1));
@@ -177,7 +177,7 @@ impl<T> Chunked<T> {
         runs.skip_while(move |run| end(run) < start).take_while(move |run| end(run) <= last)
     }
 
-    /// Forgets the items before a place.
+    /// Forgets the items before an offset.
     pub fn forget(&mut self, before: usize) {
         let end = self.end();
         self.start = self.start.max(before.min(end));
@@ -189,12 +189,12 @@ impl<T> Chunked<T> {
         self.chunks.forget(whole);
     }
 
-    /// The number of the chunk in which a place lies that is neither forgotten nor in the tail.
-    fn chunk_of(&self, place: usize) -> usize {
+    /// The number of the chunk in which an offset lies that is neither forgotten nor in the tail.
+    fn chunk_of(&self, offset: usize) -> usize {
         let number = match self.chunks.last() {
             // Most of what is looked for came lately.
-            Some(last) if last.at <= place => self.chunks.len(),
-            _ => self.chunks.partition_point(|chunk| chunk.at <= place),
+            Some(last) if last.at <= offset => self.chunks.len(),
+            _ => self.chunks.partition_point(|chunk| chunk.at <= offset),
         };
         number.saturating_sub(1)
     }
@@ -206,24 +206,24 @@ impl<T> Chunked<T> {
         chunk.items.get(..end - chunk.at)
     }
 
-    /// Returns the items of a chunk from a place in it on.
-    fn chunk_from(&self, number: usize, place: usize) -> Option<&[T]> {
-        self.chunk(number)?.get(place - self.chunks.get(number)?.at..)
+    /// Returns the items of a chunk from an offset in it on.
+    fn chunk_from(&self, number: usize, offset: usize) -> Option<&[T]> {
+        self.chunk(number)?.get(offset - self.chunks.get(number)?.at..)
     }
 }
 
 impl<T: Clone> Chunked<T> {
-    /// The item at a place, to be changed; its chunk is copied if it is shared.
-    pub fn at_mut(&mut self, place: usize) -> Option<&mut T> {
-        if place < self.start {
+    /// The item at an offset, to be changed; its chunk is copied if it is shared.
+    pub fn at_mut(&mut self, offset: usize) -> Option<&mut T> {
+        if offset < self.start {
             return None;
         }
-        if let Some(inside) = place.checked_sub(self.tail_at) {
+        if let Some(inside) = offset.checked_sub(self.tail_at) {
             return Arc::make_mut(&mut self.tail).get_mut(inside);
         }
-        let number = self.chunk_of(place);
+        let number = self.chunk_of(offset);
         let chunk = self.chunks.get_mut(number)?;
-        Arc::make_mut(&mut chunk.items).get_mut(place - chunk.at)
+        Arc::make_mut(&mut chunk.items).get_mut(offset - chunk.at)
     }
 
     /// Adds an item at the end.
@@ -269,19 +269,19 @@ impl<T: Clone> Chunked<T> {
         }
     }
 
-    /// Uses the allocation of an equal run for the one that begins at a place: the list stays as it is.
-    pub fn share(&mut self, place: usize, run: &Arc<[T]>)
+    /// Uses the allocation of an equal run for the one that begins at an offset: the list stays as it is.
+    pub fn share(&mut self, offset: usize, run: &Arc<[T]>)
     where
         T: PartialEq,
     {
-        if self.run_at(place).is_some_and(|own| !Arc::ptr_eq(own, run) && own == run)
-            && let Some(chunk) = self.chunks.get_mut(self.chunk_of(place))
+        if self.run_at(offset).is_some_and(|own| !Arc::ptr_eq(own, run) && own == run)
+            && let Some(chunk) = self.chunks.get_mut(self.chunk_of(offset))
         {
             chunk.items = run.clone();
         }
     }
 
-    /// Removes the items from a place on.
+    /// Removes the items from an offset on.
     pub fn truncate(&mut self, end: usize) {
         if end >= self.end() {
             return;
@@ -448,11 +448,12 @@ pub(crate) mod tests {
         assert_eq!((ends(&list), ends(&twin)), ([64, 128, 192].into(), [64, 128, 192].into()));
         assert_eq!((twin.closed(), Chunked::<u32>::default().closed(), list.end()), (192, 0, 200));
         let before = twin.clone();
-        for (place, run) in list.runs_ending_in(0..=usize::MAX) {
-            twin.share(place, run);
+        for (offset, run) in list.runs_ending_in(0..=usize::MAX) {
+            twin.share(offset, run);
         }
         assert_eq!(twin, before);
-        let shared = [64, 128].map(|place| list.run_at(place).zip(twin.run_at(place)).map(|(a, b)| Arc::ptr_eq(a, b)));
+        let shared =
+            [64, 128].map(|offset| list.run_at(offset).zip(twin.run_at(offset)).map(|(a, b)| Arc::ptr_eq(a, b)));
         assert_eq!(shared, [Some(true); 2]);
         let other: Arc<[u32]> = [1; 64].into();
         twin.share(64, &other);
@@ -465,8 +466,8 @@ pub(crate) mod tests {
         let mut list = Chunked::default();
         list.push_run(&run);
         list.push(1);
-        assert_eq!([0, 5, 20].map(|place| list.run_at(place).is_some()), [true, false, false]);
+        assert_eq!([0, 5, 20].map(|offset| list.run_at(offset).is_some()), [true, false, false]);
         list.forget(5);
-        assert_eq!([0, 5].map(|place| list.run_at(place).is_some()), [false, false]);
+        assert_eq!([0, 5].map(|offset| list.run_at(offset).is_some()), [false, false]);
     }
 }

@@ -12,7 +12,7 @@ use crate::step::{Effect, Sink};
 impl Node {
     /// Commits the last entry that a majority stores, if it is of this term (§5.3, §5.4.2).
     pub(crate) fn advance_commit(&mut self, rules: &impl RuleSet, out: &mut impl Sink) -> bool {
-        if !self.leads() {
+        if !self.is_leader() {
             return false;
         }
         let index = self.members().agreed_index(self.commit, rules, |id| self.stored_by(id));
@@ -69,18 +69,18 @@ impl Node {
 
     fn announce_commit(&mut self, out: &mut impl Sink) {
         let Role::Leader { followers, .. } = &self.role else { return };
-        for place in 0..followers.len() {
-            self.announce_commit_to(place, out);
+        for slot in 0..followers.len() {
+            self.announce_commit_to(slot, out);
         }
     }
 
     /// Sends a follower the commit index if it is new for the follower.
-    pub(crate) fn announce_commit_to(&mut self, place: usize, out: &mut impl Sink) {
+    pub(crate) fn announce_commit_to(&mut self, slot: usize, out: &mut impl Sink) {
         let commit = self.commit;
-        if let Some(progress) = self.follower_mut(place)
+        if let Some(progress) = self.follower_mut(slot)
             && progress.told < commit.min(progress.matched)
         {
-            self.send_commit(place, out);
+            self.send_empty_append(slot, out);
         }
     }
 

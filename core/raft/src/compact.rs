@@ -47,7 +47,7 @@ impl<K, V> SortedMap<K, V> {
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    fn place_of<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn position_of<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -59,7 +59,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place_of(key).ok().map(|place| &self.0[place].1)
+        self.position_of(key).ok().map(|position| &self.0[position].1)
     }
 
     /// Returns the value of a key, to change it.
@@ -67,16 +67,16 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place_of(key).ok().map(|place| &mut self.0[place].1)
+        self.position_of(key).ok().map(|position| &mut self.0[position].1)
     }
 
     /// Returns the value of a key. A new key gets the result of `new` first.
     pub fn get_or_insert_with(&mut self, key: K, new: impl FnOnce() -> V) -> &mut V {
-        let place = self.place_of(&key).unwrap_or_else(|place| {
-            self.0.insert(place, (key, new()));
-            place
+        let position = self.position_of(&key).unwrap_or_else(|position| {
+            self.0.insert(position, (key, new()));
+            position
         });
-        &mut self.0[place].1
+        &mut self.0[position].1
     }
 
     /// Returns the value of a key. A new key gets the default first.
@@ -89,10 +89,10 @@ impl<K: Ord, V> SortedMap<K, V> {
 
     /// Sets the value of a key, and returns the old one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place_of(&key) {
-            Ok(place) => Some(core::mem::replace(&mut self.0[place].1, value)),
-            Err(place) => {
-                self.0.insert(place, (key, value));
+        match self.position_of(&key) {
+            Ok(position) => Some(core::mem::replace(&mut self.0[position].1, value)),
+            Err(position) => {
+                self.0.insert(position, (key, value));
                 None
             }
         }
@@ -103,7 +103,7 @@ impl<K: Ord, V> SortedMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place_of(key).ok().map(|place| self.0.remove(place).1)
+        self.position_of(key).ok().map(|position| self.0.remove(position).1)
     }
 }
 
@@ -142,12 +142,12 @@ impl<T: Ord> SortedSet<T> {
 
     /// Adds an item. Returns true if it is new.
     pub fn insert(&mut self, item: T) -> bool {
-        self.0.binary_search(&item).map_err(|place| self.0.insert(place, item)).is_err()
+        self.0.binary_search(&item).map_err(|position| self.0.insert(position, item)).is_err()
     }
 
     /// Removes an item. Returns true if it was there.
     pub fn remove(&mut self, item: &T) -> bool {
-        self.0.binary_search(item).map(|place| self.0.remove(place)).is_ok()
+        self.0.binary_search(item).map(|position| self.0.remove(position)).is_ok()
     }
 
     /// Removes the items below this one.
@@ -207,22 +207,22 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
 
 /// Sorts a list by a comparison. Equal items keep their order.
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
-    for (place, other) in swaps(items.len(), &|one, other| compare(&items[one], &items[other])).iter().enumerate() {
-        items.swap(place, *other);
+    for (position, other) in swaps(items.len(), &|one, other| compare(&items[one], &items[other])).iter().enumerate() {
+        items.swap(position, *other);
     }
 }
 
-/// Returns the place with which each place is swapped in turn. It knows no type, so all sorts share its code.
+/// Returns the position with which each position is swapped in turn. It knows no type, so all sorts share its code.
 fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
-    if (1..count).all(|place| compare(place - 1, place).is_le()) {
+    if (1..count).all(|position| compare(position - 1, position).is_le()) {
         return Vec::new();
     }
     let mut sources: Vec<usize> = (0..count).collect();
     sources.sort_unstable_by(|one, other| compare(*one, *other).then(one.cmp(other)));
-    for place in 0..count {
-        // An earlier swap has moved the item of an earlier place.
-        while sources[place] < place {
-            sources[place] = sources[sources[place]];
+    for position in 0..count {
+        // An earlier swap has moved the item of an earlier position.
+        while sources[position] < position {
+            sources[position] = sources[sources[position]];
         }
     }
     sources

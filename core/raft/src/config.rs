@@ -117,7 +117,7 @@ impl Default for Config {
 
 impl Config {
     /// Returns true if servers remember the time since they heard from a leader.
-    pub(crate) fn keeps_lease(&self) -> bool {
+    pub(crate) fn tracks_leader_contact(&self) -> bool {
         self.check_quorum || self.election != Election::Plain
     }
 

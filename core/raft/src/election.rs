@@ -17,7 +17,7 @@ use crate::step::{Effect, Sink, Timer};
 impl Node {
     /// Handles the end of the election timeout: starts an election, or asks for pre-votes first.
     pub(crate) fn election_timeout(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        if !self.leads() && !self.may_campaign(out) {
+        if !self.is_leader() && !self.may_campaign(out) {
             // The known leader has sent nothing. Clients are no longer redirected to it.
             return self.follow(None, rules, out);
         }
@@ -30,7 +30,7 @@ impl Node {
 
     /// Increment the term, vote for itself, ask all others (§5.2).
     pub(crate) fn campaign(&mut self, cause: Cause, rules: &impl RuleSet, out: &mut impl Sink) {
-        if self.leads() || !self.may_campaign(out) {
+        if self.is_leader() || !self.may_campaign(out) {
             return;
         }
         self.fail_reads(None, out);
@@ -108,7 +108,7 @@ impl Node {
         match (&self.role, refused) {
             (Role::Candidate { .. }, None) => self.count_vote(from, rules, out),
             (Role::Candidate { .. }, Some(reason)) => out.note(|| Note::HearsRefusal { from, reason }),
-            (_, None) => out.note(|| Note::LateVote { from, leads: self.leads() }),
+            (_, None) => out.note(|| Note::LateVote { from, leads: self.is_leader() }),
             _ => out.note(|| Note::IgnoresLate { from }),
         }
     }

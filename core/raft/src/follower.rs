@@ -11,7 +11,7 @@ use crate::step::Sink;
 
 impl Node {
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
-    pub(crate) fn receive_append(
+    pub(crate) fn receive_append_entries(
         &mut self,
         from: ServerId,
         previous: Position,
@@ -84,20 +84,26 @@ impl Node {
         }
     }
 
-    /// Follows the leader of the term `led` and restarts the election timer (§5.2). Only with a broken rule, `led` is
+    /// Follows the leader of the term `leader_term` and restarts the election timer (§5.2). Only with a broken rule, `leader_term` is
     /// not this server's term.
-    pub(crate) fn recognise_leader(&mut self, leader: ServerId, led: Term, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn recognise_leader(
+        &mut self,
+        leader: ServerId,
+        leader_term: Term,
+        rules: &impl RuleSet,
+        out: &mut impl Sink,
+    ) {
         let term = self.term();
         let known = match self.role {
             Role::Follower { leader, .. } => leader,
-            _ if led != term => None,
+            _ if leader_term != term => None,
             _ => {
                 self.note_step_down(StepDown::LostTo { leader }, out);
                 None
             }
         };
         if known != Some(leader) {
-            out.note(|| Note::Follows { leader, term: led });
+            out.note(|| Note::Follows { leader, term: leader_term });
             // Only a broken rule lets a vote end within its term.
             if rules.vote_lapses(term, term) {
                 self.storage.set_state(HardState { term, voted_for: None });

@@ -16,25 +16,25 @@ pub(crate) struct GroupedList<T> {
     /// The last items, fewer than [`GROUP_LEN`].
     open: Vec<T>,
     /// So many items at the front were taken away; they are fewer than a group.
-    gone: usize,
+    forgotten: usize,
 }
 
 impl<T> Default for GroupedList<T> {
     fn default() -> Self {
-        GroupedList { sealed: Vec::new(), open: Vec::new(), gone: 0 }
+        GroupedList { sealed: Vec::new(), open: Vec::new(), forgotten: 0 }
     }
 }
 
 impl<T> GroupedList<T> {
     pub(crate) fn len(&self) -> usize {
-        self.sealed.len() * GROUP_LEN + self.open.len() - self.gone
+        self.sealed.len() * GROUP_LEN + self.open.len() - self.forgotten
     }
 
     pub(crate) fn get(&self, number: usize) -> Option<&T> {
-        let place = number + self.gone;
-        match self.sealed.get(place / GROUP_LEN) {
-            Some(group) => group.get(place % GROUP_LEN),
-            None => self.open.get(place - self.sealed.len() * GROUP_LEN),
+        let offset = number + self.forgotten;
+        match self.sealed.get(offset / GROUP_LEN) {
+            Some(group) => group.get(offset % GROUP_LEN),
+            None => self.open.get(offset - self.sealed.len() * GROUP_LEN),
         }
     }
 
@@ -45,7 +45,7 @@ impl<T> GroupedList<T> {
     /// Returns the number of leading items for which a condition is true.
     pub(crate) fn partition_point(&self, before: impl Fn(&T) -> bool) -> usize {
         let inside = |items: &[T]| items.partition_point(&before);
-        let place = match self.open.first() {
+        let offset = match self.open.first() {
             Some(first) if before(first) => self.sealed.len() * GROUP_LEN + inside(&self.open),
             _ => {
                 let next = self.sealed.partition_point(|group| group.first().is_some_and(&before));
@@ -53,17 +53,17 @@ impl<T> GroupedList<T> {
                 last * GROUP_LEN + inside(&self.sealed[last])
             }
         };
-        place.saturating_sub(self.gone)
+        offset.saturating_sub(self.forgotten)
     }
 }
 
 impl<T: Clone> GroupedList<T> {
     pub(crate) fn get_mut(&mut self, number: usize) -> Option<&mut T> {
-        let place = number + self.gone;
+        let offset = number + self.forgotten;
         let sealed = self.sealed.len() * GROUP_LEN;
-        match self.sealed.get_mut(place / GROUP_LEN) {
-            Some(group) => Arc::make_mut(group).get_mut(place % GROUP_LEN),
-            None => self.open.get_mut(place - sealed),
+        match self.sealed.get_mut(offset / GROUP_LEN) {
+            Some(group) => Arc::make_mut(group).get_mut(offset % GROUP_LEN),
+            None => self.open.get_mut(offset - sealed),
         }
     }
 
@@ -75,7 +75,7 @@ impl<T: Clone> GroupedList<T> {
     }
 
     pub(crate) fn truncate(&mut self, len: usize) {
-        let end = (len + self.gone).min(self.sealed.len() * GROUP_LEN + self.open.len());
+        let end = (len + self.forgotten).min(self.sealed.len() * GROUP_LEN + self.open.len());
         match end.checked_sub(self.sealed.len() * GROUP_LEN) {
             Some(open) => self.open.truncate(open),
             None => {
@@ -87,13 +87,13 @@ impl<T: Clone> GroupedList<T> {
 
     /// Takes away so many items at the front.
     pub(crate) fn forget(&mut self, items: usize) {
-        self.gone += items.min(self.len());
-        let whole = (self.gone / GROUP_LEN).min(self.sealed.len());
+        self.forgotten += items.min(self.len());
+        let whole = (self.forgotten / GROUP_LEN).min(self.sealed.len());
         self.sealed.drain(..whole);
-        self.gone -= whole * GROUP_LEN;
+        self.forgotten -= whole * GROUP_LEN;
         if self.sealed.is_empty() {
-            self.open.drain(..self.gone);
-            self.gone = 0;
+            self.open.drain(..self.forgotten);
+            self.forgotten = 0;
         }
     }
 }
@@ -113,20 +113,20 @@ mod tests {
                 list.truncate(keep);
             }
             if n % 61 == 0 {
-                let gone = plain.len() * (n % 3) / 17;
-                plain.drain(..gone);
-                list.forget(gone);
+                let forgotten = plain.len() * (n % 3) / 17;
+                plain.drain(..forgotten);
+                list.forget(forgotten);
             }
             for m in 0..n % 7 {
                 plain.push(n * 10 + m);
                 list.push(n * 10 + m);
             }
             assert_eq!((list.len(), list.last()), (plain.len(), plain.last()));
-            let place = plain.len() * (n % 13) / 12;
-            assert_eq!(list.get(place), plain.get(place));
-            let wanted = plain.get(place).copied().unwrap_or(usize::MAX);
+            let offset = plain.len() * (n % 13) / 12;
+            assert_eq!(list.get(offset), plain.get(offset));
+            let wanted = plain.get(offset).copied().unwrap_or(usize::MAX);
             assert_eq!(list.partition_point(|item| *item <= wanted), plain.partition_point(|item| *item <= wanted));
-            assert_eq!(list.get_mut(place), plain.get_mut(place));
+            assert_eq!(list.get_mut(offset), plain.get_mut(offset));
         }
         assert!(plain.len() > 4 * GROUP_LEN);
     }

@@ -144,7 +144,7 @@ impl Payload {
     }
 }
 
-/// One entry of the log. Its index is its place.
+/// One entry of the log. It does not store its index.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Entry {
@@ -235,7 +235,7 @@ pub struct Batch {
 pub struct Log {
     /// The last entry that is gone: its term is still known, for the consistency check (§7).
     base: Position,
-    /// The entry with index `i` has the place `i - 1`.
+    /// The entry with index `i` has the offset `i - 1`.
     entries: Chunked<Entry>,
 }
 
@@ -283,7 +283,7 @@ impl Log {
         self.term(position.index) == Some(position.term)
     }
 
-    /// The last position up to an index whose entry is not newer than a term: a place that may
+    /// The last position up to an index whose entry is not newer than a term: a position that may
     /// agree with another log that has an entry of that term there (§5.3, one step a term).
     pub fn last_not_newer(&self, index: Index, term: Term) -> Position {
         let mut index = index.min(self.last_index());
@@ -332,7 +332,7 @@ impl Log {
     /// index: what [`Log::share`] of an equal log can use.
     pub fn runs_ending_in(&self, last: RangeInclusive<Index>) -> impl Iterator<Item = (Index, &Arc<[Entry]>)> {
         let ends = last.start().0 as usize..=last.end().0 as usize;
-        self.entries.runs_ending_in(ends).map(|(place, run)| (Index(place as u64 + 1), run))
+        self.entries.runs_ending_in(ends).map(|(offset, run)| (Index(offset as u64 + 1), run))
     }
 
     /// Uses the memory of an equal run of entries for the one that begins at `first`; nothing else
@@ -348,30 +348,31 @@ impl Log {
 
     /// The entries from an index on that go into one message, shared.
     pub fn entries_from(&self, from: Index, batch: Batch) -> Entries {
-        let place = from.previous().0 as usize;
+        let offset = from.previous().0 as usize;
         if from >= self.last_index() {
             return match self.entry(from) {
                 Some(entry) => Entries(EntryRun::One(entry.clone())),
                 None => Entries::default(),
             };
         }
-        if let Some(run) = self.whole_run(place, batch) {
+        if let Some(run) = self.whole_run(offset, batch) {
             return run.clone().into();
         }
         let mut bytes = 0;
-        let entries = self.entries.iter_from(place).take(batch.entries.max(1));
-        let fits = entries.enumerate().take_while(|(place, entry)| {
+        let entries = self.entries.iter_from(offset).take(batch.entries.max(1));
+        let fits = entries.enumerate().take_while(|(offset, entry)| {
             bytes += entry.payload.len();
-            *place == 0 || bytes <= batch.bytes
+            *offset == 0 || bytes <= batch.bytes
         });
         fits.map(|(_, entry)| entry.clone()).collect()
     }
 
-    /// Returns the content of a message that begins at a place, if its entries arrived together and are still stored
+    /// Returns the content of a message that begins at an offset, if its entries arrived together and are still stored
     /// together.
-    fn whole_run(&self, place: usize, batch: Batch) -> Option<&Arc<[Entry]>> {
-        let run = self.entries.run_at(place)?;
-        let ends = run.len() == batch.entries || (run.len() < batch.entries && place + run.len() == self.entries.end());
+    fn whole_run(&self, offset: usize, batch: Batch) -> Option<&Arc<[Entry]>> {
+        let run = self.entries.run_at(offset)?;
+        let ends =
+            run.len() == batch.entries || (run.len() < batch.entries && offset + run.len() == self.entries.end());
         let fits = || batch.bytes == usize::MAX || run.iter().map(|e| e.payload.len()).sum::<usize>() <= batch.bytes;
         (ends && fits()).then_some(run)
     }

@@ -235,7 +235,7 @@ impl Message {
     }
 
     /// Returns true if the sender is a leader that replicates its log. The receiver follows it.
-    pub(crate) fn is_of_a_leader(&self) -> bool {
+    pub(crate) fn is_from_leader(&self) -> bool {
         use Message::{AppendEntries, Heartbeat, InstallSnapshot, StreamEntries};
         matches!(self, AppendEntries { .. } | InstallSnapshot { .. } | Heartbeat { .. } | StreamEntries { .. })
     }

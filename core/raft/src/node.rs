@@ -102,7 +102,8 @@ crate::clone_by_field!(Node {
 
 impl Role {
     /// A follower without a known leader (§5.2).
-    pub(crate) const FRESH: Role = Role::Follower { leader: None, in_touch: false, stream: FollowerStream::CLOSED };
+    pub(crate) const FOLLOWER_WITHOUT_LEADER: Role =
+        Role::Follower { leader: None, in_touch: false, stream: FollowerStream::CLOSED };
 }
 
 impl Node {
@@ -117,7 +118,7 @@ impl Node {
             storage: Storage::new(disk),
             commit: included,
             applied: included,
-            role: Role::FRESH,
+            role: Role::FOLLOWER_WITHOUT_LEADER,
             partial_snapshot: None,
             forwarded_reads: VecDeque::new(),
             respects_lease: false,
@@ -159,7 +160,7 @@ impl Node {
             Timer::Lease => self.leader_contact_timeout(),
             Timer::Quorum => self.check_quorum(rules, out),
             Timer::Transfer => self.give_up_transfer(rules, out),
-            Timer::ReadLease | Timer::OtherReadLease => self.lose_read_lease(timer, rules),
+            Timer::ReadLease | Timer::OtherReadLease => self.read_lease_timeout(timer, rules),
             Timer::CatchUp => self.catch_up_timeout(out),
             Timer::Stream => self.stream_timeout(out),
         }
@@ -167,10 +168,10 @@ impl Node {
 
     /// Changes the settings of a running server. A timer uses them when it is started again.
     pub fn configure(&mut self, config: Config, out: &mut impl Sink) {
-        let watched = self.config.check_quorum;
+        let had_check_quorum = self.config.check_quorum;
         self.config = config;
         self.end_read_leases();
-        if self.leads() && !watched {
+        if self.is_leader() && !had_check_quorum {
             self.begin_quorum_checks(out);
         }
     }
@@ -202,34 +203,34 @@ impl Node {
 
     /// Becomes (or stays) a follower of the current term.
     pub(crate) fn follow(&mut self, leader: Option<ServerId>, rules: &impl RuleSet, out: &mut impl Sink) {
-        let goes_on = matches!(self.role, Role::Follower { leader: known, .. } if known == leader);
-        if !goes_on {
+        let same_leader = matches!(self.role, Role::Follower { leader: known, .. } if known == leader);
+        if !same_leader {
             self.fail_reads(leader, out);
         }
         if let Role::Leader { followers, .. } = &mut self.role {
             // With the paper's rules this keeps nothing: another leader can replace the entries that matched.
             followers.retain(|known| rules.match_outlives(known.matched) > Index(0));
             self.former_followers = core::mem::take(followers);
-            for timer in Timer::OF_A_LEADER {
+            for timer in Timer::LEADER_ONLY {
                 out.push(Effect::Disarm(timer));
             }
             self.arm_election(out);
         }
-        let in_touch = leader.is_some() && self.config.keeps_lease();
+        let in_touch = leader.is_some() && self.config.tracks_leader_contact();
         if in_touch {
-            let least = self.config.election_timeout.start;
-            out.push_with(|| Effect::Arm(Timer::Lease, least..least));
+            let min_timeout = self.config.election_timeout.start;
+            out.push_with(|| Effect::Arm(Timer::Lease, min_timeout..min_timeout));
             self.respect_lease();
         }
         match &mut self.role {
             // The stream stays open as long as the leader is the same.
-            Role::Follower { in_touch: touch, .. } if goes_on => *touch = in_touch,
+            Role::Follower { in_touch: touch, .. } if same_leader => *touch = in_touch,
             role => *role = Role::Follower { leader, in_touch, stream: FollowerStream::CLOSED },
         }
     }
 
     pub(crate) fn note_step_down(&self, reason: StepDown, out: &mut impl Sink) {
-        let led = self.leads();
+        let led = self.is_leader();
         out.note(|| Note::StepsDown { reason, led });
     }
 
@@ -244,7 +245,7 @@ impl Node {
 
     /// Restarts the election timer after a message, if the rule says so.
     pub(crate) fn reset_timer(&self, contact: Contact, rules: &impl RuleSet, out: &mut impl Sink) {
-        if !self.leads() && rules.resets_timer(contact == Contact::Leader, contact == Contact::GrantedVote) {
+        if !self.is_leader() && rules.resets_timer(contact == Contact::Leader, contact == Contact::GrantedVote) {
             self.arm_election(out);
         }
     }
@@ -312,7 +313,7 @@ impl Node {
         self.storage.term()
     }
 
-    pub(crate) fn leads(&self) -> bool {
+    pub(crate) fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 }

@@ -14,7 +14,7 @@ use crate::step::Sink;
 impl Node {
     /// Asks all other voters for a pre-vote in the next term. Neither the term nor the vote changes.
     pub(crate) fn pre_campaign(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        if self.leads() || !self.may_campaign(out) {
+        if self.is_leader() || !self.may_campaign(out) {
             return;
         }
         self.fail_reads(None, out);

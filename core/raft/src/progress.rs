@@ -83,7 +83,7 @@ pub struct Sent {
     /// The size of its commands in bytes.
     bytes: usize,
     /// The number of heartbeats that were sent before it.
-    beat: u64,
+    heartbeats: u64,
 }
 
 impl Sent {
@@ -123,7 +123,7 @@ impl Window {
     /// Returns true if the oldest message is lost: a heartbeat that was sent well after it has a reply, and the message
     /// has none.
     fn is_lost(&self, answered: u64) -> bool {
-        self.sent.front().is_some_and(|first| first.beat + 1 < answered)
+        self.sent.front().is_some_and(|first| first.heartbeats + 1 < answered)
     }
 }
 
@@ -159,10 +159,10 @@ impl Progress {
             State::Snapshot { snapshot, .. } if matched >= snapshot.last.index => self.probe(),
             State::Snapshot { .. } => {}
         }
-        let news = matched > self.matched;
+        let is_new = matched > self.matched;
         self.matched = self.matched.max(matched);
         self.next = self.next.max(self.matched.next());
-        news
+        is_new
     }
 
     /// Returns true if it can be sent entries now: those from its next one to the leader's last.
@@ -183,9 +183,9 @@ impl Progress {
     }
 
     /// Records that entries were sent.
-    pub fn sent(&mut self, entries: &[Entry], beat: u64) {
+    pub fn sent(&mut self, entries: &[Entry], heartbeats: u64) {
         let Some(last) = entries.len().checked_sub(1).map(|more| Index(self.next.0 + more as u64)) else { return };
-        let sent = Sent { last, bytes: entries.iter().map(|entry| entry.payload.len()).sum(), beat };
+        let sent = Sent { last, bytes: entries.iter().map(|entry| entry.payload.len()).sum(), heartbeats };
         match &mut self.state {
             State::Probe { in_flight } => *in_flight = Some(sent),
             State::Replicate { window } | State::Stream { window, .. } => {
@@ -209,20 +209,20 @@ impl Progress {
         self.state = State::Probe { in_flight: None };
     }
 
-    /// Records that the follower rejected entries after `previous`, and that its log can match up to `agrees`. Returns
+    /// Records that the follower rejected entries after `previous`, and that its log can match up to `possible_match`. Returns
     /// false for an outdated rejection.
-    pub(crate) fn back_off(&mut self, previous: Index, agrees: Index) -> bool {
-        let news = match &self.state {
+    pub(crate) fn back_off(&mut self, previous: Index, possible_match: Index) -> bool {
+        let is_new = match &self.state {
             State::Probe { .. } => previous > self.matched && previous == self.next.previous(),
             // Messages can overtake each other, so an earlier message can be rejected after a later one.
             State::Replicate { .. } => previous > self.matched && previous < self.next,
             State::Snapshot { .. } | State::Stream { .. } => false,
         };
-        if news {
+        if is_new {
             self.probe();
-            self.next = previous.min(agrees.next()).max(self.matched.next());
+            self.next = previous.min(possible_match.next()).max(self.matched.next());
         }
-        news
+        is_new
     }
 
     /// Returns true if a rejection shows that the follower has lost entries: its log ends at `last`, before an entry that
@@ -232,8 +232,8 @@ impl Progress {
     }
 
     /// Forgets what the follower had, because it has lost entries. Only replies from this round on count.
-    pub(crate) fn reset_after_loss(&mut self, agrees: Index, round: u64, last: Index) {
-        self.next = agrees.next();
+    pub(crate) fn reset_after_loss(&mut self, possible_match: Index, round: u64, last: Index) {
+        self.next = possible_match.next();
         (self.matched, self.told) = (Index(0), Index(0));
         (self.first_valid_round, self.last_index_at_reset, self.suspects_loss) = (round, last, false);
         match &mut self.state {
@@ -248,20 +248,20 @@ impl Progress {
         matches!(self.state, State::Replicate { .. })
     }
 
-    /// Returns true if a reply to this round, which started after `beat` heartbeats, shows that older messages are
+    /// Returns true if a reply to this round, which started after `heartbeats` heartbeats, shows that older messages are
     /// overdue. They or their replies may be lost.
-    pub(crate) fn is_overdue(&self, round: u64, beat: u64) -> bool {
+    pub(crate) fn is_overdue(&self, round: u64, heartbeats: u64) -> bool {
         let State::Replicate { window } = &self.state else { return false };
-        round > self.answered && window.sent.front().is_some_and(|first| first.beat < beat)
+        round > self.answered && window.sent.front().is_some_and(|first| first.heartbeats < heartbeats)
     }
 
-    /// Records the reply to a round that started after `beat` heartbeats. Returns true if older messages are lost and
+    /// Records the reply to a round that started after `heartbeats` heartbeats. Returns true if older messages are lost and
     /// must be sent again.
-    pub fn answered(&mut self, round: u64, beat: u64) -> bool {
+    pub fn answered(&mut self, round: u64, heartbeats: u64) -> bool {
         self.answered = self.answered.max(round);
         let lost = match &self.state {
-            State::Probe { in_flight } => in_flight.is_some_and(|sent| sent.is_long() && sent.beat < beat),
-            State::Replicate { window } => window.is_lost(beat),
+            State::Probe { in_flight } => in_flight.is_some_and(|sent| sent.is_long() && sent.heartbeats < heartbeats),
+            State::Replicate { window } => window.is_lost(heartbeats),
             State::Snapshot { .. } | State::Stream { .. } => false,
         };
         if lost {
@@ -309,7 +309,7 @@ mod tests {
         let mut window = Window::default();
         [(5, 1), (6, 1), (7, 2)]
             .into_iter()
-            .for_each(|(last, beat)| window.send(Sent { last: Index(last), bytes: 10, beat }));
+            .for_each(|(last, heartbeats)| window.send(Sent { last: Index(last), bytes: 10, heartbeats }));
         let state = State::Replicate { window };
         Progress { next: Index(8), matched: Index(4), state, ..Progress::new(ServerId(2), Index(0)) }
     }
@@ -351,17 +351,17 @@ mod tests {
         assert_eq!((progress.next, &progress.state), (Index(8), &State::Probe { in_flight: None }));
     }
 
-    fn probing(bytes: usize, beat: u64) -> Progress {
-        let state = State::Probe { in_flight: Some(Sent { last: Index(5), bytes, beat }) };
+    fn probing(bytes: usize, heartbeats: u64) -> Progress {
+        let state = State::Probe { in_flight: Some(Sent { last: Index(5), bytes, heartbeats }) };
         Progress { next: Index(5), matched: Index(3), state, ..Progress::new(ServerId(2), Index(0)) }
     }
 
     /// A long message may still be on its way, so it is lost only if a later heartbeat was answered.
     #[test]
     fn a_long_message_is_lost_when_a_later_heartbeat_is_answered() {
-        for (bytes, beat, lost) in [(1_025, 3, false), (1_025, 2, false), (1_025, 4, true), (1_024, 4, false)] {
+        for (bytes, heartbeats, lost) in [(1_025, 3, false), (1_025, 2, false), (1_025, 4, true), (1_024, 4, false)] {
             let mut progress = probing(bytes, 3);
-            assert_eq!(progress.answered(1, beat), lost, "{bytes} bytes, {beat} heartbeats");
+            assert_eq!(progress.answered(1, heartbeats), lost, "{bytes} bytes, {heartbeats} heartbeats");
             assert_eq!(matches!(progress.state, State::Probe { in_flight: None }), lost);
         }
     }
@@ -369,7 +369,7 @@ mod tests {
     #[test]
     fn messages_are_overdue_when_a_new_round_overtook_them() {
         let progress = Progress { answered: 5, ..replicating() };
-        let overdue = |round, beat| progress.is_overdue(round, beat);
+        let overdue = |round, heartbeats| progress.is_overdue(round, heartbeats);
         assert_eq!([overdue(5, 9), overdue(6, 1), overdue(6, 2)], [false, false, true]);
         assert!(!Progress::new(ServerId(2), Index(9)).is_overdue(1, 9));
     }

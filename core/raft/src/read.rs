@@ -91,7 +91,7 @@ impl LeaderReads {
     /// Returns the timer of the current lease.
     pub(crate) fn lease(&self) -> Option<Timer> {
         let holds = |lease: &Option<ReadLease>| lease.is_some_and(|lease| lease.confirmed);
-        self.leases.iter().position(holds).map(|place| LEASE_TIMERS[place])
+        self.leases.iter().position(holds).map(|position| LEASE_TIMERS[position])
     }
 
     /// Returns true if no read and no lease waits for a round to be answered.
@@ -142,10 +142,10 @@ impl Node {
         index: Option<Index>,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.forwarded_reads.iter().position(|waiting| *waiting == id) else {
+        let Some(position) = self.forwarded_reads.iter().position(|waiting| *waiting == id) else {
             return out.note(|| Note::IgnoresLate { from });
         };
-        self.forwarded_reads.remove(place);
+        self.forwarded_reads.remove(position);
         match index {
             Some(index) => self.answer_read(ReadOrigin::Local(id), index, out),
             None => self.fail_read(ReadOrigin::Local(id), None, out),
@@ -187,10 +187,10 @@ impl Node {
         }
         // Reads that arrive during a round share the next one.
         let round = reads.round + 1;
-        let on_its_way = reads.waiting.front().is_some_and(|waiting| waiting.round <= reads.round);
+        let round_in_flight = reads.waiting.front().is_some_and(|waiting| waiting.round <= reads.round);
         reads.waiting.push_back(PendingRead { origin, index, round });
         out.note(|| Note::HoldsRead { index, round });
-        if !on_its_way {
+        if !round_in_flight {
             self.begin_round(false, rules, out);
         }
     }

@@ -39,24 +39,24 @@ impl Node {
         if !leases || reads.sent_timeout_now || length == Time::ZERO {
             return;
         }
-        if let Some(place) = reads.leases.iter().position(Option::is_none) {
-            reads.leases[place] = Some(ReadLease { round, confirmed: false });
-            out.push(Effect::Arm(LEASE_TIMERS[place], length..length));
+        if let Some(slot) = reads.leases.iter().position(Option::is_none) {
+            reads.leases[slot] = Some(ReadLease { round, confirmed: false });
+            out.push(Effect::Arm(LEASE_TIMERS[slot], length..length));
         }
     }
 
     /// Confirms a lease after a majority has answered its round. These voters vote for no other candidate for a minimum
     /// election timeout on their own clocks. The new lease replaces the old one.
     pub(crate) fn extend_lease(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        for place in 0..LEASE_TIMERS.len() {
+        for slot in 0..LEASE_TIMERS.len() {
             let Role::Leader { reads, .. } = &self.role else { return };
-            let Some(ReadLease { round, confirmed: false }) = reads.leases[place] else { continue };
+            let Some(ReadLease { round, confirmed: false }) = reads.leases[slot] else { continue };
             if !self.is_confirmed(round, rules) {
                 continue;
             }
             let Role::Leader { reads, .. } = &mut self.role else { return };
-            reads.leases[place] = Some(ReadLease { round, confirmed: true });
-            let other = 1 - place;
+            reads.leases[slot] = Some(ReadLease { round, confirmed: true });
+            let other = 1 - slot;
             if reads.leases[other].take_if(|other| other.round < round).is_some() {
                 out.push(Effect::Disarm(LEASE_TIMERS[other]));
             }
@@ -64,11 +64,11 @@ impl Node {
     }
 
     /// Ends a lease whose time is over.
-    pub(crate) fn lose_read_lease(&mut self, timer: Timer, rules: &impl RuleSet) {
+    pub(crate) fn read_lease_timeout(&mut self, timer: Timer, rules: &impl RuleSet) {
         if let Role::Leader { reads, .. } = &mut self.role
-            && let Some(place) = LEASE_TIMERS.iter().position(|of| *of == timer)
+            && let Some(slot) = LEASE_TIMERS.iter().position(|of| *of == timer)
         {
-            reads.leases[place].take_if(|lease| rules.lease_ends(lease.confirmed));
+            reads.leases[slot].take_if(|lease| rules.lease_ends(lease.confirmed));
         }
     }
 
@@ -100,8 +100,8 @@ impl Node {
     /// forgotten it.
     pub(crate) fn respect_lease_at_start(&mut self, out: &mut impl Sink) {
         if self.term() > Term(0) && self.config.leases() {
-            let least = self.config.election_timeout.start;
-            out.push(Effect::Arm(Timer::Lease, least..least));
+            let min_timeout = self.config.election_timeout.start;
+            out.push(Effect::Arm(Timer::Lease, min_timeout..min_timeout));
             self.respect_lease();
         }
     }

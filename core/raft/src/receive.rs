@@ -40,8 +40,8 @@ impl Node {
             Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
             _ => stale,
         };
-        if !outdated && message.is_of_a_leader() {
-            if self.leads() {
+        if !outdated && message.is_from_leader() {
+            if self.is_leader() {
                 // Two leaders of one term are impossible, except with a broken rule. They then continue.
                 return;
             }
@@ -54,14 +54,14 @@ impl Node {
             // Committed entries stay committed, whatever the term of the message is.
             Message::RequestVoteReply { refused: Some(VoteRefusal::Removed { committed }) }
             | Message::PreVoteReply { refused: Some(VoteRefusal::Removed { committed }), .. } => {
-                self.hear_of_removal(from, committed, rules, out);
+                self.receive_removal(from, committed, rules, out);
             }
             message if outdated => self.receive_stale(from, term, &message, rules, out),
             Message::AppendEntries { previous, entries, commit, round } => {
-                self.receive_append(from, previous, entries, commit, round, rules, out);
+                self.receive_append_entries(from, previous, entries, commit, round, rules, out);
             }
             Message::InstallSnapshot { last, membership, offset, of, piece } => {
-                self.receive_piece(from, last, membership, offset, of, &piece, rules, out);
+                self.receive_snapshot_chunk(from, last, membership, offset, of, &piece, rules, out);
             }
             Message::Heartbeat { commit, sent, round } => self.receive_heartbeat(from, commit, sent, round, rules, out),
             Message::TimeoutNow => self.receive_timeout_now(from, rules, out),
@@ -71,12 +71,14 @@ impl Node {
             _ if newer => {}
             Message::PreVoteReply { next, refused } => self.receive_pre_vote(from, next, refused, rules, out),
             Message::RequestVoteReply { refused } => self.receive_vote(from, refused, rules, out),
-            Message::AppendAccepted { matched, round } => self.receive_accepted(from, matched, round, rules, out),
+            Message::AppendAccepted { matched, round } => {
+                self.receive_append_accepted(from, matched, round, rules, out)
+            }
             Message::AppendRefused { previous, last, hint, round } => {
-                self.receive_refused(from, previous, last, hint, round, rules, out);
+                self.receive_append_refused(from, previous, last, hint, round, rules, out);
             }
             Message::PieceAccepted { last, offset, received } => {
-                self.receive_piece_accepted(from, last, offset, received, out);
+                self.receive_chunk_accepted(from, last, offset, received, out);
             }
             Message::ReadIndexReply { id, index } => self.receive_read_index_reply(from, id, index, out),
             Message::HeartbeatReply { verified, round } => {

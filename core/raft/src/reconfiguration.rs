@@ -75,39 +75,39 @@ impl Node {
     }
 
     fn begin_change(&mut self, change: Change, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
-        let now = self.members().clone();
+        let current = self.members().clone();
         let next = match change {
-            Change::Leave if !now.is_joint() => return Err(NoChange::NotJoint),
-            Change::Leave => now.left(),
-            _ if now.is_joint() => return Err(NoChange::Joint),
-            Change::Add(server) | Change::Promote(server) if now.listens(server) => {
+            Change::Leave if !current.is_joint() => return Err(NoChange::NotJoint),
+            Change::Leave => current.left(),
+            _ if current.is_joint() => return Err(NoChange::Joint),
+            Change::Add(server) | Change::Promote(server) if current.listens(server) => {
                 return self.begin_join(server, rules, out);
             }
             Change::Promote(server) => return Err(NoChange::NotALearner { server }),
-            Change::Add(server) if now.votes(server) => return Err(NoChange::Same),
+            Change::Add(server) if current.votes(server) => return Err(NoChange::Same),
             Change::Add(server) => {
                 self.may_change(rules)?;
                 self.may_join()?;
-                let learners = now.learners.iter().copied().chain([server]);
-                let next = Membership::with_learners(now.voters.iter().copied(), learners);
+                let learners = current.learners.iter().copied().chain([server]);
+                let next = Membership::with_learners(current.voters.iter().copied(), learners);
                 self.append_members(next, rules, out);
                 return self.begin_join(server, rules, out);
             }
             Change::Remove(server) => {
                 let without = |all: &[ServerId]| all.iter().copied().filter(|id| *id != server).collect::<Vec<_>>();
-                Membership::with_learners(without(&now.voters), without(&now.learners))
+                Membership::with_learners(without(&current.voters), without(&current.learners))
             }
             Change::Become { voters, learners, way } => {
                 let next = Membership::with_learners(voters, learners);
-                let joint = way != Way::Shortest || rules.needs_joint(next.changed_voters(&now));
+                let joint = way != Way::Shortest || rules.needs_joint(next.changed_voters(&current));
                 let auto_leave = way != Way::JointUntilLeave;
-                if joint { Membership { outgoing: now.voters.clone(), auto_leave, ..next } } else { next }
+                if joint { Membership { outgoing: current.voters.clone(), auto_leave, ..next } } else { next }
             }
         };
         if next.voters.is_empty() {
             return Err(NoChange::NobodyVotes);
         }
-        if next == now {
+        if next == current {
             return Err(NoChange::Same);
         }
         self.may_change(rules)?;
@@ -189,14 +189,14 @@ impl Node {
     /// that knows of its removal starts no election (§6).
     fn release_removed_followers(&mut self, out: &mut impl Sink) {
         while let Role::Leader { followers, .. } = &self.role
-            && let Some(place) = followers.iter().position(|progress| !self.members().contains(progress.server))
+            && let Some(slot) = followers.iter().position(|progress| !self.members().contains(progress.server))
         {
-            self.announce_commit_to(place, out);
+            self.announce_commit_to(slot, out);
             let last_index_at_reset = self.log().last_index();
             if let Role::Leader { followers, reads, .. } = &mut self.role {
                 // If it joins again, its disk can be a new one. Replies to earlier requests then prove nothing.
                 let first_valid_round = reads.round() + 1;
-                let left = Progress { first_valid_round, last_index_at_reset, ..followers.remove(place) };
+                let left = Progress { first_valid_round, last_index_at_reset, ..followers.remove(slot) };
                 self.former_followers.push(left);
             }
         }
@@ -209,17 +209,17 @@ impl Node {
         if committed {
             self.release_removed_followers(out);
         }
-        let now = self.members();
-        if now.is_joint() {
+        let current = self.members();
+        if current.is_joint() {
             let entered = self.log().term(self.storage.memberships().latest_index()).unwrap_or_default();
-            let leaves = now.auto_leave && rules.leaves_joint(entered, self.term()) && !self.awaits_successor();
+            let leaves = current.auto_leave && rules.leaves_joint(entered, self.term()) && !self.awaits_successor();
             if leaves && committed && self.may_change(rules).is_ok() {
-                let left = now.left();
+                let left = current.left();
                 self.append_members(left, rules, out);
             }
             return;
         }
-        if committed && !now.votes(self.id) && !rules.leads_unelectable(committed) {
+        if committed && !current.votes(self.id) && !rules.leads_unelectable(committed) {
             // The other servers learn the commit index with its last heartbeats.
             self.heartbeat(rules, out);
             self.note_step_down(StepDown::Removed, out);

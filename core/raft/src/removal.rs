@@ -57,14 +57,14 @@ impl Node {
     }
 
     /// Records the report of another server: this server is not a voter at that committed position.
-    pub(crate) fn hear_of_removal(
+    pub(crate) fn receive_removal(
         &mut self,
         from: ServerId,
         committed: Position,
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.leads() || committed.index <= self.commit || committed <= self.removed_at {
+        if self.is_leader() || committed.index <= self.commit || committed <= self.removed_at {
             return out.note(|| Note::IgnoresLate { from });
         }
         out.note(|| Note::HearsRefusal { from, reason: VoteRefusal::Removed { committed } });

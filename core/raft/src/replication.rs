@@ -53,11 +53,11 @@ impl Node {
     /// Sends heartbeats to all followers, with the entries that a follower misses, also if an earlier message may be
     /// lost (§5.2, §5.3 "retries indefinitely").
     pub(crate) fn heartbeat(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        if !self.leads() {
+        if !self.is_leader() {
             return;
         }
-        let every = self.config.heartbeat;
-        out.push(Effect::Arm(Timer::Heartbeat, every..every));
+        let interval = self.config.heartbeat;
+        out.push(Effect::Arm(Timer::Heartbeat, interval..interval));
         self.begin_round(true, rules, out);
     }
 
@@ -67,41 +67,41 @@ impl Node {
         let Role::Leader { reads, followers, .. } = &mut self.role else { return };
         let (round, count) = (reads.begin_round(beat), followers.len());
         self.begin_lease(round, out);
-        for place in 0..count {
+        for slot in 0..count {
             match beat {
-                true => self.send_heartbeat(place, round, rules, out),
-                false if self.config.streams() => self.send_bare_heartbeat(place, round, rules, out),
-                false => self.send_commit(place, out),
+                true => self.send_heartbeat(slot, round, rules, out),
+                false if self.config.streams() => self.send_bare_heartbeat(slot, round, rules, out),
+                false => self.send_empty_append(slot, out),
             }
         }
     }
 
-    fn send_heartbeat(&mut self, place: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn send_heartbeat(&mut self, slot: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let (streaming, beat) = (self.config.streams(), self.heartbeats());
-        let Some(progress) = self.follower_mut(place) else { return };
-        if progress.piece_is_lost(beat) {
-            self.send_snapshot(place, out);
+        let Some(progress) = self.follower_mut(slot) else { return };
+        if progress.chunk_is_lost(beat) {
+            self.send_snapshot(slot, out);
         }
         if streaming {
-            return self.send_bare_heartbeat(place, round, rules, out);
+            return self.send_bare_heartbeat(slot, round, rules, out);
         }
-        let Some(progress) = self.follower_mut(place) else { return };
+        let Some(progress) = self.follower_mut(slot) else { return };
         match progress.state {
             // The settings have changed, and streams are now off.
             State::Stream { .. } => progress.probe(),
             // A short message without a reply is repeated as the heartbeat. A long one may still be in flight.
             State::Probe { in_flight } if !in_flight.is_some_and(|sent| sent.is_long()) => {}
             State::Probe { .. } | State::Replicate { .. } | State::Snapshot { .. } => {
-                return self.send_commit(place, out);
+                return self.send_empty_append(slot, out);
             }
         }
-        self.send_entries(place, out);
+        self.send_entries(slot, out);
     }
 
     /// Sends a follower the commit index for the entries that it is known to have, without new entries.
-    pub(crate) fn send_commit(&mut self, place: usize, out: &mut impl Sink) {
+    pub(crate) fn send_empty_append(&mut self, slot: usize, out: &mut impl Sink) {
         let (commit, round) = (self.commit, self.round());
-        let Some(progress) = self.follower_mut(place) else { return };
+        let Some(progress) = self.follower_mut(slot) else { return };
         let (server, matched) = (progress.server, progress.matched);
         progress.told = commit.min(matched);
         // If a snapshot replaced this position, the message proves nothing about the log.
@@ -112,19 +112,19 @@ impl Node {
 
     /// Asks a follower, without new entries, for the end of its log. If all messages of a full window were lost, this
     /// starts replication again.
-    fn probe_last_sent(&mut self, place: usize, out: &mut impl Sink) {
-        let Some(progress) = self.follower_mut(place) else { return };
+    fn probe_last_sent(&mut self, slot: usize, out: &mut impl Sink) {
+        let Some(progress) = self.follower_mut(slot) else { return };
         // A follower in probe mode receives its missing entries anyway.
         if progress.is_pipelined() {
             let end = progress.next.previous();
-            self.probe_at(place, end, out);
+            self.probe_at(slot, end, out);
         }
     }
 
     /// Asks a follower, without new entries, whether its log contains an entry.
-    pub(crate) fn probe_at(&mut self, place: usize, index: Index, out: &mut impl Sink) {
+    pub(crate) fn probe_at(&mut self, slot: usize, index: Index, out: &mut impl Sink) {
         let (commit, round) = (self.commit, self.round());
-        let Some(server) = self.follower_mut(place).map(|progress| progress.server) else { return };
+        let Some(server) = self.follower_mut(slot).map(|progress| progress.server) else { return };
         let Some(previous) = self.log().position(index) else { return };
         self.send(server, Message::AppendEntries { previous, entries: Entries::default(), commit, round }, out);
     }
@@ -132,29 +132,29 @@ impl Node {
     /// Sends new entries to the followers that can take them.
     pub(crate) fn replicate(&mut self, out: &mut impl Sink) {
         let Role::Leader { followers, .. } = &self.role else { return };
-        for place in 0..followers.len() {
-            self.replicate_to(place, out);
+        for slot in 0..followers.len() {
+            self.replicate_to(slot, out);
         }
     }
 
     /// Sends a follower as many entries as its state and the limits allow.
-    pub(crate) fn replicate_to(&mut self, place: usize, out: &mut impl Sink) {
+    pub(crate) fn replicate_to(&mut self, slot: usize, out: &mut impl Sink) {
         let last = self.log().last_index();
         while let Role::Leader { followers, .. } = &self.role
-            && followers.get(place).is_some_and(|progress| progress.may_send(last, &self.config))
+            && followers.get(slot).is_some_and(|progress| progress.may_send(last, &self.config))
         {
-            self.send_entries(place, out);
+            self.send_entries(slot, out);
         }
     }
 
     /// Sends the next entries, or the snapshot if they were removed (§7).
-    pub(crate) fn send_entries(&mut self, place: usize, out: &mut impl Sink) {
+    pub(crate) fn send_entries(&mut self, slot: usize, out: &mut impl Sink) {
         let (commit, round, beat) = (self.commit, self.round(), self.heartbeats());
         let Role::Leader { followers, .. } = &mut self.role else { return };
-        let progress = &mut followers[place];
+        let progress = &mut followers[slot];
         let (server, next) = (progress.server, progress.next);
         let log = self.storage.log();
-        let Some(previous) = log.position(next.previous()) else { return self.send_snapshot(place, out) };
+        let Some(previous) = log.position(next.previous()) else { return self.send_snapshot(slot, out) };
         let entries = log.entries_from(next, self.config.batch);
         progress.sent(&entries, beat);
         progress.told = commit.min(progress.next.previous());
@@ -165,7 +165,7 @@ impl Node {
         self.send(server, message, out);
     }
 
-    pub(crate) fn receive_accepted(
+    pub(crate) fn receive_append_accepted(
         &mut self,
         from: ServerId,
         matched: Index,
@@ -174,28 +174,28 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let last = self.log().last_index();
-        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if !self.admit_ack(place, matched, round, out) {
+        let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        if !self.admit_ack(slot, matched, round, out) {
             return;
         }
-        self.record_match(place, matched.min(last), rules, out);
+        self.record_match(slot, matched.min(last), rules, out);
         // The commit can have changed the cluster or the role, and with it the positions in the list (§6).
-        let Some(place) = self.follower_place(from) else { return };
+        let Some(slot) = self.follower_slot(from) else { return };
         let Role::Leader { followers, reads, .. } = &self.role else { return };
         let beat = reads.heartbeats_at(round);
-        let overdue = followers.get(place).is_some_and(|progress| progress.is_overdue(round, beat));
-        self.record_reply_at(place, round, beat, rules, out);
+        let overdue = followers.get(slot).is_some_and(|progress| progress.is_overdue(round, beat));
+        self.record_reply_at(slot, round, beat, rules, out);
         if overdue {
-            self.probe_last_sent(place, out);
+            self.probe_last_sent(slot, out);
         }
         let pipelined = matches!(self.config.replication, Replication::Pipelined(_));
-        if let Some(progress) = self.follower_mut(place)
+        if let Some(progress) = self.follower_mut(slot)
             && pipelined
             && progress.has_agreed()
         {
             progress.state = State::Replicate { window: Window::default() };
         }
-        self.replicate_after_answer(place, out);
+        self.replicate_after_reply(slot, out);
         self.continue_transfer(from, rules, out);
     }
 
@@ -204,16 +204,16 @@ impl Node {
     ///
     /// Replies about streams and snapshots have no round. They count for entries that are newer than this moment, and for
     /// committed ones. For other entries, the leader asks again.
-    pub(crate) fn admit_ack(&mut self, place: usize, matched: Index, round: u64, out: &mut impl Sink) -> bool {
+    pub(crate) fn admit_ack(&mut self, slot: usize, matched: Index, round: u64, out: &mut impl Sink) -> bool {
         let commit = self.commit;
-        let Some(progress) = self.follower_mut(place) else { return false };
+        let Some(progress) = self.follower_mut(slot) else { return false };
         let counts_without_round = matched > progress.last_index_at_reset || matched <= commit;
         if round >= progress.first_valid_round || round == 0 && counts_without_round {
             return true;
         }
         let from = progress.server;
         if round == 0 {
-            self.probe_at(place, matched, out);
+            self.probe_at(slot, matched, out);
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
@@ -221,17 +221,17 @@ impl Node {
     }
 
     /// Sends more entries or the commit index after a reply.
-    pub(crate) fn replicate_after_answer(&mut self, place: usize, out: &mut impl Sink) {
-        self.replicate_to(place, out);
+    pub(crate) fn replicate_after_reply(&mut self, slot: usize, out: &mut impl Sink) {
+        self.replicate_to(slot, out);
         if self.config.eager_commit {
-            self.announce_commit_to(place, out);
+            self.announce_commit_to(slot, out);
         }
     }
 
     /// Records that a follower has entries on disk that match this leader's log.
-    pub(crate) fn record_match(&mut self, place: usize, matched: Index, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn record_match(&mut self, slot: usize, matched: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { followers, reads, .. } = &mut self.role else { return };
-        let Some(progress) = followers.get_mut(place) else { return };
+        let Some(progress) = followers.get_mut(slot) else { return };
         let follower = progress.server;
         if !progress.acknowledge(matched) {
             return;
@@ -249,15 +249,15 @@ impl Node {
     }
 
     /// Records a follower's reply to a round of heartbeats.
-    pub(crate) fn record_reply(&mut self, place: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn record_reply(&mut self, slot: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { reads, .. } = &self.role else { return };
         let beat = reads.heartbeats_at(round);
-        self.record_reply_at(place, round, beat, rules, out);
+        self.record_reply_at(slot, round, beat, rules, out);
     }
 
     /// Records the reply to a round that started after `beat` heartbeats.
-    fn record_reply_at(&mut self, place: usize, round: u64, beat: u64, rules: &impl RuleSet, out: &mut impl Sink) {
-        let Some(progress) = self.follower_mut(place) else { return };
+    fn record_reply_at(&mut self, slot: usize, round: u64, beat: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+        let Some(progress) = self.follower_mut(slot) else { return };
         let follower = progress.server;
         if progress.answered(round, beat) {
             let next = progress.next;
@@ -267,7 +267,7 @@ impl Node {
     }
 
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
-    pub(crate) fn receive_refused(
+    pub(crate) fn receive_append_refused(
         &mut self,
         from: ServerId,
         previous: Index,
@@ -277,42 +277,42 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        let agrees = match self.config.backtrack {
+        let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        let possible_match = match self.config.backtrack {
             Backtrack::Entry => last,
             Backtrack::Term => self.log().last_not_newer(hint.index, hint.term).index,
         };
-        let Some(progress) = self.follower_mut(place) else { return };
+        let Some(progress) = self.follower_mut(slot) else { return };
         if round < progress.first_valid_round {
             return out.note(|| Note::IgnoresLate { from });
         }
         // Raft assumes that disks keep their data. Without this case, the leader would never send these entries again.
         if progress.has_lost(previous, last, round) {
-            self.resend_lost(place, agrees, rules, out);
-        } else if progress.back_off(previous, agrees) {
+            self.resend_lost(slot, possible_match, rules, out);
+        } else if progress.back_off(previous, possible_match) {
             let next = progress.next;
             out.note(|| Note::Backtracks { follower: from, next });
-            self.send_entries(place, out);
+            self.send_entries(slot, out);
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
         // With the paper's rules, a rejection proves no match. It does show that the follower accepts this leader, so
         // it counts as a reply to its round.
-        self.record_match(place, rules.refusal_proves(previous), rules, out);
-        if let Some(place) = self.follower_place(from) {
-            self.record_reply(place, round, rules, out);
+        self.record_match(slot, rules.refusal_proves(previous), rules, out);
+        if let Some(slot) = self.follower_slot(from) {
+            self.record_reply(slot, round, rules, out);
         }
     }
 
     /// Sends a follower again what its disk has lost. A new round tells the replies of now from earlier ones.
-    fn resend_lost(&mut self, place: usize, agrees: Index, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn resend_lost(&mut self, slot: usize, possible_match: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let (round, last) = (self.round() + 1, self.log().last_index());
-        let Some(progress) = self.follower_mut(place) else { return };
+        let Some(progress) = self.follower_mut(slot) else { return };
         let (follower, matched) = (progress.server, progress.matched);
-        progress.reset_after_loss(agrees, round, last);
+        progress.reset_after_loss(possible_match, round, last);
         out.note(|| Note::FindsLoss { follower, matched });
         self.begin_round(false, rules, out);
-        self.replicate_to(place, out);
+        self.replicate_to(slot, out);
     }
 
     /// Returns the number of the last round of heartbeats.
@@ -331,14 +331,14 @@ impl Node {
         }
     }
 
-    pub(crate) fn follower_mut(&mut self, place: usize) -> Option<&mut Progress> {
+    pub(crate) fn follower_mut(&mut self, slot: usize) -> Option<&mut Progress> {
         match &mut self.role {
-            Role::Leader { followers, .. } => followers.get_mut(place),
+            Role::Leader { followers, .. } => followers.get_mut(slot),
             _ => None,
         }
     }
 
-    pub(crate) fn follower_place(&self, server: ServerId) -> Option<usize> {
+    pub(crate) fn follower_slot(&self, server: ServerId) -> Option<usize> {
         match &self.role {
             Role::Leader { followers, .. } => followers.iter().position(|p| p.server == server),
             _ => None,

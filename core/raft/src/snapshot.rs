@@ -105,10 +105,10 @@ impl Node {
 /// The leader's side (InstallSnapshot RPC, Figure 13).
 impl Node {
     /// Sends the next chunk of the snapshot to a follower that needs removed entries.
-    pub(crate) fn send_snapshot(&mut self, place: usize, out: &mut impl Sink) {
-        let beat = self.heartbeats();
+    pub(crate) fn send_snapshot(&mut self, slot: usize, out: &mut impl Sink) {
+        let heartbeats = self.heartbeats();
         let Role::Leader { followers, .. } = &mut self.role else { return };
-        let progress = &mut followers[place];
+        let progress = &mut followers[slot];
         let server = progress.server;
         // A transfer in progress continues with its snapshot, even if there is a newer one. Otherwise a slow follower
         // might never receive a complete snapshot.
@@ -120,7 +120,7 @@ impl Node {
                 (snapshot, 0)
             }
         };
-        progress.state = State::Snapshot { snapshot: snapshot.clone(), offset, sent_in: beat };
+        progress.state = State::Snapshot { snapshot: snapshot.clone(), offset, sent_in: heartbeats };
         let piece = snapshot.image.piece(offset, self.config.snapshot_piece.max(1));
         let message = Message::InstallSnapshot {
             last: snapshot.last,
@@ -133,7 +133,7 @@ impl Node {
     }
 
     /// Handles a follower's acknowledgement of a chunk.
-    pub(crate) fn receive_piece_accepted(
+    pub(crate) fn receive_chunk_accepted(
         &mut self,
         from: ServerId,
         of: Position,
@@ -141,14 +141,14 @@ impl Node {
         received: usize,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let Role::Leader { followers, .. } = &mut self.role else { return };
-        match &mut followers[place].state {
+        match &mut followers[slot].state {
             // Only the first reply to the current chunk counts, or each duplicate would start its own series of chunks.
             // `received` is below the offset if the follower has restarted.
             State::Snapshot { snapshot, offset, .. } if snapshot.last == of && at == *offset && received != at => {
                 *offset = received;
-                self.send_snapshot(place, out);
+                self.send_snapshot(slot, out);
             }
             _ => out.note(|| Note::IgnoresLate { from }),
         }
@@ -157,15 +157,15 @@ impl Node {
 
 impl Progress {
     /// Returns true if a chunk is old enough to be lost.
-    pub(crate) fn piece_is_lost(&self, beat: u64) -> bool {
-        matches!(self.state, State::Snapshot { sent_in, .. } if sent_in + 1 < beat)
+    pub(crate) fn chunk_is_lost(&self, heartbeats: u64) -> bool {
+        matches!(self.state, State::Snapshot { sent_in, .. } if sent_in + 1 < heartbeats)
     }
 }
 
 /// The follower's side (InstallSnapshot RPC, Figure 13).
 impl Node {
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
-    pub(crate) fn receive_piece(
+    pub(crate) fn receive_snapshot_chunk(
         &mut self,
         from: ServerId,
         last: Position,

@@ -59,7 +59,7 @@ impl Timer {
     ];
 
     /// The timers that only a leader needs.
-    pub(crate) const OF_A_LEADER: [Timer; 6] =
+    pub(crate) const LEADER_ONLY: [Timer; 6] =
         [Timer::Heartbeat, Timer::Quorum, Timer::Transfer, Timer::ReadLease, Timer::CatchUp, Timer::OtherReadLease];
 }
 

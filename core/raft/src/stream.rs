@@ -56,9 +56,9 @@ pub(crate) enum StreamStage {
 /// The leader.
 impl Node {
     /// Sends a heartbeat that contains no entries and proves nothing about the log.
-    pub(crate) fn send_bare_heartbeat(&mut self, place: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn send_bare_heartbeat(&mut self, slot: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let (commit, last) = (self.commit, self.log().last_index());
-        let Some(progress) = self.follower_mut(place) else { return };
+        let Some(progress) = self.follower_mut(slot) else { return };
         let (sent, verified) = match progress.state {
             State::Stream { .. } => (Some(progress.next.previous()), progress.matched),
             _ => (None, Index(0)),
@@ -75,28 +75,28 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if !self.admit_ack(place, verified, round, out) {
+        let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        if !self.admit_ack(slot, verified, round, out) {
             return;
         }
-        self.probe_suspected_loss(place, verified, round, out);
-        self.stream_verified(place, verified, rules, out);
-        if let Some(place) = self.follower_place(from) {
-            self.record_reply(place, round, rules, out);
+        self.probe_suspected_loss(slot, verified, round, out);
+        self.stream_verified(slot, verified, rules, out);
+        if let Some(slot) = self.follower_slot(from) {
+            self.record_reply(slot, round, rules, out);
         }
     }
 
     /// Asks a follower about the last entry that it is known to have, if its stream started earlier and still ends
     /// earlier. A rejection then shows that it has lost entries.
-    fn probe_suspected_loss(&mut self, place: usize, verified: Index, round: u64, out: &mut impl Sink) {
-        if let Some(progress) = self.follower_mut(place)
+    fn probe_suspected_loss(&mut self, slot: usize, verified: Index, round: u64, out: &mut impl Sink) {
+        if let Some(progress) = self.follower_mut(slot)
             && progress.suspects_loss
             && round > progress.matched_in_round
         {
             progress.suspects_loss = false;
             let matched = progress.matched;
             if verified < matched {
-                self.probe_at(place, matched, out);
+                self.probe_at(slot, matched, out);
             }
         }
     }
@@ -110,48 +110,48 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let own_term = self.log().term(last.index);
         if !rules.stream_begins(last, own_term) {
             let at = self.log().last_not_newer(last.index, last.term);
             // The last possible match is before the start of the log (§7).
             if last.index < at.index || at.term > last.term {
-                return self.resume_snapshot(place, out);
+                return self.resume_snapshot(slot, out);
             }
             out.note(|| Note::ResetsStream { to: from, at });
             return self.send(from, Message::StreamReset { epoch, at }, out);
         }
         // A follower opens its stream at the end of its log. This end is before an entry that it had, so it has lost
         // entries, or the request is late. Its reply to the next heartbeat decides.
-        if let Some(progress) = self.follower_mut(place)
+        if let Some(progress) = self.follower_mut(slot)
             && last.index < progress.matched
             && core::mem::replace(&mut progress.suspects_loss, true)
         {
             return;
         }
         out.note(|| Note::OpensStream { with: from, after: last });
-        if let Some(progress) = self.follower_mut(place) {
+        if let Some(progress) = self.follower_mut(slot) {
             progress.state = State::Stream { epoch, window: Window::default() };
             progress.next = last.index.next();
         }
         // The first message only confirms the position, because entries can take a long time.
         let nothing = Entries::default();
         self.send(from, Message::StreamEntries { epoch, previous: last, entries: nothing, commit: self.commit }, out);
-        if self.admit_ack(place, last.index, 0, out) {
-            self.stream_verified(place, last.index, rules, out);
+        if self.admit_ack(slot, last.index, 0, out) {
+            self.stream_verified(slot, last.index, rules, out);
         }
     }
 
     /// Continues or starts a snapshot, because the follower needs removed entries (§7).
-    fn resume_snapshot(&mut self, place: usize, out: &mut impl Sink) {
-        let beat = self.heartbeats();
-        if let Some(progress) = self.follower_mut(place)
+    fn resume_snapshot(&mut self, slot: usize, out: &mut impl Sink) {
+        let heartbeats = self.heartbeats();
+        if let Some(progress) = self.follower_mut(slot)
             && matches!(progress.state, State::Snapshot { .. })
-            && !progress.piece_is_lost(beat)
+            && !progress.chunk_is_lost(heartbeats)
         {
             return;
         }
-        self.send_snapshot(place, out);
+        self.send_snapshot(slot, out);
     }
 
     pub(crate) fn receive_stream_ack(
@@ -163,18 +163,18 @@ impl Node {
         out: &mut impl Sink,
     ) {
         // Acknowledgements of an older stream in this term are valid, too.
-        let Some(place) = self.follower_place(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if self.admit_ack(place, matched, 0, out) {
-            self.stream_verified(place, matched, rules, out);
+        let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        if self.admit_ack(slot, matched, 0, out) {
+            self.stream_verified(slot, matched, rules, out);
         }
     }
 
     /// Records that a follower's log matches this leader's up to an index, on disk.
-    fn stream_verified(&mut self, place: usize, verified: Index, rules: &impl RuleSet, out: &mut impl Sink) {
-        let Some(from) = self.follower_mut(place).map(|progress| progress.server) else { return };
-        self.record_match(place, verified.min(self.log().last_index()), rules, out);
-        if let Some(place) = self.follower_place(from) {
-            self.replicate_after_answer(place, out);
+    fn stream_verified(&mut self, slot: usize, verified: Index, rules: &impl RuleSet, out: &mut impl Sink) {
+        let Some(from) = self.follower_mut(slot).map(|progress| progress.server) else { return };
+        self.record_match(slot, verified.min(self.log().last_index()), rules, out);
+        if let Some(slot) = self.follower_slot(from) {
+            self.replicate_after_reply(slot, out);
         }
         self.continue_transfer(from, rules, out);
     }
@@ -277,7 +277,7 @@ impl Node {
         }
     }
 
-    /// The leader has another entry there, and proposes a place at which both may agree.
+    /// The leader has another entry there, and proposes an earlier position at which both logs may match.
     pub(crate) fn receive_stream_reset(&mut self, from: ServerId, epoch: u64, at: Position, out: &mut impl Sink) {
         if self.stream_stage() != (StreamStage::Opening { epoch }) {
             return out.note(|| Note::IgnoresLate { from });

@@ -22,8 +22,8 @@ impl Node {
         }
         *transfer = Some(to);
         out.note(|| Note::HandsOver { to });
-        let patience = self.config.election_timeout.start;
-        out.push(Effect::Arm(Timer::Transfer, patience..patience));
+        let timeout = self.config.election_timeout.start;
+        out.push(Effect::Arm(Timer::Transfer, timeout..timeout));
         self.continue_transfer(to, rules, out);
     }
 
