@@ -1,4 +1,9 @@
 //! A new server catches up before it votes (thesis §4.2.1).
+//!
+//! A voter with an empty log could hold up commits, so the server joins as a learner. The leader replicates to it in
+//! *rounds* (unrelated to rounds of heartbeats), each up to the end of the log at the round's start. If a round takes
+//! less than an election timeout, the server is close enough and becomes a voter. The leader gives up after too many
+//! slow rounds, or if nothing arrives for a long time.
 
 use crate::ids::{Index, ServerId};
 use crate::membership::Membership;
@@ -19,11 +24,18 @@ pub(crate) struct JoiningServer {
     /// True if the round takes longer than a minimum election timeout.
     slow: bool,
     /// The data that had arrived at the last check.
-    seen: (Index, usize),
+    seen: Replicated,
     /// The number of minimum election timeouts without progress.
     silent_timeouts: u32,
     /// True if it has caught up and becomes a voter as soon as the configuration can change.
     ready: bool,
+}
+
+/// The data that a server is known to have received.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+struct Replicated {
+    matched: Index,
+    snapshot_bytes: usize,
 }
 
 /// The maximum number of rounds, and of election timeouts without progress, for a new server (thesis §4.2.1).
@@ -45,7 +57,8 @@ impl Node {
         out: &mut impl Sink,
     ) -> Result<(), NoChange> {
         self.may_join()?;
-        let (to, seen) = (self.log().last_index(), self.replicated_to(server));
+        let to = self.log().last_index();
+        let seen = self.replicated_to(server);
         let Role::Leader { joining, .. } = &mut self.role else { return Ok(()) };
         *joining = Some(JoiningServer { server, round: 1, to, slow: false, seen, silent_timeouts: 0, ready: false });
         self.begin_catch_up(out);
@@ -66,21 +79,26 @@ impl Node {
     }
 
     /// Returns how much of the log, or of a snapshot, a server is known to have.
-    fn replicated_to(&self, server: ServerId) -> (Index, usize) {
+    fn replicated_to(&self, server: ServerId) -> Replicated {
         match self.progress_of(server) {
-            Some(Progress { matched, state: State::Snapshot { offset, .. }, .. }) => (*matched, *offset),
-            Some(progress) => (progress.matched, 0),
-            None => (Index(0), 0),
+            Some(Progress { matched, state: State::Snapshot { offset, .. }, .. }) => {
+                Replicated { matched: *matched, snapshot_bytes: *offset }
+            }
+            Some(progress) => Replicated { matched: progress.matched, snapshot_bytes: 0 },
+            None => Replicated::default(),
         }
     }
 
-    /// Ends a round that was too slow. It must take less than an election timeout, so that the cluster never waits
-    /// longer for the new server than for a new leader. The leader gives up a server without progress.
+    /// Marks the current round as slow, because it has lasted an election timeout. Gives up on a server that has made
+    /// no progress for too many timeouts.
     pub(crate) fn catch_up_timeout(&mut self, out: &mut impl Sink) {
         let Role::Leader { joining: Some(JoiningServer { server, .. }), .. } = self.role else { return };
         let arrived = self.replicated_to(server);
         let Role::Leader { joining, .. } = &mut self.role else { return };
-        let Some(current) = joining.as_mut().filter(|joining| !joining.ready) else { return };
+        let Some(current) = joining else { return };
+        if current.ready {
+            return;
+        }
         current.slow = true;
         current.silent_timeouts = if arrived == current.seen { current.silent_timeouts + 1 } else { 0 };
         current.seen = arrived;
@@ -105,9 +123,11 @@ impl Node {
         let last = self.log().last_index();
         let Some(matched) = self.progress_of(server).map(|progress| progress.matched) else { return };
         let Role::Leader { joining, .. } = &mut self.role else { return };
-        let Some(current) = joining.as_mut().filter(|j| j.server == server && !j.ready && matched >= j.to) else {
+        let Some(current) = joining else { return };
+        let finished_round = current.server == server && matched >= current.to;
+        if !finished_round || current.ready {
             return;
-        };
+        }
         if !current.slow {
             current.ready = true;
             out.push(Effect::Disarm(Timer::CatchUp));
@@ -122,6 +142,7 @@ impl Node {
         self.check_catch_up(server, rules, out);
     }
 
+    /// Makes the new server a voter if it has caught up. If no change is allowed now, a later commit tries again.
     pub(crate) fn promote_if_ready(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { joining: Some(JoiningServer { server, ready: true, .. }), .. } = self.role else {
             return;

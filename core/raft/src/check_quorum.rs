@@ -1,5 +1,11 @@
-//! Leaders and followers that keep in touch: a leader without a majority steps down (thesis
-//! §6.2), and a follower with a leader does not vote against it (thesis §4.2.3).
+//! CheckQuorum: two optional rules that keep a cluster available when some links fail.
+//!
+//! - A follower that is *in touch* with a leader (has heard from it within the minimum election timeout) ignores vote
+//!   requests, so that a single server cannot depose a working leader (thesis §4.2.3).
+//! - A leader steps down if no majority answers it for an election timeout (thesis §6.2). Otherwise a leader that can
+//!   send but not receive would keep its followers from electing another.
+//!
+//! Read leases (`read_lease.rs`) rely on the first rule.
 
 use crate::ids::{ServerId, Term};
 use crate::message::Message;
@@ -20,11 +26,12 @@ impl Node {
         }
     }
 
-    /// Returns the leader because of which vote requests are ignored.
+    /// Returns the current leader if this server ignores vote requests in its favour. `transfer` is the flag of the
+    /// request: the leader itself asked for that election.
     pub(crate) fn protected_leader(&self, rules: &impl RuleSet, transfer: bool) -> Option<ServerId> {
         let leader = self.leader_in_touch();
         let sticks = rules.sticks_to_leader(leader.is_some(), self.config.check_quorum, transfer);
-        leader.filter(|_| sticks)
+        if sticks { leader } else { None }
     }
 
     /// Returns true if a vote request is ignored because a leader's lease may still rely on this server. The server may
@@ -57,11 +64,13 @@ impl Node {
         }
     }
 
-    /// CheckQuorum is switched on while this server leads: nobody has been listened to so far, so
-    /// that a whole election timeout passes before it looks (thesis §6.2).
+    /// Starts the checks when CheckQuorum is switched on at a leader. Followers get a whole election timeout to answer
+    /// before the first one.
     pub(crate) fn begin_quorum_checks(&mut self, out: &mut impl Sink) {
         if let Role::Leader { followers, .. } = &mut self.role {
-            followers.iter_mut().for_each(|progress| progress.active = false);
+            for progress in followers {
+                progress.active = false;
+            }
         }
         self.arm_quorum(out);
     }
@@ -73,7 +82,7 @@ impl Node {
         }
     }
 
-    /// Once in an election timeout a leader looks who answered since the last time (thesis §6.2).
+    /// Steps down unless a majority has answered since the previous check (thesis §6.2).
     pub(crate) fn check_quorum(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         // It may have been switched off since the timer was armed.
         if !self.config.check_quorum {
@@ -82,7 +91,9 @@ impl Node {
         let active = |id| id == self.id || self.progress_of(id).is_some_and(|progress| progress.active);
         let Tally { have, need, agreed, .. } = self.tally(rules, active);
         let Role::Leader { followers, .. } = &mut self.role else { return };
-        followers.iter_mut().for_each(|progress| progress.active = false);
+        for progress in followers {
+            progress.active = false;
+        }
         if agreed {
             return self.arm_quorum(out);
         }

@@ -1,5 +1,8 @@
-//! A list that grows at its end, can be cut there (§5.3), and forgets its start (§7); clones share
-//! most of it.
+//! The list behind the log: it can grow and be truncated at its end (§5.3), drop its start (§7), and be cloned cheaply.
+//!
+//! New items collect in a short *tail*. A full tail is *closed*: it becomes a *chunk*, whose items (a *run*) are one
+//! allocation that clones share. An item's *offset* counts from the original start of the list, so it stays the same
+//! when earlier items are dropped (*forgotten*).
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -12,12 +15,10 @@ use crate::grouped::GroupedList;
 /// multiple of it, so that equal lists have equal runs, whatever came before.
 const CHUNK_LEN: usize = 64;
 
-/// A run of at least so many items that come together stays together, and is not copied.
+/// The minimum length at which an appended run becomes a chunk of its own instead of being copied.
 const MIN_SHARED_RUN: usize = 16;
 
-/// A growing list whose clones share all but their last few items, so that a snapshot of a
-/// long run costs little; runs of items are shared with whoever brought them. Items keep their
-/// offsets: when the start is forgotten, the rest stays where it is.
+/// A list whose clones share most of their memory, so that a simulator can keep many copies of a long log.
 #[derive(Debug)]
 pub struct Chunked<T> {
     /// In order. A chunk ends where the next one begins, or the tail: what it holds beyond that
@@ -38,7 +39,7 @@ struct Chunk<T> {
     items: Arc<[T]>,
 }
 
-// Whatever the items are.
+// A derive would require `T: Clone`.
 impl<T> Clone for Chunk<T> {
     fn clone(&self) -> Self {
         Chunk { at: self.at, items: self.items.clone() }
@@ -53,9 +54,9 @@ impl<T: Clone> Clone for Chunked<T> {
 
     fn clone_from(&mut self, other: &Self) {
         self.chunks.clone_from(&other.chunks);
-        (self.tail_at, self.start) = (other.tail_at, other.start);
-        // Where there is memory of its own, to copy a few items now is cheaper than to share them now and to
-        // copy them into new memory at the first change.
+        self.tail_at = other.tail_at;
+        self.start = other.start;
+        // If this list owns its tail, reusing that memory saves an allocation at the next change.
         match Arc::get_mut(&mut self.tail) {
             Some(tail) => tail.clone_from(&other.tail),
             None => self.tail = other.tail.clone(),
@@ -132,7 +133,7 @@ impl<T> Chunked<T> {
         head.iter().chain(middle).chain(tail)
     }
 
-    /// The items of a range of offsets, a piece at a time: as many as lie side by side.
+    /// Returns the items in a range of offsets as contiguous slices.
     pub fn pieces(&self, offsets: Range<usize>) -> impl Iterator<Item = &[T]> {
         let mut next = offsets.start.max(self.start);
         core::iter::from_fn(move || {
@@ -151,7 +152,7 @@ impl<T> Chunked<T> {
         self.iter_from(self.start)
     }
 
-    /// The items of one chunk that count, if that chunk begins at this offset.
+    /// Returns the run that begins at an offset, unless a part of it is truncated or forgotten.
     pub fn run_at(&self, offset: usize) -> Option<&Arc<[T]>> {
         if offset >= self.tail_at || offset < self.start {
             return None;
@@ -161,7 +162,7 @@ impl<T> Chunked<T> {
         (chunk.at == offset && self.chunk(number)?.len() == chunk.items.len()).then_some(&chunk.items)
     }
 
-    /// The offset after the last item that lies in a run; what follows may move yet.
+    /// Returns the offset at which the chunks end and the tail begins.
     pub fn closed(&self) -> usize {
         self.tail_at
     }
@@ -192,7 +193,7 @@ impl<T> Chunked<T> {
     /// The number of the chunk in which an offset lies that is neither forgotten nor in the tail.
     fn chunk_of(&self, offset: usize) -> usize {
         let number = match self.chunks.last() {
-            // Most of what is looked for came lately.
+            // Most lookups are for recent items.
             Some(last) if last.at <= offset => self.chunks.len(),
             _ => self.chunks.partition_point(|chunk| chunk.at <= offset),
         };
@@ -297,7 +298,7 @@ impl<T: Clone> Chunked<T> {
     }
 }
 
-// What a list holds counts, not how it came to hold it.
+// Equality and hashes depend on the items, not on how they are divided into chunks.
 impl<T: PartialEq> PartialEq for Chunked<T> {
     fn eq(&self, other: &Self) -> bool {
         self.start == other.start && self.len() == other.len() && self.iter().eq(other.iter())

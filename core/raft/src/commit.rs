@@ -1,4 +1,11 @@
-//! The commit rule (§5.3, §5.4.2).
+//! Committing entries (§5.3, §5.4.2).
+//!
+//! A committed entry is in the log of every future leader, so it is safe to apply. The leader commits an entry of its
+//! own term once a majority has it on disk, and all earlier entries with it. Followers learn the commit index from its
+//! later messages.
+//!
+//! A *slot* is an index into the leader's list of followers. `rules` answers as the paper does, unless the host has
+//! replaced a rule to show a bug (a *broken rule*). `out.note` only reports a decision.
 
 use core::cmp::Ordering;
 
@@ -10,7 +17,8 @@ use crate::rules::RuleSet;
 use crate::step::{Effect, Sink};
 
 impl Node {
-    /// Commits the last entry that a majority stores, if it is of this term (§5.3, §5.4.2).
+    /// Applies the last rule of Figure 2: commits the highest index N that a majority stores, if its entry is of the
+    /// current term. Returns true if the commit index has advanced.
     pub(crate) fn advance_commit(&mut self, rules: &impl RuleSet, out: &mut impl Sink) -> bool {
         if !self.is_leader() {
             return false;
@@ -19,33 +27,37 @@ impl Node {
         if index == self.commit {
             return false;
         }
-        // An entry of an older term can still be replaced, although a majority stores it (§5.4.2, Figure 8).
+        // An entry of an older term is not safe even on a majority: a server whose last entry has a newer term can
+        // still win an election and overwrite it (§5.4.2, Figure 8).
         if !self.log().term(index).is_some_and(|term| rules.counts_for_commit(term, self.term())) {
             return false;
         }
-        if self.members().is_joint() && !out.is_deaf() {
-            let both = self.members().joint_tally(rules, |id| self.stored_by(id) >= index);
-            both.into_iter().for_each(|(old, new)| out.note(|| Note::CountsJointCopies { index, old, new }));
+        if self.members().is_joint()
+            && !out.is_deaf()
+            && let Some((old, new)) = self.members().joint_tally(rules, |id| self.stored_by(id) >= index)
+        {
+            out.note(|| Note::CountsJointCopies { index, old, new });
         }
-        let commits = |node: &Node, index| {
+        let note = |node: &Node, index| {
             let voters = node.members().all_voters();
             let copies = voters.iter().filter(|id| node.stored_by(**id) >= index).count();
             Note::Commits { index, copies, of: voters.len() }
         };
-        self.commit_to(index, commits, out);
+        self.commit_to(index, note, out);
         true
     }
 
     /// Returns the last index that a server has on disk, as far as this leader knows.
     fn stored_by(&self, server: ServerId) -> Index {
+        // The leader writes to its disk while it replicates, so its own copy may not count yet (thesis §10.2.1).
         if server == self.id {
             return self.storage.durable();
         }
         self.progress_of(server).map_or(Index(0), |progress| progress.matched)
     }
 
-    /// Advances the commit index and gives the newly committed entries to the host in order.
-    pub(crate) fn commit_to(&mut self, index: Index, why: impl FnOnce(&Node, Index) -> Note, out: &mut impl Sink) {
+    /// Raises the commit index, and asks the host to apply the newly committed entries (Figure 2, All Servers).
+    pub(crate) fn commit_to(&mut self, index: Index, note: impl FnOnce(&Node, Index) -> Note, out: &mut impl Sink) {
         // A broken rule, or a commit index that the host has stored, can be beyond the log.
         let index = index.min(self.log().last_index());
         if index <= self.commit {
@@ -53,7 +65,7 @@ impl Node {
         }
         let first = self.commit.next();
         self.commit = index;
-        out.note(|| why(self, index));
+        out.note(|| note(self, index));
         out.push_with(|| Effect::Apply(first..=index));
     }
 
@@ -84,11 +96,15 @@ impl Node {
         }
     }
 
+    /// Reports why an acknowledged entry is not committed yet.
     pub(crate) fn note_not_committed(&self, index: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         if out.is_deaf() {
             return;
         }
-        let Some(at) = self.log().position(index).filter(|at| at.index > self.commit) else { return };
+        let Some(at) = self.log().position(index) else { return };
+        if index <= self.commit {
+            return;
+        }
         let stores = |id| self.stored_by(id) >= index;
         let Tally { have, need, .. } = self.tally(rules, stores);
         let why = match have.cmp(&need) {

@@ -1,8 +1,8 @@
-//! A map, a set and a sort that compile to little code.
+//! A map, a set and a sort that compile to little code. They have nothing to do with log compaction.
 //!
-//! The standard library brings several kilobytes for each type in a B-tree or in a sort, and every reader of the page
-//! loads them. Insertion and removal move the later items, so a collection that grows large in random order stays a
-//! B-tree.
+//! The standard B-tree and sort add several kilobytes of WebAssembly for each item type. These collections are sorted
+//! vectors instead. Insertion and removal take linear time, so use a B-tree for a collection that grows large in random
+//! order.
 
 use alloc::vec::Vec;
 use core::borrow::Borrow;
@@ -42,7 +42,7 @@ impl<K, V> SortedMap<K, V> {
 
     /// Removes the pair with the lowest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
-        (!self.0.is_empty()).then(|| self.0.remove(0))
+        if self.0.is_empty() { None } else { Some(self.0.remove(0)) }
     }
 }
 
@@ -142,12 +142,16 @@ impl<T: Ord> SortedSet<T> {
 
     /// Adds an item. Returns true if it is new.
     pub fn insert(&mut self, item: T) -> bool {
-        self.0.binary_search(&item).map_err(|position| self.0.insert(position, item)).is_err()
+        let Err(position) = self.0.binary_search(&item) else { return false };
+        self.0.insert(position, item);
+        true
     }
 
     /// Removes an item. Returns true if it was there.
     pub fn remove(&mut self, item: &T) -> bool {
-        self.0.binary_search(item).map(|position| self.0.remove(position)).is_ok()
+        let Ok(position) = self.0.binary_search(item) else { return false };
+        self.0.remove(position);
+        true
     }
 
     /// Removes the items below this one.
@@ -169,7 +173,9 @@ impl<T> Default for SortedSet<T> {
 
 impl<T: Ord> Extend<T> for SortedSet<T> {
     fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
-        items.into_iter().for_each(|item| _ = self.insert(item));
+        for item in items {
+            self.insert(item);
+        }
     }
 }
 
@@ -212,7 +218,8 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     }
 }
 
-/// Returns the position with which each position is swapped in turn. It knows no type, so all sorts share its code.
+/// Returns the swaps that sort a list: for each position in turn, the one to swap it with. The function is not generic,
+/// so all sorts share its code.
 fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     if (1..count).all(|position| compare(position - 1, position).is_le()) {
         return Vec::new();

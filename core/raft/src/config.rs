@@ -28,7 +28,7 @@ pub struct Flow {
     pub adaptive: bool,
 }
 
-/// The place at which a leader continues after a follower rejected entries (§5.3).
+/// The index at which a leader continues after a follower rejected entries (§5.3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Backtrack {
     /// One entry back, or to the end of the follower's log.
@@ -61,7 +61,7 @@ pub enum Election {
     Never,
 }
 
-/// The configuration of a server, which can change while the server runs.
+/// The settings of a server, which can change while the server runs.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
     /// The range of the random election timeout (§5.2).
@@ -79,7 +79,7 @@ pub struct Config {
     pub batch: Batch,
     /// The way in which a leader sends entries.
     pub replication: Replication,
-    /// The place at which a leader continues after a follower rejected entries.
+    /// The index at which a leader continues after a follower rejected entries.
     pub backtrack: Backtrack,
     /// True if a leader announces a new commit index at once, and not with its next message.
     pub eager_commit: bool,

@@ -1,8 +1,10 @@
-//! Data that must be on disk before a server refers to it (§5.1, Figure 2 "persistent state").
+//! Persistent state: the term, the vote and the log (§5.1, Figure 2).
 //!
-//! Writes are strictly ordered. A message that claims something durable (a granted vote, an
-//! acknowledgement) waits here until the writes before it are on disk; a leader and a
-//! candidate count their own copy and their own vote only then (thesis §10.2.1).
+//! Figure 2 requires this state to be on disk before a server responds. [`Storage`] does not block for that: it changes
+//! its copy in memory, gives the host a [`Write`] with a [`Token`], and holds back the messages that depend on it, such
+//! as a granted vote or an acknowledgement. The host completes the writes in order and returns their tokens, which
+//! releases the messages. Only then does a leader count its own copy of an entry (thesis §10.2.1), or a candidate its
+//! own vote.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -37,15 +39,15 @@ pub struct HardState {
 pub enum Write {
     /// Term and vote.
     State(HardState),
-    /// Entries from `first` on; whatever stood there or beyond is gone.
+    /// Entries that replace the log from `first` on.
     Log {
         /// The index of the first of them.
         first: Index,
         /// The entries.
         entries: Entries,
     },
-    /// A snapshot in the place of the one before, and with it, so that no crash can come between
-    /// the two, the log cut to what follows `base`: nothing is left if it does not hold `base` (§7).
+    /// Replaces the snapshot and removes the log up to `base`, in one atomic write. A log that does not contain `base`
+    /// is removed entirely (§7).
     Snapshot {
         /// The snapshot.
         snapshot: Snapshot,
@@ -100,11 +102,14 @@ pub struct Storage {
     snapshot: Snapshot,
     log: Log,
     memberships: MembershipHistory,
+    /// The last write given to the host.
     last_issued: Token,
+    /// The last write that the host has completed.
     persisted: Token,
-    /// Up to here the log is on disk, exactly as it stands in memory.
+    /// The last index up to which the log on disk equals the log in memory.
     durable: Index,
     log_writes: VecDeque<PendingWrite>,
+    /// The messages that are held back, each with the write that it waits for.
     withheld: VecDeque<(Token, WithheldMessage)>,
 }
 
@@ -121,6 +126,7 @@ crate::clone_by_field!(Storage {
     withheld
 });
 
+/// An unfinished write of the entries `first..=last`. For a snapshot the range is empty, and `last` is the log's base.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct PendingWrite {
     token: Token,
@@ -128,8 +134,7 @@ struct PendingWrite {
     last: Index,
 }
 
-/// A message that claims something durable. The one that nearly every write is answered with is
-/// kept in a form that is cheap to put aside and to take up again.
+/// A message that waits for a disk write. The most frequent one has its own variant, which needs no allocation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 enum WithheldMessage {
     /// [`Message::AppendAccepted`].
@@ -152,8 +157,8 @@ impl From<Envelope> for WithheldMessage {
 
 impl From<WithheldMessage> for Envelope {
     #[inline]
-    fn from(claim: WithheldMessage) -> Envelope {
-        match claim {
+    fn from(message: WithheldMessage) -> Envelope {
+        match message {
             WithheldMessage::Accepted { from, to, term, matched, round } => {
                 Envelope { from, to, term, message: Message::AppendAccepted { matched, round } }
             }
@@ -225,7 +230,7 @@ impl Storage {
         self.state = state;
     }
 
-    /// Sends a changed term or vote on its way to disk, and returns the last write on its way.
+    /// Starts a write of the term and vote if they have changed. Returns the token of the latest write of any kind.
     #[inline]
     pub fn flush(&mut self, out: &mut impl Sink) -> Token {
         if self.state_changed {
@@ -236,7 +241,7 @@ impl Storage {
         self.last_issued
     }
 
-    /// Adds one entry of the current term at the end: what a leader does.
+    /// Appends one entry of the current term to a leader's log.
     pub(crate) fn append(&mut self, payload: Payload, out: &mut impl Sink) -> Position {
         let at = Position { term: self.state.term, index: self.log.last_index().next() };
         self.memberships.appended(at.index, &payload);
@@ -256,7 +261,7 @@ impl Storage {
         at
     }
 
-    /// Replaces everything from `first` on: what a follower does.
+    /// Replaces a follower's log from `first` on.
     pub fn replace_from(&mut self, first: Index, entries: Entries, out: &mut impl Sink) {
         self.log.truncate(first);
         self.memberships.truncated(first);
@@ -269,12 +274,12 @@ impl Storage {
         self.persist_entries(first, &entries, out);
     }
 
-    /// Another configuration takes the place of the latest. No disk knows of it.
+    /// Replaces the latest configuration in memory only. The paper's rules never do this.
     pub(crate) fn replace_membership(&mut self, membership: Arc<Membership>) {
         self.memberships.replace_latest(membership);
     }
 
-    /// Takes a snapshot for the start of the log, of which nothing up to `base` is kept (§7).
+    /// Stores a snapshot and removes the log up to `base` (§7).
     pub fn compact(&mut self, snapshot: Snapshot, base: Position, out: &mut impl Sink) {
         if self.log.holds(base) {
             self.log.compact(base);
@@ -289,7 +294,7 @@ impl Storage {
         self.snapshot = snapshot.clone();
         self.flush(out);
         let token = self.persist(|| Write::Snapshot { snapshot, base }, out);
-        // With the snapshot all that it stands for is on disk.
+        // Once the snapshot is written, the entries that it replaces count as durable.
         self.log_writes.push_back(PendingWrite { token, first: base.index.next(), last: base.index });
     }
 
@@ -307,7 +312,7 @@ impl Storage {
         self.last_issued
     }
 
-    /// Sends a message that claims something durable: now if all is on disk, else when it is.
+    /// Sends a message as soon as all writes so far are on disk.
     #[inline(always)]
     pub fn send_when_durable(&mut self, envelope: Envelope, out: &mut impl Sink) {
         let last_write = self.flush(out);
@@ -318,7 +323,7 @@ impl Storage {
         }
     }
 
-    /// A write and all before it are on disk: lets the messages go that waited for them.
+    /// Records that a write and all earlier ones are on disk, and sends the messages that waited for them.
     pub fn persisted(&mut self, token: Token, out: &mut impl Sink) {
         self.persisted = self.persisted.max(token.min(self.last_issued));
         while let Some(write) = self.log_writes.front()
@@ -327,14 +332,15 @@ impl Storage {
             // A later write may already have replaced the end of this one in memory.
             let last = write.last;
             self.log_writes.pop_front();
-            let later = self.log_writes.iter().filter(|write| write.last >= write.first);
-            self.durable = self.durable.max(later.fold(last, |end, write| end.min(write.first.previous())));
+            let later_entry_writes = self.log_writes.iter().filter(|later| later.last >= later.first);
+            let unchanged_up_to = later_entry_writes.map(|later| later.first.previous()).fold(last, Index::min);
+            self.durable = self.durable.max(unchanged_up_to);
         }
         while let Some((token, _)) = self.withheld.front()
             && *token <= self.persisted
         {
-            if let Some((_, claim)) = self.withheld.pop_front() {
-                out.push_with(|| Effect::Send(claim.into()));
+            if let Some((_, message)) = self.withheld.pop_front() {
+                out.push_with(|| Effect::Send(message.into()));
             }
         }
     }

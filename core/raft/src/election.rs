@@ -1,4 +1,16 @@
-//! Leader election (§5.2), and the servers that can win it (§5.4.1).
+//! Leader election (§5.2) and the election restriction (§5.4.1).
+//!
+//! A follower that hears from no leader for an election timeout becomes a candidate in the next term and asks for
+//! votes. It wins with a majority, follows another server that has won, or times out and tries again.
+//!
+//! Any two majorities share a server, which gives two guarantees:
+//!
+//! - A term has at most one leader, because each server votes only once per term.
+//! - A leader has all committed entries, because a majority stores them, and no server votes for a candidate whose log
+//!   is less up to date than its own.
+//!
+//! `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//! only reports a decision.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -18,7 +30,7 @@ impl Node {
     /// Handles the end of the election timeout: starts an election, or asks for pre-votes first.
     pub(crate) fn election_timeout(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         if !self.is_leader() && !self.may_campaign(out) {
-            // The known leader has sent nothing. Clients are no longer redirected to it.
+            // This server cannot replace the silent leader, but it stops redirecting clients to it.
             return self.follow(None, rules, out);
         }
         match self.config.election {
@@ -28,7 +40,8 @@ impl Node {
         }
     }
 
-    /// Increment the term, vote for itself, ask all others (§5.2).
+    /// Starts an election (Figure 2, Candidates): increments the term, votes for itself, resets the election timer and
+    /// sends RequestVote to all other voters.
     pub(crate) fn campaign(&mut self, cause: Cause, rules: &impl RuleSet, out: &mut impl Sink) {
         if self.is_leader() || !self.may_campaign(out) {
             return;
@@ -38,17 +51,19 @@ impl Node {
         let term = self.term().next();
         self.storage.set_state(HardState { term, voted_for: Some(self.id) });
         let own_vote = self.storage.flush(out);
+        // The list starts empty: `count_own_vote` adds this server when its vote is on disk.
         self.role = Role::Candidate { votes: vec![], own_vote };
         out.note(|| Note::Campaigns { term, cause });
         self.arm_election(out);
-        // The request tells of the new term and of the log: a crash must not take either back, or
-        // the candidate could ask, and win, in the same term again with less to show for it.
+        // The requests wait until the term and the log are on disk. Otherwise the candidate could crash, campaign in
+        // the same term with a shorter log, and win with votes that were granted for the longer one.
         for to in self.other_voters(rules) {
             let request = self.envelope(to, Message::RequestVote { last, transfer: cause == Cause::TimeoutNow });
             self.storage.send_when_durable(request, out);
         }
     }
 
+    /// Grants or refuses a vote (Figure 2, RequestVote RPC). `theirs` is the end of the candidate's log.
     pub(crate) fn receive_vote_request(
         &mut self,
         from: ServerId,
@@ -57,10 +72,12 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let first = self.storage.voted_for().is_none();
-        // With the paper's rules this is never true. Also a server that is no voter in its own configuration votes,
+        // Only broken rules take these two returns. A server votes even if it is not a voter in its own configuration,
         // because its log may lack the entry that adds it (thesis §4.1).
-        if !rules.votes_when_asked(self.members().votes(self.id)) || first && !rules.vote_is_free(None, from) {
+        if !rules.votes_when_asked(self.members().votes(self.id)) {
+            return;
+        }
+        if self.storage.voted_for().is_none() && !rules.vote_is_free(None, from) {
             return;
         }
         let ours = self.log().last();
@@ -75,29 +92,34 @@ impl Node {
                 out.note(|| Note::GrantsVote { to: from, theirs, ours });
                 self.storage.set_state(HardState { term, voted_for: Some(from) });
                 self.reset_timer(Contact::GrantedVote, rules, out);
+                // The reply waits for the disk: a server that forgot its vote in a crash could vote twice in a term.
                 let reply = self.envelope(from, Message::RequestVoteReply { refused: None });
                 self.storage.send_when_durable(reply, out);
             }
         }
     }
 
-    /// Why a candidate does not get this server's vote; nothing if it does (Figure 2, RequestVote RPC).
+    /// Returns the reason to refuse a candidate, or `None` to grant the vote.
     fn vote_refusal(&self, from: ServerId, term: Term, theirs: Position, rules: &impl RuleSet) -> Option<VoteRefusal> {
         let ours = self.log().last();
+        // Figure 2, RequestVote 1: the election is for a past term (§5.1).
         if term < self.term() {
             return Some(VoteRefusal::StaleTerm { theirs: term, ours: self.term() });
         }
+        // RequestVote 2: one vote per term (§5.2). The same candidate gets it again if its request is repeated.
         if let Some(to) = self.storage.voted_for()
             && !rules.vote_is_free(Some(to), from)
         {
             return Some(VoteRefusal::AlreadyVoted { to });
         }
+        // RequestVote 2: a candidate whose log is behind this one may lack a committed entry (§5.4.1).
         if !rules.up_to_date(theirs, ours) {
             return Some(VoteRefusal::LogBehind { theirs, ours });
         }
         None
     }
 
+    /// Handles a reply to RequestVote in the current term.
     pub(crate) fn receive_vote(
         &mut self,
         from: ServerId,
@@ -113,7 +135,7 @@ impl Node {
         }
     }
 
-    /// A candidate's own vote counts when it is on disk, like everybody's (§5.2, Figure 2).
+    /// Counts a candidate's own vote once it is on disk, as every vote must be (§5.2, Figure 2).
     pub(crate) fn count_own_vote(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         if let Role::Candidate { votes, own_vote } = &self.role
             && self.storage.has_persisted(*own_vote)
@@ -123,12 +145,13 @@ impl Node {
         }
     }
 
+    /// Counts a granted vote, and becomes the leader with a majority (Figure 2, Candidates).
     fn count_vote(&mut self, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let known = self.electorate(rules).votes(from);
+        let is_voter = self.electorate(rules).votes(from);
         let Role::Candidate { votes, .. } = &mut self.role else { return };
-        // A doubled reply is one vote.
+        // The network can duplicate a reply, but each voter counts once.
         let repeated = votes.contains(&from);
-        if !known || !rules.counts_vote(repeated) {
+        if !is_voter || !rules.counts_vote(repeated) {
             return;
         }
         votes.push(from);
@@ -153,15 +176,16 @@ impl Node {
         }
     }
 
-    /// A majority voted for this server: it leads, and says so at once (§5.2).
+    /// Becomes the leader, and sends heartbeats at once so that no other server starts an election (§5.2).
     fn lead(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         let term = self.term();
         let last = self.log().last_index();
         let mut followers: Vec<_> = self.recipients().into_iter().map(|server| Progress::new(server, last)).collect();
         // With the paper's rules, a new leader knows of no match (Figure 2, "reinitialized after election").
         for known in core::mem::take(&mut self.former_followers) {
-            let same = followers.iter_mut().find(|follower| follower.server == known.server);
-            same.into_iter().for_each(|follower| follower.matched = rules.match_outlives(known.matched));
+            if let Some(follower) = followers.iter_mut().find(|follower| follower.server == known.server) {
+                follower.matched = rules.match_outlives(known.matched);
+            }
         }
         let leader = Role::Leader { followers, transfer: None, joining: None, reads: LeaderReads::default() };
         let before = core::mem::replace(&mut self.role, leader);

@@ -1,8 +1,7 @@
-//! Copies that go into the place of older ones.
+//! A macro for a `Clone` whose `clone_from` reuses memory.
 
-/// `Clone` field by field. What is derived makes a copy into the place of another from nothing; this keeps the
-/// memory that each field has. Who makes thousands of worlds of one cluster, one after another, spares most of
-/// what it would ask of the allocator.
+/// Implements `Clone` field by field. A derived `clone_from` builds a new value and drops the old one. This one reuses
+/// the allocations of each field, which matters to a search that copies a cluster thousands of times.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! clone_by_field {

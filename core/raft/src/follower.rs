@@ -1,15 +1,24 @@
-//! The follower's side of log replication (§5.3).
+//! The follower's side of log replication (§5.3, Figure 2 "AppendEntries RPC").
+//!
+//! A follower accepts entries only if its log contains the entry before them, with the same term. By induction, its log
+//! then equals the leader's up to the last entry of the request: the Log Matching Property. Where the logs differ, the
+//! leader's wins. Step 1 of Figure 2, the term check, is in `receive.rs`.
+//!
+//! `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//! only reports a decision.
 
 use crate::durable::HardState;
 use crate::ids::{Index, Position, ServerId, Term};
 use crate::log::{Entries, Entry};
-use crate::message::Message;
+use crate::message::{Message, NO_ROUND};
 use crate::node::{Contact, Node, Role};
 use crate::note::{AppendRefusal, Note, StepDown};
 use crate::rules::RuleSet;
 use crate::step::Sink;
 
 impl Node {
+    /// Handles AppendEntries from the current leader. `previous` is `prevLogIndex` with `prevLogTerm`, and `commit` is
+    /// `leaderCommit`. The reply repeats `round`, the number of the leader's round of heartbeats.
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
     pub(crate) fn receive_append_entries(
         &mut self,
@@ -23,6 +32,7 @@ impl Node {
     ) {
         match self.accept_entries(previous, entries, commit, rules, out) {
             Ok(matched) => {
+                // The leader counts this reply towards a commit, so it waits until the entries are on disk.
                 let reply = self.envelope(from, Message::AppendAccepted { matched, round });
                 self.storage.send_when_durable(reply, out);
             }
@@ -42,6 +52,7 @@ impl Node {
         let base = self.log().base();
         // The entries in a snapshot are committed, and therefore equal in every leader's log (§7).
         let own_term = if previous.index < base.index { Some(previous.term) } else { self.log().term(previous.index) };
+        // Figure 2, AppendEntries 2: the consistency check.
         if !rules.previous_matches(previous, own_term) {
             return Err(match own_term {
                 Some(ours) => AppendRefusal::Conflict { previous, ours },
@@ -51,20 +62,23 @@ impl Node {
         // The log can be longer, but this message proves nothing about the later entries.
         let matched = Index(previous.index.0 + entries.len() as u64);
         self.store_entries(previous.index, entries, rules, out);
+        // AppendEntries 5: commit no further than `matched`, because later entries may differ from the leader's.
         let commit = rules.follower_commit(commit, matched, self.log().last_index());
         self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
         Ok(matched)
     }
 
-    /// Stores new entries. Removes existing ones only after a conflict (§5.3).
+    /// Deletes a conflicting entry with all that follow it, and appends the entries that are not in the log yet (Figure
+    /// 2, AppendEntries 3 and 4).
     fn store_entries(&mut self, previous: Index, entries: Entries, rules: &impl RuleSet, out: &mut impl Sink) {
         let base = self.log().base().index;
-        // A late or repeated message must not remove entries that the follower has acknowledged since.
+        // An entry is new if the log has none at its index, or one of another term. The others are skipped: cutting the
+        // log after `previous` would let a late or repeated request remove acknowledged entries.
         let is_new = |(entry, index): (&Entry, u64)| {
             let own = self.log().term(Index(index));
             Index(index) > base && own.is_none_or(|own| rules.conflicts(own, entry.term))
         };
-        // If the entries start at the end of the log, all of them are new.
+        // A heartbeat or a duplicate has no new entry, and leaves the log as it is.
         let Some(skip) = entries.iter().zip(previous.0 + 1..).position(is_new) else { return };
         let first = Index(previous.0 + 1 + skip as u64);
         let last = self.log().last_index();
@@ -75,17 +89,17 @@ impl Node {
             out.note(|| Note::Truncates { from: removed, last, theirs });
         }
         let new = if skip == 0 { entries } else { entries[skip..].iter().cloned().collect() };
-        let before = (!out.is_deaf()).then(|| self.storage.memberships().latest().clone());
+        // Adding or deleting entries can change the configuration. The old one is needed only for a note.
+        let old_members = if out.is_deaf() { None } else { Some(self.storage.memberships().latest().clone()) };
         self.storage.replace_from(first, new, out);
         // A broken rule can accept entries after a gap. They then get the next indexes.
         out.note(|| Note::Stores { first: first.min(last.next()), last: self.log().last_index() });
-        if let Some(before) = before {
-            self.note_members(&before, out);
+        if let Some(old_members) = old_members {
+            self.note_members(&old_members, out);
         }
     }
 
-    /// Follows the leader of the term `leader_term` and restarts the election timer (§5.2). Only with a broken rule, `leader_term` is
-    /// not this server's term.
+    /// Follows the sender of a leader's request and restarts the election timer (§5.2).
     pub(crate) fn recognise_leader(
         &mut self,
         leader: ServerId,
@@ -96,7 +110,9 @@ impl Node {
         let term = self.term();
         let known = match self.role {
             Role::Follower { leader, .. } => leader,
+            // Only a broken rule accepts a leader of another term.
             _ if leader_term != term => None,
+            // Figure 2, Candidates: another server has won this term.
             _ => {
                 self.note_step_down(StepDown::LostTo { leader }, out);
                 None
@@ -117,9 +133,10 @@ impl Node {
     /// term when the reply arrives, and rounds are counted separately in each term (thesis §6.4).
     pub(crate) fn refuse_old_leader(&mut self, from: ServerId, term: Term, previous: Position, out: &mut impl Sink) {
         let reason = AppendRefusal::StaleTerm { theirs: term, ours: self.term() };
-        self.refuse_append(from, previous, 0, reason, out);
+        self.refuse_append(from, previous, NO_ROUND, reason, out);
     }
 
+    /// Rejects AppendEntries, with hints that shorten the leader's search for the last matching entry (§5.3).
     fn refuse_append(
         &mut self,
         from: ServerId,
@@ -129,7 +146,8 @@ impl Node {
         out: &mut impl Sink,
     ) {
         out.note(|| Note::RefusesAppend { from, reason });
-        let (last, hint) = (self.log().last_index(), self.log().last_not_newer(previous.index, previous.term));
+        let last = self.log().last_index();
+        let hint = self.log().last_not_newer(previous.index, previous.term);
         self.send(from, Message::AppendRefused { previous: previous.index, last, hint, round }, out);
     }
 }

@@ -1,6 +1,7 @@
-//! A list that is cut at its end (§5.3) and forgets its start (§7), and whose clones share all but its
-//! last few items: what [`Chunked`](crate::Chunked) keeps its chunks in, so that a clone of a list of
-//! many chunks costs little, too.
+//! The list in which [`Chunked`](crate::Chunked) keeps its chunks.
+//!
+//! A long log has many chunks, and cloning a `Vec` would touch each of them. This list stores them in groups that
+//! clones share. Like the log, it can be truncated (§5.3) and drop its start (§7).
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -15,7 +16,7 @@ pub(crate) struct GroupedList<T> {
     sealed: Vec<Arc<[T]>>,
     /// The last items, fewer than [`GROUP_LEN`].
     open: Vec<T>,
-    /// So many items at the front were taken away; they are fewer than a group.
+    /// The number of removed items that the first group still holds. A group is freed only as a whole.
     forgotten: usize,
 }
 
@@ -85,7 +86,7 @@ impl<T: Clone> GroupedList<T> {
         }
     }
 
-    /// Takes away so many items at the front.
+    /// Removes a number of items from the front.
     pub(crate) fn forget(&mut self, items: usize) {
         self.forgotten += items.min(self.len());
         let whole = (self.forgotten / GROUP_LEN).min(self.sealed.len());

@@ -1,4 +1,4 @@
-//! The small words that everything else is written in: servers, terms, indexes, time (§5.1).
+//! The basic types: server IDs, terms, log indexes, positions and time (§5.1).
 
 use core::fmt;
 use core::ops::{Add, Range, RangeInclusive, Sub};
@@ -16,7 +16,7 @@ pub struct ServerId(pub u32);
 #[cfg_attr(feature = "serde", derive(Serialize, Deserialize))]
 pub struct Term(pub u64);
 
-/// A place in the log; the first entry is at 1, and 0 means "before the first" (§5.3).
+/// The number of a log entry; the first entry is at 1, and 0 means "before the first" (§5.3).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 #[cfg_attr(feature = "serde", derive(Serialize, Deserialize))]
 pub struct Index(pub u64);
@@ -26,7 +26,7 @@ pub struct Index(pub u64);
 #[cfg_attr(feature = "serde", derive(Serialize, Deserialize))]
 pub struct Time(pub u64);
 
-/// The end of a log, or one place in it together with its term. Field order matters: the derived ordering compares
+/// The index and term of an entry, often the last of a log. Field order matters: the derived ordering compares
 /// terms first, then indexes, which is "more up-to-date" of §5.4.1.
 ///
 /// ```
@@ -72,17 +72,17 @@ impl Time {
     /// The start.
     pub const ZERO: Time = Time(0);
 
-    /// So many microseconds.
+    /// Returns `n` microseconds.
     pub const fn micros(n: u64) -> Time {
         Time(n)
     }
 
-    /// So many milliseconds.
+    /// Returns `n` milliseconds.
     pub const fn millis(n: u64) -> Time {
         Time(n * 1_000)
     }
 
-    /// So many seconds.
+    /// Returns `n` seconds.
     pub const fn seconds(n: u64) -> Time {
         Time(n * 1_000_000)
     }
@@ -173,9 +173,10 @@ impl fmt::Display for Time {
         }
         let (unit, name) = if us >= 1_000_000 && us.is_multiple_of(1_000) { (1_000_000, "s") } else { (1_000, "ms") };
         write!(f, "{}", us / unit)?;
-        let (mut rest, mut digits) = (us % unit, if unit == 1_000_000 { 6 } else { 3 });
+        let mut rest = us % unit;
+        let mut digits = if unit == 1_000_000 { 6 } else { 3 };
         if rest > 0 {
-            while rest % 10 == 0 {
+            while rest.is_multiple_of(10) {
                 rest /= 10;
                 digits -= 1;
             }

@@ -1,37 +1,76 @@
-//! The Raft consensus algorithm. The modules follow the order of the paper.
+//! The Raft consensus algorithm, as a library without I/O.
 //!
-//! The core is a pure state machine. A host gives it [`Input`]s, such as a message, a timer, a complete disk write or a
-//! command. The host then executes the resulting [`Effect`]s, such as sending a message or writing to disk. The core
-//! has no clock, no random numbers, and no input or output, so the same inputs always give the same run.
+//! Raft keeps the same log of commands on several servers. They elect a leader, which appends the commands of clients
+//! to its log and copies them to the others. Once an entry of the leader's term is stored on a majority, it is
+//! *committed*, along with all entries before it. Every server applies the committed entries in order, so all reach the
+//! same state.
 //!
-//! The modules in the order of the paper (`§` is a section of its extended version):
+//! A [`Node`] is one server. The program around it, its *host*, passes each [`Input`] (a message, an expired timer, a
+//! finished disk write, a command) to [`Node::step`] and executes the resulting [`Effect`]s (send a message, start a
+//! timer, write to disk). A node has no clock and no random numbers, so the same inputs always give the same run.
 //!
-//! 1. [`ids`]: servers, terms, indexes, positions (§5.1).
-//! 2. [`log`]: entries and the log (§5.3); `chunked` is its data structure.
-//! 3. [`membership`]: voters and learners (§6).
-//! 4. [`message`]: the messages between servers (Figure 2, Figure 13).
-//! 5. [`step`]: the interface with its inputs and effects.
-//! 6. [`rules`]: the rules on which Raft's safety properties depend, one function each;
-//!    [`quorum`]: majorities (§5.2, §6).
-//! 7. [`node`]: a server with its term and role, and the rules for all servers (§5.1).
-//! 8. `election`: elections (§5.2) and their restriction (§5.4.1). `prevote` (thesis §9.6) and `check_quorum` (thesis
-//!    §4.2.3, §6.2) protect a healthy leader, and `transfer` (thesis §3.10) replaces it on request.
-//! 9. `replication`: log replication (§5.3) and the commit rule (§5.4.2);
-//!    [`progress`]: a leader's knowledge of one follower, and the messages in flight to it
-//!    (thesis §10.2.2); `stream`: entries on a stream that is separate from heartbeats.
-//! 10. [`durable`]: the data that must be on disk before a server tells others about it (Figure 2, "persistent state").
-//! 11. [`snapshot`]: a snapshot of the state machine replaces the start of the log (§7).
-//! 12. [`reconfiguration`]: changes of the cluster (§6, thesis §4).
-//! 13. `read`: linearizable reads without a log entry (§8, thesis §6.4).
-//! 14. [`note`]: the decisions of servers with their reasons.
+//! `§` and `Figure` refer to the extended version of the Raft paper, and `thesis §` to Ongaro's dissertation.
+//!
+//! # Figure 2 in the code
+//!
+//! | State | Field |
+//! |---|---|
+//! | `currentTerm`, `votedFor` | [`HardState::term`], [`HardState::voted_for`] |
+//! | `log[]` | [`Log`] |
+//! | `commitIndex`, `lastApplied` | `commit` and `applied` of [`Node`] |
+//! | `nextIndex[]`, `matchIndex[]` | [`Progress::next`], [`Progress::matched`] |
+//!
+//! | Rule | File | Function |
+//! |---|---|---|
+//! | **Persistent state** is on disk before the reply | `durable.rs` | `send_when_durable` |
+//! | **AppendEntries** 1: reject an older term | `receive.rs` | `receive_stale` |
+//! | 2: reject if the previous entry does not match | `follower.rs` | `accept_entries` |
+//! | 3, 4: delete conflicting entries, append new ones | `follower.rs` | `store_entries` |
+//! | 5: advance `commitIndex` | `follower.rs` | `accept_entries` |
+//! | **RequestVote** 1: reject an older term | `election.rs` | `vote_refusal` |
+//! | 2: vote once per term, for an up-to-date log | `election.rs` | `vote_refusal` |
+//! | **All servers** apply committed entries | `commit.rs` | `commit_to` |
+//! | adopt a newer term and become a follower | `receive.rs` | `adopt_term` |
+//! | **Followers** respond to candidates and leaders | `receive.rs` | `receive` |
+//! | become a candidate after an election timeout | `election.rs` | `election_timeout` |
+//! | **Candidates** start an election | `election.rs` | `campaign` |
+//! | become the leader with a majority of votes | `election.rs` | `count_vote` |
+//! | follow a new leader | `follower.rs` | `recognise_leader` |
+//! | start a new election after a timeout | `election.rs` | `election_timeout` |
+//! | **Leaders** send heartbeats | `replication.rs` | `heartbeat` |
+//! | append a client's command | `replication.rs` | `propose` |
+//! | send the entries from `nextIndex` on | `replication.rs` | `send_entries` |
+//! | on success, update `nextIndex` and `matchIndex` | `replication.rs` | `receive_append_accepted` |
+//! | on failure, lower `nextIndex` and retry | `replication.rs` | `receive_append_refused` |
+//! | commit an entry of their term that a majority stores | `commit.rs` | `advance_commit` |
+//!
+//! Nearly all of these functions take two arguments:
+//!
+//! - `rules` holds the conditions, such as "at least as up-to-date": see [`RuleSet`]. A host can replace one to show the
+//!   resulting bug. Comments call that a *broken rule*; skip those branches on a first reading.
+//! - `out` takes the effects. `out.note(…)` reports a decision as a [`Note`], and has no influence on the protocol.
+//!
+//! # The other modules
+//!
+//! | Topic | Modules |
+//! |---|---|
+//! | basic types (§5.1, §5.3) | [`ids`], [`log`], [`message`], [`quorum`] |
+//! | a server and its interface | [`node`], `config`, [`step`], [`note`], `view` |
+//! | protecting a healthy leader (thesis §9.6, §6.2) | `prevote`, `check_quorum` |
+//! | leadership transfer (thesis §3.10) | `transfer` |
+//! | pipelining (thesis §10.2.2) and streams | [`progress`], `stream` |
+//! | membership changes (§6) | [`membership`], [`reconfiguration`], `catch_up`, `removal` |
+//! | snapshots (§7) | [`snapshot`] |
+//! | linearizable reads (§8) | `read`, `read_lease` |
+//! | collections and cloning | [`chunked`], `grouped`, `compact`, `fields` |
 //!
 //! The feature `serde` serialises messages ([`Envelope`]) and stored state ([`Write`], [`Durable`]).
 //!
 //! # The host
 //!
-//! The host is the program around the core, and calls [`Node::step`]. It executes each effect at once ([`Sink`]), or
-//! reads a list ([`Outbox`]). Each disk write has a token, and the server sends its acknowledgement only when the host
-//! returns the token. `examples/kv_store.rs` is a whole host with TCP and `fsync`.
+//! The host executes each effect at once ([`Sink`]), or reads a list ([`Outbox`]). Each disk write has a token, and the
+//! server sends its acknowledgement only when the host returns the token. `examples/kv_store.rs` is a whole host with
+//! TCP and `fsync`.
 //!
 //! # Invariants
 //!
@@ -60,11 +99,11 @@
 //! let mut node = Node::start(me, Config::default(), disk, Index(0), &mut out);
 //! node.step(Input::TimerFired(Timer::Election), &Rules::PAPER, &mut out);
 //! assert_eq!(node.view().role, RoleName::Candidate);
-//! for token in out.drain().filter_map(|effect| match effect {
-//!     Effect::Persist(token, _) => Some(token),
-//!     _ => None,
-//! }).collect::<Vec<_>>() {
-//!     node.step(Input::Persisted(token), &Rules::PAPER, &mut out);
+//! let effects: Vec<Effect> = out.drain().collect();
+//! for effect in effects {
+//!     if let Effect::Persist(token, _write) = effect {
+//!         node.step(Input::Persisted(token), &Rules::PAPER, &mut out);
+//!     }
 //! }
 //! assert_eq!(node.view().role, RoleName::Leader);
 //! ```

@@ -1,4 +1,8 @@
-//! Entries, and the log that holds them (§5.3), of which a snapshot may have taken the start (§7).
+//! The log and its entries (§5.3).
+//!
+//! Indexes start at 1. A snapshot can replace the start of the log (§7); the position of the last removed entry is the
+//! log's *base*. A *run* is a sequence of entries in one allocation, which logs, messages and disk writes share instead
+//! of copying it.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -11,7 +15,7 @@ use crate::chunked::Chunked;
 use crate::ids::{Index, Position, Term};
 use crate::membership::Membership;
 
-/// Commands up to this length are kept where they stand; longer ones are shared.
+/// Commands up to this length are stored inline. Longer ones are on the heap, shared between clones.
 const MAX_INLINE_BYTES: usize = 16;
 
 /// The bytes of one command; never looked into by the core, and cheap to clone.
@@ -25,9 +29,9 @@ enum CommandBytes {
         bytes: InlineBytes,
     },
     Long(Arc<[u8]>),
-    /// The start of something longer.
-    Start {
-        of: u32,
+    /// The first bytes of a command of length `len`: see [`Command::standing_for`].
+    Prefix {
+        len: u32,
         bytes: Arc<[u8]>,
     },
 }
@@ -41,23 +45,24 @@ impl Command {
     pub fn bytes(&self) -> &[u8] {
         match &self.0 {
             CommandBytes::Short { len, bytes } => &bytes.0[..usize::from(*len)],
-            CommandBytes::Long(bytes) | CommandBytes::Start { bytes, .. } => bytes,
+            CommandBytes::Long(bytes) | CommandBytes::Prefix { bytes, .. } => bytes,
         }
     }
 
-    /// A command that counts as so many bytes, of which only the first are kept: for simulations
-    /// in which the length matters and the rest does not.
+    /// Returns a command that counts as `len` bytes but stores only `bytes`, so that a simulation can send large
+    /// commands without the memory for them.
     pub fn standing_for(bytes: &[u8], len: u32) -> Command {
-        match bytes.len() < len as usize {
-            true => Command(CommandBytes::Start { of: len, bytes: bytes.into() }),
-            false => Command::from(bytes),
+        if bytes.len() < len as usize {
+            Command(CommandBytes::Prefix { len, bytes: bytes.into() })
+        } else {
+            Command::from(bytes)
         }
     }
 
     /// Returns its length in bytes, or the length that it stands for.
     pub fn len(&self) -> usize {
         match &self.0 {
-            CommandBytes::Start { of, .. } => *of as usize,
+            CommandBytes::Prefix { len, .. } => *len as usize,
             _ => self.bytes().len(),
         }
     }
@@ -224,9 +229,9 @@ impl fmt::Debug for Entries {
 /// The limits of one message: a number of entries and the bytes of their commands. One entry is always allowed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Batch {
-    /// At most so many entries.
+    /// The maximum number of entries.
     pub entries: usize,
-    /// At most so many bytes of commands.
+    /// The maximum size of their commands in bytes.
     pub bytes: usize,
 }
 
@@ -278,13 +283,13 @@ impl Log {
         Some(Position { term: self.term(index)?, index })
     }
 
-    /// Returns true if the log knows this very position.
+    /// Returns true if the log has this term at this index, as an entry or as its base.
     pub fn holds(&self, position: Position) -> bool {
         self.term(position.index) == Some(position.term)
     }
 
-    /// The last position up to an index whose entry is not newer than a term: a position that may
-    /// agree with another log that has an entry of that term there (§5.3, one step a term).
+    /// Returns the last position up to `index` whose term is at most `term`, or else the base. Terms never decrease
+    /// along a log, so the skipped entries cannot match a log that has `term` at `index` (§5.3).
     pub fn last_not_newer(&self, index: Index, term: Term) -> Position {
         let mut index = index.min(self.last_index());
         // At its base the log ends, whatever its term.
@@ -328,20 +333,19 @@ impl Log {
         Index(self.entries.closed() as u64)
     }
 
-    /// The runs of entries that lie side by side and end at one of these indexes, each with its first
-    /// index: what [`Log::share`] of an equal log can use.
+    /// Returns the runs that end in a range of indexes, each with its first index, for [`Log::share`] of another log.
     pub fn runs_ending_in(&self, last: RangeInclusive<Index>) -> impl Iterator<Item = (Index, &Arc<[Entry]>)> {
         let ends = last.start().0 as usize..=last.end().0 as usize;
         self.entries.runs_ending_in(ends).map(|(offset, run)| (Index(offset as u64 + 1), run))
     }
 
-    /// Uses the memory of an equal run of entries for the one that begins at `first`; nothing else
-    /// changes. Hosts of several servers keep one copy of what all have.
+    /// Replaces the run that begins at `first` by an equal one, so that a host of several servers keeps only one copy
+    /// in memory. The content of the log stays the same.
     pub fn share(&mut self, first: Index, run: &Arc<[Entry]>) {
         self.entries.share(first.previous().0 as usize, run);
     }
 
-    /// The run of entries that begins at `first` and lies side by side, if there is one.
+    /// Returns the run that begins at `first`, if there is one.
     pub fn run_from(&self, first: Index) -> Option<&Arc<[Entry]>> {
         self.entries.run_at(first.previous().0 as usize)
     }
@@ -349,6 +353,7 @@ impl Log {
     /// The entries from an index on that go into one message, shared.
     pub fn entries_from(&self, from: Index, batch: Batch) -> Entries {
         let offset = from.previous().0 as usize;
+        // A single entry needs no allocation.
         if from >= self.last_index() {
             return match self.entry(from) {
                 Some(entry) => Entries(EntryRun::One(entry.clone())),
@@ -360,9 +365,10 @@ impl Log {
         }
         let mut bytes = 0;
         let entries = self.entries.iter_from(offset).take(batch.entries.max(1));
-        let fits = entries.enumerate().take_while(|(offset, entry)| {
+        let fits = entries.enumerate().take_while(|(taken, entry)| {
             bytes += entry.payload.len();
-            *offset == 0 || bytes <= batch.bytes
+            // The first entry is always sent, or one above the limit would block replication.
+            *taken == 0 || bytes <= batch.bytes
         });
         fits.map(|(_, entry)| entry.clone()).collect()
     }
@@ -371,13 +377,13 @@ impl Log {
     /// together.
     fn whole_run(&self, offset: usize, batch: Batch) -> Option<&Arc<[Entry]>> {
         let run = self.entries.run_at(offset)?;
-        let ends =
+        let is_whole_batch =
             run.len() == batch.entries || (run.len() < batch.entries && offset + run.len() == self.entries.end());
         let fits = || batch.bytes == usize::MAX || run.iter().map(|e| e.payload.len()).sum::<usize>() <= batch.bytes;
-        (ends && fits()).then_some(run)
+        if is_whole_batch && fits() { Some(run) } else { None }
     }
 
-    /// The entries of a range of indexes, in order, a piece at a time: as many as lie side by side.
+    /// Returns the entries in a range of indexes as contiguous slices, in order.
     pub fn pieces(&self, range: RangeInclusive<Index>) -> impl Iterator<Item = &[Entry]> {
         self.entries.pieces(range.start().previous().0 as usize..range.end().0 as usize)
     }

@@ -31,7 +31,7 @@ impl Membership {
         Membership { voters: sorted_servers(voters), ..Membership::default() }
     }
 
-    /// These servers vote, and those listen.
+    /// Returns a configuration with these voters and learners. A server in both lists is a voter.
     pub fn with_learners(
         voters: impl IntoIterator<Item = ServerId>,
         learners: impl IntoIterator<Item = ServerId>,
@@ -51,7 +51,7 @@ impl Membership {
         self.voters.contains(&server) || self.outgoing.contains(&server)
     }
 
-    /// Returns true if a server only listens.
+    /// Returns true if a server is a learner without a vote.
     pub fn listens(&self, server: ServerId) -> bool {
         self.learners.contains(&server) && !self.votes(server)
     }
@@ -71,7 +71,7 @@ impl Membership {
         sorted_servers(self.voters.iter().chain(&self.outgoing).copied())
     }
 
-    /// The configuration after joint consensus.
+    /// Returns the configuration after leaving joint consensus: the old voters are dropped.
     pub fn left(&self) -> Membership {
         Membership { outgoing: Vec::new(), auto_leave: false, ..self.clone() }
     }
@@ -91,8 +91,8 @@ fn sorted_servers(servers: impl IntoIterator<Item = ServerId>) -> Vec<ServerId> 
     servers
 }
 
-/// The configurations that a server's log and snapshot hold, oldest first: a truncation brings
-/// the one before back, by its place in the log and never by "the newest seen" (§6).
+/// The configurations in a server's snapshot and log with their indexes, oldest first. Older ones are kept because a
+/// leader can overwrite an uncommitted configuration, which makes the previous one active again (§6).
 #[derive(PartialEq, Eq, Hash, Debug)]
 pub(crate) struct MembershipHistory {
     /// The first is the snapshot's; there is always one.
@@ -129,8 +129,8 @@ impl MembershipHistory {
 
     /// The configuration at an index.
     pub(crate) fn at(&self, index: Index) -> &Arc<Membership> {
-        let place = self.known.iter().rposition(|(at, _)| *at <= index).unwrap_or(0);
-        &self.known[place].1
+        let position = self.known.iter().rposition(|(at, _)| *at <= index).unwrap_or(0);
+        &self.known[position].1
     }
 
     /// The configurations that may be the one in force: after a restart a server does not know how
@@ -151,13 +151,14 @@ impl MembershipHistory {
         *latest = membership;
     }
 
+    /// Drops the configurations from an index on, except the snapshot's.
     pub(crate) fn truncated(&mut self, from: Index) {
         while self.known.len() > 1 && self.known.last().is_some_and(|(index, _)| *index >= from) {
             self.known.pop();
         }
     }
 
-    /// The log before `base` is gone.
+    /// Drops the configurations that are older than the one active at `base`.
     pub(crate) fn compacted(&mut self, base: Index) {
         let keep = self.known.iter().rposition(|(at, _)| *at <= base).unwrap_or(0);
         self.known.drain(..keep);

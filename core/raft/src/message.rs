@@ -1,4 +1,8 @@
 //! The messages between servers (Figure 2).
+//!
+//! Each RPC of the paper is a pair of one-way messages, so a reply repeats what the sender needs to know of its
+//! request. `term`, `leaderId` and `candidateId` are in the [`Envelope`]. A *round* is one numbered heartbeat to every
+//! follower.
 
 use alloc::sync::Arc;
 
@@ -8,6 +12,9 @@ use crate::membership::Membership;
 use crate::note::VoteRefusal;
 use crate::snapshot::Image;
 use crate::step::ReadId;
+
+/// The round in a reply whose request has none in this term. Real rounds start at 1.
+pub(crate) const NO_ROUND: u64 = 0;
 
 /// A message with its sender, its receiver and its sender's term.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -44,7 +51,7 @@ pub enum Message {
     },
     /// A candidate asks for a vote (§5.2). The request has the end of its log (§5.4.1).
     RequestVote {
-        /// The end of the candidate's log.
+        /// The end of the candidate's log: `lastLogIndex` and `lastLogTerm`.
         last: Position,
         /// True if the leader requested this election (thesis §3.10). Leases do not prevent it.
         transfer: bool,
@@ -56,7 +63,7 @@ pub enum Message {
     },
     /// A leader sends entries, or a heartbeat without entries (§5.3).
     AppendEntries {
-        /// The position of the entry before the new ones.
+        /// The position of the entry before the new ones: `prevLogIndex` and `prevLogTerm`.
         previous: Position,
         /// The new entries; none in a heartbeat.
         entries: Entries,

@@ -1,4 +1,11 @@
-//! A server, and the rules for all servers: terms and roles (§5.1, Figure 2 "Rules for Servers").
+//! One server: its state, its role (§5.1, Figure 4), and [`Node::step`], through which every input enters.
+//!
+//! A server starts as a follower. It becomes a candidate when it hears from no leader, the leader when a majority votes
+//! for it, and a follower again when it sees a newer term. The other modules add the methods for each part of the
+//! protocol to [`Node`].
+//!
+//! `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//! only reports a decision.
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -58,8 +65,11 @@ pub(crate) enum Role {
 /// The kind of a request, as the rule for the election timer sees it (§5.2).
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Contact {
+    /// A request from the current leader.
     Leader,
+    /// A vote request that this server grants.
     GrantedVote,
+    /// A vote request that it rejects, or a request from an old leader.
     Rejected,
 }
 
@@ -68,8 +78,11 @@ pub(crate) enum Contact {
 pub struct Node {
     pub(crate) id: ServerId,
     pub(crate) config: Config,
+    /// The persistent state of Figure 2: `currentTerm`, `votedFor` and the log.
     pub(crate) storage: Storage,
+    /// `commitIndex`: the highest index known to be committed.
     pub(crate) commit: Index,
+    /// `lastApplied`: the highest index that the host has applied to its state machine.
     pub(crate) applied: Index,
     pub(crate) role: Role,
     /// The snapshot that is being received (§7).
@@ -81,8 +94,8 @@ pub struct Node {
     /// The followers that left the cluster while this server leads. Their late replies do not count if they join again.
     /// For other servers: the followers that it knew while it was the leader. Only broken rules use these (§5.3).
     pub(crate) former_followers: Vec<Progress>,
-    /// The committed position at which this server is not a voter, as another server reported. Its own log ends before
-    /// (§6).
+    /// A committed position at which this server is no longer a voter, if another server has reported one that this log
+    /// lacks (§6). Otherwise position 0.
     pub(crate) removed_at: Position,
 }
 
@@ -111,6 +124,7 @@ impl Node {
     /// 0. The host must store it for a server that [no longer votes](Node::needs_commit_at_start), so that the server
     /// stays silent after a restart.
     pub fn start(id: ServerId, config: Config, disk: Durable, commit: Index, out: &mut impl Sink) -> Node {
+        // A snapshot contains only committed and applied entries, so both indexes start at its end (§7).
         let included = disk.snapshot.last.index;
         let mut node = Node {
             id,
@@ -214,6 +228,7 @@ impl Node {
             for timer in Timer::LEADER_ONLY {
                 out.push(Effect::Disarm(timer));
             }
+            // A leader has no election timer. For other roles it keeps running: a newer term alone does not reset it.
             self.arm_election(out);
         }
         let in_touch = leader.is_some() && self.config.tracks_leader_contact();
@@ -224,7 +239,7 @@ impl Node {
         }
         match &mut self.role {
             // The stream stays open as long as the leader is the same.
-            Role::Follower { in_touch: touch, .. } if same_leader => *touch = in_touch,
+            Role::Follower { in_touch: current, .. } if same_leader => *current = in_touch,
             role => *role = Role::Follower { leader, in_touch, stream: FollowerStream::CLOSED },
         }
     }
@@ -234,6 +249,7 @@ impl Node {
         out.note(|| Note::StepsDown { reason, led });
     }
 
+    /// Handles a finished disk write.
     fn persisted(&mut self, token: Token, rules: &impl RuleSet, out: &mut impl Sink) {
         self.storage.persisted(token, out);
         // The server's own vote or its own copy of an entry can complete a majority (thesis §10.2.1).
@@ -243,13 +259,15 @@ impl Node {
         }
     }
 
-    /// Restarts the election timer after a message, if the rule says so.
+    /// Restarts the election timer after a request of the current leader or a granted vote (Figure 2, Followers). If
+    /// rejected requests restarted it too, a candidate that cannot win could keep all others from starting an election.
     pub(crate) fn reset_timer(&self, contact: Contact, rules: &impl RuleSet, out: &mut impl Sink) {
         if !self.is_leader() && rules.resets_timer(contact == Contact::Leader, contact == Contact::GrantedVote) {
             self.arm_election(out);
         }
     }
 
+    /// Starts the election timer. The host draws a random timeout from the range, which makes split votes rare (§5.2).
     pub(crate) fn arm_election(&self, out: &mut impl Sink) {
         out.push_with(|| Effect::Arm(Timer::Election, self.config.election_timeout.clone()));
     }

@@ -1,4 +1,7 @@
-//! The decisions of servers with their reasons, for the story, the golden scripts and the coverage of the explorer.
+//! Notes: the decisions of servers with their reasons.
+//!
+//! They feed the event list, the tests and the explorer's coverage, and have no influence on the protocol. A *broken
+//! rule* is one of the [`Rules`](crate::Rules) that a host has replaced to show a bug.
 
 use alloc::sync::Arc;
 

@@ -1,5 +1,11 @@
 //! PreVote: a server asks for pre-votes before it starts an election. A server that was disconnected then does not
 //! return with a higher term and unseat a healthy leader (thesis §9.6).
+//!
+//! A pre-vote answers "would you vote for me in the next term?". It binds nobody, so a voter does not store it, and can
+//! grant it to several servers.
+//!
+//! `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//! only reports a decision.
 
 use alloc::vec;
 
@@ -19,12 +25,14 @@ impl Node {
         }
         self.fail_reads(None, out);
         self.role = Role::PreCandidate { votes: vec![] };
-        let (term, asks_in) = (self.term(), rules.asks_in(self.term()));
+        let term = self.term();
+        let asks_in = rules.asks_in(self.term());
         // Only a broken rule changes the term for a pre-vote.
         if asks_in != term {
             self.storage.set_state(HardState { term: asks_in, voted_for: None });
         }
-        let (next, last) = (asks_in.next(), rules.last_told(self.log().last(), term));
+        let next = asks_in.next();
+        let last = rules.last_told(self.log().last(), term);
         out.note(|| Note::AsksFirst { next });
         self.arm_election(out);
         for server in self.other_voters(rules) {
@@ -49,11 +57,14 @@ impl Node {
         self.send(from, Message::PreVoteReply { next, refused }, out);
     }
 
+    /// Returns the reason to refuse a pre-vote for the term `next`, or `None` to grant it. `theirs` is the end of the
+    /// sender's log.
     fn pre_vote_refusal(&self, next: Term, theirs: Position, rules: &impl RuleSet) -> Option<VoteRefusal> {
         let ours = self.log().last();
         if next <= self.term() {
             return Some(VoteRefusal::StaleTerm { theirs: next, ours: self.term() });
         }
+        // A server that still hears from a leader sees no need for an election.
         let leader = self.leader_in_touch();
         if !rules.pre_vote_despite_leader(leader.is_some())
             && let Some(leader) = leader
@@ -75,18 +86,21 @@ impl Node {
         out: &mut impl Sink,
     ) {
         // A reply to an earlier request does not count.
-        let asks = matches!(self.role, Role::PreCandidate { .. }) && next == self.term().next();
-        match (asks, refused) {
-            (true, None) => self.count_pre_vote(from, rules, out),
-            (true, Some(reason)) => out.note(|| Note::HearsRefusal { from, reason }),
-            (false, _) => out.note(|| Note::IgnoresLate { from }),
+        let is_awaited = matches!(self.role, Role::PreCandidate { .. }) && next == self.term().next();
+        if !is_awaited {
+            return out.note(|| Note::IgnoresLate { from });
+        }
+        match refused {
+            None => self.count_pre_vote(from, rules, out),
+            Some(reason) => out.note(|| Note::HearsRefusal { from, reason }),
         }
     }
 
+    /// Counts a granted pre-vote, and starts the real election with a majority.
     fn count_pre_vote(&mut self, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let known = self.electorate(rules).votes(from);
+        let is_voter = self.electorate(rules).votes(from);
         let Role::PreCandidate { votes } = &mut self.role else { return };
-        if votes.contains(&from) || !known {
+        if votes.contains(&from) || !is_voter {
             return;
         }
         votes.push(from);

@@ -1,4 +1,8 @@
 //! A leader's knowledge of one follower, and the limits of the messages in flight to it (§5.3, thesis §10.2.2).
+//!
+//! Besides `nextIndex` and `matchIndex` of Figure 2, the leader tracks which messages have no reply yet. It has no
+//! clock, so it measures their age in *heartbeats*: the number of regular heartbeats that it has sent. A *round* is one
+//! numbered heartbeat to every follower. Reads start extra rounds, so rounds order replies but do not measure time.
 
 use alloc::collections::VecDeque;
 
@@ -7,14 +11,17 @@ use crate::log::Entry;
 use crate::node::Config;
 use crate::snapshot::Snapshot;
 
+/// The size of commands up to which a message is cheap enough to repeat with every heartbeat.
+const MAX_SHORT_MESSAGE_BYTES: usize = 1_024;
+
 /// A leader's view of a follower's log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Progress {
     /// The follower.
     pub server: ServerId,
-    /// The next entry to send.
+    /// `nextIndex`: the next entry to send. It is a guess, which a rejection lowers.
     pub next: Index,
-    /// The last index up to which the follower's log is known to match the leader's.
+    /// `matchIndex`: the last index up to which the follower's log is known to match the leader's.
     pub matched: Index,
     /// The way in which entries are sent to it.
     pub state: State,
@@ -90,7 +97,7 @@ impl Sent {
     /// Returns true if the message is long. A short message is repeated with every heartbeat while it has no reply. A
     /// long one may still be in flight, so it is repeated only when it is lost.
     pub fn is_long(&self) -> bool {
-        self.bytes > 1_024
+        self.bytes > MAX_SHORT_MESSAGE_BYTES
     }
 }
 
@@ -175,8 +182,9 @@ impl Progress {
             State::Probe { in_flight } => !config.streams() && in_flight.is_none(),
             State::Replicate { window } | State::Stream { window, .. } => {
                 let waiting = (last.0 + 1 - self.next.0) as usize;
-                let room = window.messages() < flow.messages && window.bytes() < flow.bytes;
-                room && (!flow.adaptive || waiting >= window.messages().min(config.batch.entries))
+                let has_room = window.messages() < flow.messages && window.bytes() < flow.bytes;
+                // With adaptive batches, the more messages are in flight, the more entries the next one waits for.
+                has_room && (!flow.adaptive || waiting >= window.messages().min(config.batch.entries))
             }
             State::Snapshot { .. } => false,
         }
@@ -184,12 +192,16 @@ impl Progress {
 
     /// Records that entries were sent.
     pub fn sent(&mut self, entries: &[Entry], heartbeats: u64) {
-        let Some(last) = entries.len().checked_sub(1).map(|more| Index(self.next.0 + more as u64)) else { return };
+        if entries.is_empty() {
+            return;
+        }
+        let last = Index(self.next.0 + (entries.len() - 1) as u64);
         let sent = Sent { last, bytes: entries.iter().map(|entry| entry.payload.len()).sum(), heartbeats };
         match &mut self.state {
             State::Probe { in_flight } => *in_flight = Some(sent),
             State::Replicate { window } | State::Stream { window, .. } => {
                 window.send(sent);
+                // Pipelining assumes that the message arrives. A rejection or a loss moves `next` back.
                 self.next = last.next();
             }
             State::Snapshot { .. } => {}
@@ -209,10 +221,11 @@ impl Progress {
         self.state = State::Probe { in_flight: None };
     }
 
-    /// Records that the follower rejected entries after `previous`, and that its log can match up to `possible_match`. Returns
-    /// false for an outdated rejection.
+    /// Lowers `next` after the follower has rejected the entries after `previous`. Its log can match up to
+    /// `possible_match` at most. Returns false for an outdated rejection.
     pub(crate) fn back_off(&mut self, previous: Index, possible_match: Index) -> bool {
         let is_new = match &self.state {
+            // Only the rejection of the current probe counts.
             State::Probe { .. } => previous > self.matched && previous == self.next.previous(),
             // Messages can overtake each other, so an earlier message can be rejected after a later one.
             State::Replicate { .. } => previous > self.matched && previous < self.next,
@@ -220,13 +233,14 @@ impl Progress {
         };
         if is_new {
             self.probe();
+            // Go back by at least one entry, but never to one that is known to match.
             self.next = previous.min(possible_match.next()).max(self.matched.next());
         }
         is_new
     }
 
-    /// Returns true if a rejection shows that the follower has lost entries: its log ends at `last`, before an entry that
-    /// the leader knew to match when it sent the request. A late rejection belongs to an earlier round.
+    /// Returns true if a rejection shows that the follower has lost entries: its log ends at `last`, before an entry
+    /// that the leader knew to match when it sent the request. A late rejection belongs to an earlier round.
     pub(crate) fn has_lost(&self, previous: Index, last: Index, round: u64) -> bool {
         last < previous && previous <= self.matched && round > self.matched_in_round
     }
@@ -234,8 +248,11 @@ impl Progress {
     /// Forgets what the follower had, because it has lost entries. Only replies from this round on count.
     pub(crate) fn reset_after_loss(&mut self, possible_match: Index, round: u64, last: Index) {
         self.next = possible_match.next();
-        (self.matched, self.told) = (Index(0), Index(0));
-        (self.first_valid_round, self.last_index_at_reset, self.suspects_loss) = (round, last, false);
+        self.matched = Index(0);
+        self.told = Index(0);
+        self.first_valid_round = round;
+        self.last_index_at_reset = last;
+        self.suspects_loss = false;
         match &mut self.state {
             State::Stream { window, .. } => *window = Window::default(),
             State::Snapshot { .. } => {}
@@ -248,14 +265,14 @@ impl Progress {
         matches!(self.state, State::Replicate { .. })
     }
 
-    /// Returns true if a reply to this round, which started after `heartbeats` heartbeats, shows that older messages are
+    /// Returns true if a reply to this round, which started at the count `heartbeats`, shows that older messages are
     /// overdue. They or their replies may be lost.
     pub(crate) fn is_overdue(&self, round: u64, heartbeats: u64) -> bool {
         let State::Replicate { window } = &self.state else { return false };
         round > self.answered && window.sent.front().is_some_and(|first| first.heartbeats < heartbeats)
     }
 
-    /// Records the reply to a round that started after `heartbeats` heartbeats. Returns true if older messages are lost and
+    /// Records the reply to a round that started at the count `heartbeats`. Returns true if older messages are lost and
     /// must be sent again.
     pub fn answered(&mut self, round: u64, heartbeats: u64) -> bool {
         self.answered = self.answered.max(round);

@@ -1,4 +1,7 @@
 //! Agreement: a majority, and in joint consensus a majority of both sets (§6).
+//!
+//! Elections, commits and reads all count voters here. Any two majorities of one set share a server, so each decision
+//! involves a server that took part in the previous one.
 
 use crate::ids::{Index, ServerId};
 use crate::membership::Membership;
@@ -17,7 +20,7 @@ pub struct Tally {
     pub agreed: bool,
 }
 
-/// So many voters are looked at without asking any of them twice.
+/// The maximum number of voters for the fast path of [`Membership::agreed_index`].
 const FEW_VOTERS: usize = 8;
 
 impl Membership {
@@ -29,7 +32,8 @@ impl Membership {
         }
         let old = tally_set(&self.outgoing, rules, &agrees);
         let agreed = rules.joint_agreement(new.agreed, old.agreed);
-        // A broken rule can need any number of voters.
+        // This compares the missing votes, `need - have`, without a subtraction that could go below 0. The sums
+        // saturate because a broken rule can need any number of voters.
         let is_old_worse = old.have.saturating_add(new.need) < new.have.saturating_add(old.need);
         let worse = if is_old_worse { old } else { new };
         Tally { agreed, ..worse }
@@ -40,7 +44,8 @@ impl Membership {
         self.is_joint().then(|| (tally_set(&self.outgoing, rules, &agrees), tally_set(&self.voters, rules, &agrees)))
     }
 
-    /// The highest index beyond one that the voters agree on, given how far each of them is; else that one.
+    /// Returns the highest index that a majority has reached, or `beyond` if that is higher. `matched` gives the index
+    /// of each voter.
     pub fn agreed_index(&self, beyond: Index, rules: &impl RuleSet, matched: impl Fn(ServerId) -> Index) -> Index {
         if !self.is_joint() && self.voters.len() <= FEW_VOTERS {
             return self.agreed_by_few(beyond, rules, matched);
@@ -55,20 +60,29 @@ impl Membership {
         agreed
     }
 
-    /// The same for one small set of voters, each of which is asked once.
+    /// The fast path of `agreed_index` for one small set of voters: it calls `matched` only once for each.
     fn agreed_by_few(&self, beyond: Index, rules: &impl RuleSet, matched: impl Fn(ServerId) -> Index) -> Index {
         let need = rules.majority(self.voters.len());
         let mut all = [beyond; FEW_VOTERS];
         let all = &mut all[..self.voters.len().min(FEW_VOTERS)];
-        all.iter_mut().zip(&self.voters).for_each(|(index, id)| *index = matched(*id));
-        let enough = |index: Index| all.iter().filter(|other| **other >= index).count() >= need;
-        all.iter().fold(beyond, |agreed, index| if *index > agreed && enough(*index) { *index } else { agreed })
+        for (index, id) in all.iter_mut().zip(&self.voters) {
+            *index = matched(*id);
+        }
+        let is_on_majority = |index: Index| all.iter().filter(|other| **other >= index).count() >= need;
+        let mut agreed = beyond;
+        for &index in all.iter() {
+            if index > agreed && is_on_majority(index) {
+                agreed = index;
+            }
+        }
+        agreed
     }
 }
 
 fn tally_set(voters: &[ServerId], rules: &impl RuleSet, agrees: &impl Fn(ServerId) -> bool) -> Tally {
     let have = voters.iter().filter(|id| agrees(**id)).count();
-    let (of, need) = (voters.len(), rules.majority(voters.len()));
+    let of = voters.len();
+    let need = rules.majority(voters.len());
     Tally { have, need, of, agreed: have >= need }
 }
 
@@ -111,12 +125,12 @@ mod tests {
         assert_eq!(at(&[1, 2, 3, 4], &[], &[5, 4, 3, 2]), 3);
         assert_eq!(at(&[1, 4, 5], &[1, 2, 3], &[9, 1, 3, 7, 8]), 3);
         assert_eq!(at(&[1], &[], &[4]), 4);
-        // More voters than are looked at without asking any twice.
+        // More voters than the fast path takes.
         assert_eq!(at(&[1, 2, 3, 4, 5, 6, 7, 8, 9], &[], &[1, 1, 1, 1, 5, 5, 5, 5, 5]), 5);
         assert_eq!(at(&[1, 2, 3, 4, 5, 6, 7, 8, 9], &[], &[1, 1, 1, 1, 1, 5, 5, 5, 5]), 1);
     }
 
-    /// Of two sets of voters, people are told of the one that lacks more.
+    /// In joint consensus, the tally shows the set that lacks more votes.
     #[test]
     fn a_tally_is_of_the_set_that_is_further_from_agreement() {
         #[track_caller]

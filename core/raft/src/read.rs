@@ -1,7 +1,18 @@
-//! Reads without a log entry that are still up to date (§8, thesis §6.4).
+//! Linearizable reads without a log entry: ReadIndex (§8, thesis §6.4).
 //!
-//! A leader stores its commit index, confirms its leadership, and lets the host read after this index is applied. A
-//! round of heartbeats that starts after the read confirms the leadership. If clocks are reliable, a lease is enough.
+//! A leader cannot simply read its state machine, because a newer leader may have replaced it without its knowledge. So
+//! it:
+//!
+//! 1. waits until it has committed an entry of its own term, which brings its commit index up to date;
+//! 2. remembers that commit index for the read;
+//! 3. starts a *round* (one numbered heartbeat to every follower), and waits for replies from a majority;
+//! 4. lets the host read once the remembered index is applied.
+//!
+//! A lease (`read_lease.rs`) replaces step 3. A follower asks the leader for the index, and then reads its own state
+//! machine.
+//!
+//! `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//! only reports a decision.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -11,6 +22,7 @@ use crate::message::Message;
 use crate::node::{Node, ReadMode, Role};
 use crate::note::{Confirmed, Note};
 use crate::read_lease::{LEASE_TIMERS, ReadLease};
+use crate::replication::RoundCause;
 use crate::rules::RuleSet;
 use crate::step::{Effect, ReadAnswer, ReadId, Sink, Timer};
 
@@ -27,7 +39,7 @@ pub(crate) struct LeaderReads {
     /// The number of heartbeat rounds that were started.
     round: u64,
     /// The number of rounds that were started by the heartbeat timer, and not by a read.
-    beat: u64,
+    heartbeats: u64,
     /// The rounds of the latest heartbeats.
     heartbeat_rounds: VecDeque<u64>,
     /// Reads that wait for a round, in order.
@@ -59,10 +71,10 @@ enum ReadOrigin {
 
 impl LeaderReads {
     /// Starts a round, for the heartbeat timer or for a read, and returns its number.
-    pub(crate) fn begin_round(&mut self, beat: bool) -> u64 {
+    pub(crate) fn begin_round(&mut self, cause: RoundCause) -> u64 {
         self.round += 1;
-        if beat {
-            self.beat += 1;
+        if cause == RoundCause::Heartbeat {
+            self.heartbeats += 1;
             self.heartbeat_rounds.push_back(self.round);
             if self.heartbeat_rounds.len() > KEPT_HEARTBEATS {
                 self.heartbeat_rounds.pop_front();
@@ -77,13 +89,13 @@ impl LeaderReads {
 
     /// Returns the number of heartbeats sent. It is a measure of time, which rounds for reads are not.
     pub(crate) fn heartbeats(&self) -> u64 {
-        self.beat
+        self.heartbeats
     }
 
     /// Returns the number of heartbeats that were sent up to a round, or 0 if that is too long ago.
     pub(crate) fn heartbeats_at(&self, round: u64) -> u64 {
         match self.heartbeat_rounds.iter().rev().position(|begun| *begun <= round) {
-            Some(later) => self.beat - later as u64,
+            Some(later) => self.heartbeats - later as u64,
             None => 0,
         }
     }
@@ -162,36 +174,43 @@ impl Node {
         reads.waiting.front().map(|read| read.round)
     }
 
+    /// Answers a read at the leader if that is safe at once, and queues it otherwise.
     fn admit_read(&mut self, origin: ReadOrigin, rules: &impl RuleSet, out: &mut impl Sink) {
         let term = self.term();
         let committed = self.committed_term();
-        let knows = rules.may_read(committed, term);
+        let knows_commit = rules.may_read(committed, term);
         let alone = self.tally(rules, |id| id == self.id).agreed;
-        let (leases, index) = (self.config.reads == ReadMode::Lease, self.commit);
+        let uses_leases = self.config.reads == ReadMode::Lease;
+        let index = self.commit;
         let Role::Leader { reads, transfer, .. } = &mut self.role else { return };
         // A new leader does not know the commit index until it commits an entry of its own term (§8).
-        if !knows {
+        if !knows_commit {
             reads.too_early.push(origin);
+            // Term 0 in the note means that only a broken rule delays the read.
             return out.note(|| Note::ReadTooEarly { term: if committed == term { Term(0) } else { term } });
         }
         // The target of a transfer can win an election during the lease.
-        let lease = leases && reads.lease().is_some() && transfer.is_none();
-        if alone || !rules.read_needs_round(lease) {
-            let by = match (alone, lease) {
-                (true, _) => Confirmed::Alone,
-                (false, true) => Confirmed::Lease,
-                (false, false) => Confirmed::Round(0),
+        let has_lease = uses_leases && reads.lease().is_some() && transfer.is_none();
+        if alone || !rules.read_needs_round(has_lease) {
+            let by = if alone {
+                Confirmed::Alone
+            } else if has_lease {
+                Confirmed::Lease
+            } else {
+                // Only a broken rule answers without any confirmation.
+                Confirmed::Round(0)
             };
             out.note(|| Note::AnswersRead { index, by });
             return self.answer_read(origin, index, out);
         }
-        // Reads that arrive during a round share the next one.
+        // A round that started before the read proves nothing about the time of the read. Reads that arrive during a
+        // round therefore share the next one.
         let round = reads.round + 1;
         let round_in_flight = reads.waiting.front().is_some_and(|waiting| waiting.round <= reads.round);
         reads.waiting.push_back(PendingRead { origin, index, round });
         out.note(|| Note::HoldsRead { index, round });
         if !round_in_flight {
-            self.begin_round(false, rules, out);
+            self.begin_round(RoundCause::Confirmation, rules, out);
         }
     }
 
@@ -214,13 +233,15 @@ impl Node {
             out.note(|| Note::AnswersRead { index, by: Confirmed::Round(round) });
             self.answer_read(origin, index, out);
         }
+        // The remaining reads arrived during the last round, and need a new one.
         if let Role::Leader { reads, .. } = &self.role
             && reads.waiting.front().is_some_and(|waiting| waiting.round > reads.round)
         {
-            self.begin_round(false, rules, out);
+            self.begin_round(RoundCause::Confirmation, rules, out);
         }
     }
 
+    /// Returns true if a majority has answered this round or a later one.
     pub(crate) fn is_confirmed(&self, round: u64, rules: &impl RuleSet) -> bool {
         let answered = |id| id == self.id || self.progress_of(id).is_some_and(|progress| progress.answered >= round);
         self.tally(rules, answered).agreed
@@ -255,13 +276,18 @@ impl Node {
 
     /// Fails all waiting reads after a change of the leader, also those of followers.
     pub(crate) fn fail_reads(&mut self, leader: Option<ServerId>, out: &mut impl Sink) {
-        let (waiting, early) = match &mut self.role {
-            Role::Leader { reads, .. } => (core::mem::take(&mut reads.waiting), core::mem::take(&mut reads.too_early)),
-            _ => Default::default(),
-        };
-        let forwarded_reads = core::mem::take(&mut self.forwarded_reads).into_iter().map(ReadOrigin::Local);
-        for origin in waiting.into_iter().map(|waiting| waiting.origin).chain(early).chain(forwarded_reads) {
-            self.fail_read(origin, leader, out);
+        if let Role::Leader { reads, .. } = &mut self.role {
+            let waiting = core::mem::take(&mut reads.waiting);
+            let too_early = core::mem::take(&mut reads.too_early);
+            for read in waiting {
+                self.fail_read(read.origin, leader, out);
+            }
+            for origin in too_early {
+                self.fail_read(origin, leader, out);
+            }
+        }
+        for id in core::mem::take(&mut self.forwarded_reads) {
+            self.fail_read(ReadOrigin::Local(id), leader, out);
         }
     }
 }
@@ -273,12 +299,13 @@ mod tests {
     #[test]
     fn rounds_are_counted_and_of_the_late_ones_their_heartbeats() {
         let mut reads = LeaderReads::default();
-        for beat in [true, false, true, true, false] {
-            reads.begin_round(beat);
+        use RoundCause::{Confirmation, Heartbeat};
+        for cause in [Heartbeat, Confirmation, Heartbeat, Heartbeat, Confirmation] {
+            reads.begin_round(cause);
         }
         assert_eq!((reads.round(), reads.heartbeats()), (5, 3));
         assert_eq!([0, 1, 2, 3, 4, 5].map(|round| reads.heartbeats_at(round)), [0, 1, 1, 2, 3, 3]);
-        (0..2 * KEPT_HEARTBEATS).for_each(|_| _ = reads.begin_round(true));
+        (0..2 * KEPT_HEARTBEATS).for_each(|_| _ = reads.begin_round(RoundCause::Heartbeat));
         assert_eq!(reads.heartbeat_rounds.len(), KEPT_HEARTBEATS);
         assert_eq!((reads.heartbeats_at(5), reads.heartbeats_at(reads.round() - 1)), (0, reads.heartbeats() - 1));
     }

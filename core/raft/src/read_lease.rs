@@ -1,4 +1,11 @@
-//! Read leases (thesis §6.4.1).
+//! Read leases: a leader answers reads without contacting its followers (thesis §6.4.1).
+//!
+//! With CheckQuorum, a follower that receives a heartbeat votes for nobody for a minimum election timeout. Once a
+//! majority has answered a round of heartbeats, no other leader can be elected for that long, counted from the start of
+//! the round. This holds only if the clocks drift no more than the settings allow.
+//!
+//! A leader has two *slots* for leases, each with a timer, so that one lease is valid while the next waits for its
+//! replies.
 
 use crate::ids::{Term, Time};
 use crate::node::{Config, Node, ReadMode, Role};
@@ -34,7 +41,8 @@ impl Config {
 impl Node {
     /// Starts a lease together with a round, if leases are possible.
     pub(crate) fn begin_lease(&mut self, round: u64, out: &mut impl Sink) {
-        let (leases, length) = (self.config.leases(), self.config.read_lease());
+        let leases = self.config.leases();
+        let length = self.config.read_lease();
         let Role::Leader { reads, .. } = &mut self.role else { return };
         if !leases || reads.sent_timeout_now || length == Time::ZERO {
             return;
@@ -57,7 +65,8 @@ impl Node {
             let Role::Leader { reads, .. } = &mut self.role else { return };
             reads.leases[slot] = Some(ReadLease { round, confirmed: true });
             let other = 1 - slot;
-            if reads.leases[other].take_if(|other| other.round < round).is_some() {
+            if reads.leases[other].is_some_and(|lease| lease.round < round) {
+                reads.leases[other] = None;
                 out.push(Effect::Disarm(LEASE_TIMERS[other]));
             }
         }
@@ -66,9 +75,10 @@ impl Node {
     /// Ends a lease whose time is over.
     pub(crate) fn read_lease_timeout(&mut self, timer: Timer, rules: &impl RuleSet) {
         if let Role::Leader { reads, .. } = &mut self.role
-            && let Some(slot) = LEASE_TIMERS.iter().position(|of| *of == timer)
+            && let Some(slot) = LEASE_TIMERS.iter().position(|candidate| *candidate == timer)
+            && reads.leases[slot].is_some_and(|lease| rules.lease_ends(lease.confirmed))
         {
-            reads.leases[slot].take_if(|lease| rules.lease_ends(lease.confirmed));
+            reads.leases[slot] = None;
         }
     }
 
@@ -79,8 +89,8 @@ impl Node {
         }
     }
 
-    /// Returns true if another server was told to start an election and the transfer has not ended. Its log is as long
-    /// as this leader's only as long as nothing is appended here (thesis §3.10).
+    /// Returns true during a transfer whose TimeoutNow is sent. The leader must append nothing then, or the target's
+    /// log would fall behind and could lose the election (thesis §3.10).
     pub(crate) fn awaits_successor(&self) -> bool {
         matches!(&self.role, Role::Leader { transfer: Some(_), reads, .. } if reads.sent_timeout_now)
     }

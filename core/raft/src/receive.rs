@@ -1,4 +1,10 @@
-//! The term checks for every incoming message (§5.1), and its dispatch.
+//! The entry point for messages: compares terms (§5.1, Figure 2 "All Servers"), then calls the message's handler.
+//!
+//! Every message carries its sender's term. A newer term means that this server is out of date, so it adopts the term
+//! and becomes a follower. An older term means that the sender is out of date, so its message is rejected or ignored.
+//!
+//! `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//! only reports a decision.
 
 use crate::durable::HardState;
 use crate::ids::{Position, ServerId, Term};
@@ -11,10 +17,10 @@ use crate::step::Sink;
 impl Node {
     pub(crate) fn receive(&mut self, envelope: Envelope, rules: &impl RuleSet, out: &mut impl Sink) {
         let Envelope { from, term, message, .. } = envelope;
-        // These three checks come before the term is adopted: the newer term of an ignored candidate would make a
+        // These three checks come before the term is adopted: the newer term of an unwanted candidate would make a
         // healthy leader step down (thesis §4.2.3).
-        if self.refuses_removed(from, &message, out) {
-            return;
+        if let Some(reason) = self.removal_refusal(from, &message) {
+            return self.refuse_removed(from, &message, reason, out);
         }
         if let Message::RequestVote { transfer, .. } = message
             && let Some(leader) = self.protected_leader(rules, transfer)
@@ -22,11 +28,14 @@ impl Node {
             return out.note(|| Note::IgnoresCandidate { from, leader });
         }
         if self.lease_forbids_vote(term, &message, rules) {
-            return out.note(|| match self.respects_lease {
-                true => Note::KeepsPromise { from },
-                false => Note::IgnoresCandidate { from, leader: ServerId(0) },
-            });
+            if self.respects_lease {
+                return out.note(|| Note::KeepsPromise { from });
+            }
+            // Only a broken rule gets here. There is no leader to name.
+            return out.note(|| Note::IgnoresCandidate { from, leader: ServerId(0) });
         }
+
+        // Figure 2, All Servers: a newer term in any request or reply makes this server a follower.
         let newer = term > self.term();
         if newer && rules.adopts_term(&message) {
             self.adopt_term(term, from, rules, out);
@@ -36,6 +45,7 @@ impl Node {
         if !stale && !message.asks_for_votes() {
             self.mark_active(from);
         }
+        // With the paper's rules, `outdated` equals `stale`.
         let outdated = match message {
             Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
             _ => stale,
@@ -67,7 +77,8 @@ impl Node {
             Message::TimeoutNow => self.receive_timeout_now(from, rules, out),
             Message::ReadIndex { id } => self.receive_read_index(from, id, rules, out),
             Message::StreamOpen { epoch, last } => self.receive_stream_open(from, epoch, last, rules, out),
-            // A reply of a newer term does not count for this one. Its term has already been adopted.
+            // The remaining messages answer a request of this server. If one brought a newer term, the server has just
+            // started over as a follower and no longer waits for it.
             _ if newer => {}
             Message::PreVoteReply { next, refused } => self.receive_pre_vote(from, next, refused, rules, out),
             Message::RequestVoteReply { refused } => self.receive_vote(from, refused, rules, out),
@@ -88,7 +99,7 @@ impl Node {
             Message::StreamEntries { epoch, previous, entries, commit } => {
                 self.receive_stream_entries(from, epoch, previous, entries, commit, rules, out);
             }
-            Message::StreamAck { epoch, matched } => self.receive_stream_ack(from, epoch, matched, rules, out),
+            Message::StreamAck { matched, .. } => self.receive_stream_ack(from, matched, rules, out),
         }
     }
 
@@ -110,6 +121,7 @@ impl Node {
         self.reset_timer(Contact::Rejected, rules, out);
         let ours = self.term();
         if rules.answers_old_leader(term, ours) {
+            // Figure 2, AppendEntries 1. The term in the reply makes the old leader step down.
             self.refuse_old_leader(from, term, previous, out);
         } else if term < ours {
             out.note(|| Note::IgnoresStale { from, term });
@@ -121,13 +133,14 @@ impl Node {
 
     /// Adopts a newer term as a follower, whatever the message is (§5.1).
     fn adopt_term(&mut self, term: Term, from: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let lapses = rules.vote_lapses(self.term(), term);
-        let voted_for = self.storage.voted_for().filter(|_| !lapses);
+        // A vote belongs to one term, so the server can vote again.
+        let voted_for = if rules.vote_lapses(self.term(), term) { None } else { self.storage.voted_for() };
         self.storage.set_state(HardState { term, voted_for });
         match self.role {
             Role::Follower { .. } => out.note(|| Note::AdoptsTerm { term, from }),
             _ => self.note_step_down(StepDown::HigherTerm { term, from }, out),
         }
+        // The sender may be a candidate or a follower, so the leader of the new term is still unknown.
         self.follow(None, rules, out);
     }
 }

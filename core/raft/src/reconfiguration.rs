@@ -1,5 +1,12 @@
-//! Changes of the cluster while it runs (§6, thesis §4): joint consensus for any change, single-server changes without
-//! it, and learners that catch up before they vote.
+//! Membership changes while the cluster runs (§6, thesis §4).
+//!
+//! Servers cannot all switch to a new configuration at once, so the old and the new voters must never be able to form
+//! separate majorities. If only one voter changes, their majorities always overlap, and one log entry is enough. A
+//! larger change takes two: the first enters *joint consensus*, in which decisions need a majority of both sets, and
+//! the second *leaves* it.
+//!
+//! `catch_up.rs` prepares a new server, and `removal.rs` informs a removed one. `rules` answers as the paper does,
+//! unless the host has replaced a rule to show a bug (a *broken rule*). `out.note` only reports a decision.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -11,6 +18,7 @@ use crate::membership::Membership;
 use crate::node::{Node, Role};
 use crate::note::{NoChange, Note, StepDown};
 use crate::progress::Progress;
+use crate::replication::RoundCause;
 use crate::rules::RuleSet;
 use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
 
@@ -74,12 +82,14 @@ impl Node {
         out.push(Effect::Answer(id, Answer::NotLeader(leader)));
     }
 
+    /// Appends the configuration that a change leads to, or returns why that is not possible.
     fn begin_change(&mut self, change: Change, rules: &impl RuleSet, out: &mut impl Sink) -> Result<(), NoChange> {
         let current = self.members().clone();
         let next = match change {
             Change::Leave if !current.is_joint() => return Err(NoChange::NotJoint),
             Change::Leave => current.left(),
             _ if current.is_joint() => return Err(NoChange::Joint),
+            // The server is already a learner, so it only has to catch up.
             Change::Add(server) | Change::Promote(server) if current.listens(server) => {
                 return self.begin_join(server, rules, out);
             }
@@ -118,11 +128,15 @@ impl Node {
     /// Checks that the previous change is committed, and an entry of the leader's own term (thesis §4.1, corrected in
     /// 2015).
     pub(crate) fn may_change(&self, rules: &impl RuleSet) -> Result<(), NoChange> {
+        // A 0 in either error means that only a broken rule refuses the change.
         let index = self.storage.memberships().latest_index();
         if !rules.may_change_again(index, self.commit) {
             return Err(NoChange::Pending { index: if index <= self.commit { Index(0) } else { index } });
         }
-        let (committed, term) = (self.committed_term(), self.term());
+        // An earlier leader may have started another change that this log lacks. A commit in this term ensures that
+        // such a change can never be committed.
+        let committed = self.committed_term();
+        let term = self.term();
         if !rules.may_change_in_term(committed, term) {
             return Err(NoChange::TooEarly { term: if committed == term { Term(0) } else { term } });
         }
@@ -137,6 +151,7 @@ impl Node {
     /// Appends a configuration, which is active at once (thesis §4.1).
     pub(crate) fn append_members(&mut self, membership: Membership, rules: &impl RuleSet, out: &mut impl Sink) {
         let membership = Arc::new(membership);
+        // Only a broken rule changes the configuration without a log entry.
         if !rules.changes_by_log() {
             self.storage.replace_membership(membership.clone());
             out.note(|| Note::HasMembers { index: Index(0), membership });
@@ -150,20 +165,22 @@ impl Node {
 
     /// Updates the list of followers: the servers in the configuration, and those that must learn of their removal.
     fn update_followers(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        let (others, last) = (self.recipients(), self.log().last_index());
+        let others = self.recipients();
+        let last = self.log().last_index();
         let members = self.storage.memberships().latest();
         let Role::Leader { followers, transfer, joining, reads, .. } = &mut self.role else { return };
         followers.retain(|progress| others.contains(&progress.server));
-        let mut returns_at_once = false;
+        let mut needs_new_round = false;
         for server in others.iter().copied() {
             if !followers.iter().any(|progress| progress.server == server) {
                 // The first message then has an entry, so replication starts without waiting for a heartbeat.
                 let mut progress = Progress::new(server, last.previous());
-                if let Some(left) = self.former_followers.iter().position(|known| known.server == server) {
-                    let left = self.former_followers.swap_remove(left);
-                    (progress.first_valid_round, progress.last_index_at_reset) =
-                        (left.first_valid_round, left.last_index_at_reset);
-                    returns_at_once |= left.first_valid_round > reads.round();
+                // A server that joins again may have a new disk, so its replies from before must not count.
+                if let Some(position) = self.former_followers.iter().position(|known| known.server == server) {
+                    let former = self.former_followers.swap_remove(position);
+                    progress.first_valid_round = former.first_valid_round;
+                    progress.last_index_at_reset = former.last_index_at_reset;
+                    needs_new_round |= former.first_valid_round > reads.round();
                 }
                 followers.push(progress);
             }
@@ -180,8 +197,8 @@ impl Node {
         // The leader no longer waits for removed servers.
         self.confirm_reads(rules, out);
         // A server left and joined within one round. Its replies count only from the next one on.
-        if returns_at_once {
-            self.begin_round(false, rules, out);
+        if needs_new_round {
+            self.begin_round(RoundCause::Confirmation, rules, out);
         }
     }
 
@@ -196,8 +213,8 @@ impl Node {
             if let Role::Leader { followers, reads, .. } = &mut self.role {
                 // If it joins again, its disk can be a new one. Replies to earlier requests then prove nothing.
                 let first_valid_round = reads.round() + 1;
-                let left = Progress { first_valid_round, last_index_at_reset, ..followers.remove(slot) };
-                self.former_followers.push(left);
+                let former = Progress { first_valid_round, last_index_at_reset, ..followers.remove(slot) };
+                self.former_followers.push(former);
             }
         }
     }
@@ -219,6 +236,7 @@ impl Node {
             }
             return;
         }
+        // A leader that removes itself leads until the change is committed, and then steps down (§6).
         if committed && !current.votes(self.id) && !rules.leads_unelectable(committed) {
             // The other servers learn the commit index with its last heartbeats.
             self.heartbeat(rules, out);
@@ -228,18 +246,21 @@ impl Node {
         self.promote_if_ready(rules, out);
     }
 
-    /// Reports another active configuration. It can replace one at the same index.
+    /// Reports the active configuration if it differs from `before`. Comparing indexes would miss one that replaces
+    /// another at the same index.
     pub(crate) fn note_members(&self, before: &Arc<Membership>, out: &mut impl Sink) {
         let memberships = self.storage.memberships();
-        let (index, membership) = (memberships.latest_index(), memberships.latest());
+        let index = memberships.latest_index();
+        let membership = memberships.latest();
         if membership == before {
             return;
         }
         let membership = membership.clone();
         let in_log = matches!(self.log().entry(index), Some(Entry { payload: Payload::Membership(_), .. }));
-        out.note(|| match in_log || index == Index(0) {
-            true => Note::HasMembers { index, membership },
-            false => Note::HasSnapshotMembers { last: self.snapshot().last.index, membership },
-        });
+        if in_log || index == Index(0) {
+            out.note(|| Note::HasMembers { index, membership });
+        } else {
+            out.note(|| Note::HasSnapshotMembers { last: self.snapshot().last.index, membership });
+        }
     }
 }

@@ -1,4 +1,8 @@
 //! A removed server learns of its removal (§6).
+//!
+//! The leader stops sending to a removed server. If that server has missed the commit of its removal, it times out and
+//! starts elections. A server that knows of the commit refuses the vote with this reason and does not adopt the
+//! candidate's term. This is an extension of the paper.
 
 use crate::ids::{Index, Position, ServerId};
 use crate::message::Message;
@@ -22,7 +26,7 @@ impl Node {
         let memberships = self.storage.memberships();
         let committed = memberships.latest_index() <= self.commit;
         let was_voter = || memberships.possible(Index(0)).any(|membership| membership.votes(self.id));
-        self.is_removed() || committed && !memberships.latest().votes(self.id) && was_voter()
+        self.is_removed() || (committed && !memberships.latest().votes(self.id) && was_voter())
     }
 
     /// Returns true if a configuration that may be in force gives this server a vote.
@@ -32,20 +36,26 @@ impl Node {
         self.log().last() >= self.removed_at && possible.any(|membership| membership.votes(self.id))
     }
 
-    /// Refuses a candidate that is not a voter of the committed configuration, so that it learns of its removal. This is
-    /// not in the paper. A candidate whose log ends after what is committed here may have a later configuration: it is
-    /// treated as any other.
-    pub(crate) fn refuses_removed(&self, from: ServerId, message: &Message, out: &mut impl Sink) -> bool {
-        let (Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. }) = message else { return false };
+    /// Returns a refusal if the message is from a candidate that is not a voter of the committed configuration.
+    #[inline]
+    pub(crate) fn removal_refusal(&self, from: ServerId, message: &Message) -> Option<VoteRefusal> {
+        let (Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. }) = message else { return None };
         let memberships = self.storage.memberships();
         let latest = memberships.latest();
+        // A new server knows no voters yet, and an uncommitted removal can still be undone.
         if latest.votes(from) || latest.voters.is_empty() || memberships.latest_index() > self.commit {
-            return false;
+            return None;
         }
-        let Some(committed) = self.log().position(self.commit).filter(|committed| last <= committed) else {
-            return false;
-        };
-        let reason = VoteRefusal::Removed { committed };
+        let committed = self.log().position(self.commit)?;
+        // The candidate may have a later configuration that makes it a voter.
+        if *last > committed {
+            return None;
+        }
+        Some(VoteRefusal::Removed { committed })
+    }
+
+    /// Rejects the vote or pre-vote request of a removed server.
+    pub(crate) fn refuse_removed(&self, from: ServerId, message: &Message, reason: VoteRefusal, out: &mut impl Sink) {
         if let Message::RequestPreVote { next, .. } = message {
             out.note(|| Note::WouldNotVote { to: from, reason });
             self.send(from, Message::PreVoteReply { next: *next, refused: Some(reason) }, out);
@@ -53,7 +63,6 @@ impl Node {
             out.note(|| Note::RefusesVote { to: from, reason });
             self.send(from, Message::RequestVoteReply { refused: Some(reason) }, out);
         }
-        true
     }
 
     /// Records the report of another server: this server is not a voter at that committed position.
@@ -68,6 +77,7 @@ impl Node {
             return out.note(|| Note::IgnoresLate { from });
         }
         out.note(|| Note::HearsRefusal { from, reason: VoteRefusal::Removed { committed } });
+        // A log with this entry also has the configuration before it (Log Matching), so committing it is enough.
         if self.log().holds(committed) {
             self.commit_to(committed.index, |_, index| Note::LearnsCommit { index }, out);
         } else {

@@ -1,15 +1,36 @@
-//! Log replication (§5.3) and the rule for commitment (§5.3, §5.4.2).
+//! The leader's side of log replication (§5.3, Figure 2 "Leaders").
+//!
+//! The leader appends each command to its log and sends it to the followers in AppendEntries, with the position of the
+//! entry before it. A follower that lacks this previous entry rejects the request, and the leader retries further back
+//! until the logs match. An accepted request raises the follower's `matchIndex`, which may commit entries
+//! (`commit.rs`). The other side is in `follower.rs`.
+//!
+//! - A *slot* is an index into the leader's list of followers.
+//! - A *round* is one heartbeat to every follower. Rounds are numbered from 1 in each term. A reply repeats the round
+//!   of its request, which shows the leader how recent it is. The heartbeat timer starts rounds, and so do reads.
+//! - The count of *heartbeats* includes only the timer's rounds, so it serves as a clock for detecting lost messages.
+//! - `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
+//!   only reports a decision.
 
 use alloc::vec::Vec;
 
 use crate::ids::{Index, Position, ServerId};
 use crate::log::{Command, Entries, Payload};
-use crate::message::Message;
+use crate::message::{Message, NO_ROUND};
 use crate::node::{Backtrack, Node, Replication, Role};
 use crate::note::Note;
 use crate::progress::{Progress, State, Window};
 use crate::rules::RuleSet;
 use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
+
+/// The reason for a round of heartbeats.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum RoundCause {
+    /// A regular heartbeat is due. The round also repeats messages that may be lost.
+    Heartbeat,
+    /// The leader needs fresh replies, for example to confirm a read.
+    Confirmation,
+}
 
 impl Node {
     /// Handles a client's command: the leader appends and replicates it, and other servers name the leader (§5.3, §8).
@@ -24,6 +45,8 @@ impl Node {
         }
     }
 
+    /// Calls `append` and replicates its entries if this server accepts commands. Otherwise tells the client where to
+    /// go.
     fn append_or_redirect<S: Sink>(
         &mut self,
         id: ProposalId,
@@ -31,6 +54,7 @@ impl Node {
         out: &mut S,
     ) {
         let leader = match self.role {
+            // New entries would keep the target of a transfer from catching up (thesis §3.10).
             Role::Leader { transfer: Some(to), .. } => {
                 out.note(|| Note::RefusesCommand { to });
                 return out.push(Effect::Answer(id, Answer::HandingOver(to)));
@@ -40,6 +64,7 @@ impl Node {
                 for index in at.index.0..=self.log().last_index().0 {
                     out.note(|| Note::AppendsCommand { at: Position { index: Index(index), ..at } });
                 }
+                // The entry is not committed yet. The host replies to its client when it applies the entry.
                 out.push_with(|| Effect::Answer(id, Answer::Appended(at)));
                 return self.replicate(out);
             }
@@ -50,36 +75,38 @@ impl Node {
         out.push(Effect::Answer(id, Answer::NotLeader(leader)));
     }
 
-    /// Sends heartbeats to all followers, with the entries that a follower misses, also if an earlier message may be
-    /// lost (§5.2, §5.3 "retries indefinitely").
+    /// Sends heartbeats, which keep the followers from starting elections (§5.2). They also repeat unacknowledged
+    /// entries (§5.3, "retries indefinitely").
     pub(crate) fn heartbeat(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         if !self.is_leader() {
             return;
         }
         let interval = self.config.heartbeat;
         out.push(Effect::Arm(Timer::Heartbeat, interval..interval));
-        self.begin_round(true, rules, out);
+        self.begin_round(RoundCause::Heartbeat, rules, out);
     }
 
-    /// Starts a round of heartbeats. Replies from a majority confirm this leader (thesis §6.4). A round for a read does
-    /// not repeat lost messages.
-    pub(crate) fn begin_round(&mut self, beat: bool, rules: &impl RuleSet, out: &mut impl Sink) {
+    /// Starts a round of heartbeats. Replies from a majority confirm that this server is still the leader (thesis
+    /// §6.4).
+    pub(crate) fn begin_round(&mut self, cause: RoundCause, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { reads, followers, .. } = &mut self.role else { return };
-        let (round, count) = (reads.begin_round(beat), followers.len());
+        let round = reads.begin_round(cause);
+        let count = followers.len();
         self.begin_lease(round, out);
         for slot in 0..count {
-            match beat {
-                true => self.send_heartbeat(slot, round, rules, out),
-                false if self.config.streams() => self.send_bare_heartbeat(slot, round, rules, out),
-                false => self.send_empty_append(slot, out),
+            match cause {
+                RoundCause::Heartbeat => self.send_heartbeat(slot, round, rules, out),
+                RoundCause::Confirmation if self.config.streams() => self.send_bare_heartbeat(slot, round, rules, out),
+                RoundCause::Confirmation => self.send_empty_append(slot, out),
             }
         }
     }
 
     fn send_heartbeat(&mut self, slot: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
-        let (streaming, beat) = (self.config.streams(), self.heartbeats());
+        let streaming = self.config.streams();
+        let heartbeats = self.heartbeats();
         let Some(progress) = self.follower_mut(slot) else { return };
-        if progress.chunk_is_lost(beat) {
+        if progress.chunk_is_lost(heartbeats) {
             self.send_snapshot(slot, out);
         }
         if streaming {
@@ -90,7 +117,7 @@ impl Node {
             // The settings have changed, and streams are now off.
             State::Stream { .. } => progress.probe(),
             // A short message without a reply is repeated as the heartbeat. A long one may still be in flight.
-            State::Probe { in_flight } if !in_flight.is_some_and(|sent| sent.is_long()) => {}
+            State::Probe { in_flight } if in_flight.is_none_or(|sent| !sent.is_long()) => {}
             State::Probe { .. } | State::Replicate { .. } | State::Snapshot { .. } => {
                 return self.send_empty_append(slot, out);
             }
@@ -98,20 +125,23 @@ impl Node {
         self.send_entries(slot, out);
     }
 
-    /// Sends a follower the commit index for the entries that it is known to have, without new entries.
+    /// Sends AppendEntries with the commit index and no entries. Its previous entry is the last known match, so the
+    /// follower accepts it whatever else is in flight.
     pub(crate) fn send_empty_append(&mut self, slot: usize, out: &mut impl Sink) {
-        let (commit, round) = (self.commit, self.round());
+        let commit = self.commit;
+        let round = self.round();
         let Some(progress) = self.follower_mut(slot) else { return };
-        let (server, matched) = (progress.server, progress.matched);
+        let server = progress.server;
+        let matched = progress.matched;
         progress.told = commit.min(matched);
-        // If a snapshot replaced this position, the message proves nothing about the log.
+        // If a snapshot has replaced that entry, position 0 is used, which matches every log and proves nothing.
         let previous = self.log().position(matched).unwrap_or_default();
         let message = Message::AppendEntries { previous, entries: Entries::default(), commit, round };
         self.send(server, message, out);
     }
 
-    /// Asks a follower, without new entries, for the end of its log. If all messages of a full window were lost, this
-    /// starts replication again.
+    /// Asks a follower whether it has the last entry sent to it. If a full window of messages was lost, the rejection
+    /// restarts replication.
     fn probe_last_sent(&mut self, slot: usize, out: &mut impl Sink) {
         let Some(progress) = self.follower_mut(slot) else { return };
         // A follower in probe mode receives its missing entries anyway.
@@ -123,7 +153,8 @@ impl Node {
 
     /// Asks a follower, without new entries, whether its log contains an entry.
     pub(crate) fn probe_at(&mut self, slot: usize, index: Index, out: &mut impl Sink) {
-        let (commit, round) = (self.commit, self.round());
+        let commit = self.commit;
+        let round = self.round();
         let Some(server) = self.follower_mut(slot).map(|progress| progress.server) else { return };
         let Some(previous) = self.log().position(index) else { return };
         self.send(server, Message::AppendEntries { previous, entries: Entries::default(), commit, round }, out);
@@ -147,16 +178,20 @@ impl Node {
         }
     }
 
-    /// Sends the next entries, or the snapshot if they were removed (§7).
+    /// Sends the entries from the follower's `nextIndex` on (Figure 2, Leaders), or the snapshot if it has replaced
+    /// them (§7).
     pub(crate) fn send_entries(&mut self, slot: usize, out: &mut impl Sink) {
-        let (commit, round, beat) = (self.commit, self.round(), self.heartbeats());
+        let commit = self.commit;
+        let round = self.round();
+        let heartbeats = self.heartbeats();
         let Role::Leader { followers, .. } = &mut self.role else { return };
         let progress = &mut followers[slot];
-        let (server, next) = (progress.server, progress.next);
+        let server = progress.server;
+        let next = progress.next;
         let log = self.storage.log();
         let Some(previous) = log.position(next.previous()) else { return self.send_snapshot(slot, out) };
         let entries = log.entries_from(next, self.config.batch);
-        progress.sent(&entries, beat);
+        progress.sent(&entries, heartbeats);
         progress.told = commit.min(progress.next.previous());
         let message = match progress.state {
             State::Stream { epoch, .. } => Message::StreamEntries { epoch, previous, entries, commit },
@@ -165,6 +200,7 @@ impl Node {
         self.send(server, message, out);
     }
 
+    /// Handles a successful AppendEntries: updates `nextIndex` and `matchIndex` (Figure 2, Leaders), and sends more.
     pub(crate) fn receive_append_accepted(
         &mut self,
         from: ServerId,
@@ -175,19 +211,21 @@ impl Node {
     ) {
         let last = self.log().last_index();
         let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if !self.admit_ack(slot, matched, round, out) {
-            return;
+        if !self.is_current_ack(slot, matched, round) {
+            return self.discard_ack(slot, matched, round, out);
         }
         self.record_match(slot, matched.min(last), rules, out);
-        // The commit can have changed the cluster or the role, and with it the positions in the list (§6).
+        // The commit can have changed the cluster or the role, and with it the slots (§6).
         let Some(slot) = self.follower_slot(from) else { return };
         let Role::Leader { followers, reads, .. } = &self.role else { return };
-        let beat = reads.heartbeats_at(round);
-        let overdue = followers.get(slot).is_some_and(|progress| progress.is_overdue(round, beat));
-        self.record_reply_at(slot, round, beat, rules, out);
+        let heartbeats = reads.heartbeats_at(round);
+        // This comes first, because recording the reply marks its round as answered.
+        let overdue = followers.get(slot).is_some_and(|progress| progress.is_overdue(round, heartbeats));
+        self.record_reply_at(slot, round, heartbeats, rules, out);
         if overdue {
             self.probe_last_sent(slot, out);
         }
+        // Once the search for the last matching entry is over, the leader need not wait for each reply.
         let pipelined = matches!(self.config.replication, Replication::Pipelined(_));
         if let Some(progress) = self.follower_mut(slot)
             && pipelined
@@ -199,25 +237,28 @@ impl Node {
         self.continue_transfer(from, rules, out);
     }
 
-    /// Returns true if an acknowledgement counts. One from before the follower lost entries, or from before it left the
-    /// cluster and joined again, does not.
-    ///
-    /// Replies about streams and snapshots have no round. They count for entries that are newer than this moment, and for
-    /// committed ones. For other entries, the leader asks again.
-    pub(crate) fn admit_ack(&mut self, slot: usize, matched: Index, round: u64, out: &mut impl Sink) -> bool {
-        let commit = self.commit;
-        let Some(progress) = self.follower_mut(slot) else { return false };
-        let counts_without_round = matched > progress.last_index_at_reset || matched <= commit;
-        if round >= progress.first_valid_round || round == 0 && counts_without_round {
+    /// Returns true if an acknowledgement describes the follower's current log. It may not if it was sent before a
+    /// reset: before the follower lost entries, or left the cluster and joined again.
+    pub(crate) fn is_current_ack(&self, slot: usize, matched: Index, round: u64) -> bool {
+        let Role::Leader { followers, .. } = &self.role else { return false };
+        let Some(progress) = followers.get(slot) else { return false };
+        if round >= progress.first_valid_round {
             return true;
         }
+        // Without a round, the index decides. An entry that was appended after the reset proves that the reply is new,
+        // and an entry that is already committed cannot cause a wrong commit.
+        round == NO_ROUND && (matched > progress.last_index_at_reset || matched <= self.commit)
+    }
+
+    /// Drops an acknowledgement that may be from before a reset. If its age is unknown, the leader asks again.
+    pub(crate) fn discard_ack(&mut self, slot: usize, matched: Index, round: u64, out: &mut impl Sink) {
+        let Some(progress) = self.follower_mut(slot) else { return };
         let from = progress.server;
-        if round == 0 {
+        if round == NO_ROUND {
             self.probe_at(slot, matched, out);
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
-        false
     }
 
     /// Sends more entries or the commit index after a reply.
@@ -233,6 +274,7 @@ impl Node {
         let Role::Leader { followers, reads, .. } = &mut self.role else { return };
         let Some(progress) = followers.get_mut(slot) else { return };
         let follower = progress.server;
+        // Replies can be duplicated or reordered. Only a higher `matchIndex` changes anything below.
         if !progress.acknowledge(matched) {
             return;
         }
@@ -251,21 +293,23 @@ impl Node {
     /// Records a follower's reply to a round of heartbeats.
     pub(crate) fn record_reply(&mut self, slot: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { reads, .. } = &self.role else { return };
-        let beat = reads.heartbeats_at(round);
-        self.record_reply_at(slot, round, beat, rules, out);
+        let heartbeats = reads.heartbeats_at(round);
+        self.record_reply_at(slot, round, heartbeats, rules, out);
     }
 
-    /// Records the reply to a round that started after `beat` heartbeats.
-    fn record_reply_at(&mut self, slot: usize, round: u64, beat: u64, rules: &impl RuleSet, out: &mut impl Sink) {
+    /// Does the work of `record_reply` for a caller that already has the count of heartbeats at the start of the round.
+    fn record_reply_at(&mut self, slot: usize, round: u64, heartbeats: u64, rules: &impl RuleSet, out: &mut impl Sink) {
         let Some(progress) = self.follower_mut(slot) else { return };
         let follower = progress.server;
-        if progress.answered(round, beat) {
+        if progress.answered(round, heartbeats) {
             let next = progress.next;
             out.note(|| Note::ProbesAgain { follower, next });
         }
         self.confirm_reads(rules, out);
     }
 
+    /// Handles a failed consistency check: lowers `nextIndex` and retries (Figure 2, Leaders). `previous` is the index
+    /// that did not match, `last` the end of the follower's log, and `hint` its last entry that can still match.
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
     pub(crate) fn receive_append_refused(
         &mut self,
@@ -278,6 +322,7 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
+        // Figure 2 goes back one entry at a time. The reply lets the leader skip entries that cannot match (§5.3).
         let possible_match = match self.config.backtrack {
             Backtrack::Entry => last,
             Backtrack::Term => self.log().last_not_newer(hint.index, hint.term).index,
@@ -304,14 +349,17 @@ impl Node {
         }
     }
 
-    /// Sends a follower again what its disk has lost. A new round tells the replies of now from earlier ones.
+    /// Resends the entries that a follower's disk has lost. It starts a new round, so that replies from before the loss
+    /// can be recognised and ignored.
     fn resend_lost(&mut self, slot: usize, possible_match: Index, rules: &impl RuleSet, out: &mut impl Sink) {
-        let (round, last) = (self.round() + 1, self.log().last_index());
+        let round = self.round() + 1;
+        let last = self.log().last_index();
         let Some(progress) = self.follower_mut(slot) else { return };
-        let (follower, matched) = (progress.server, progress.matched);
+        let follower = progress.server;
+        let matched = progress.matched;
         progress.reset_after_loss(possible_match, round, last);
         out.note(|| Note::FindsLoss { follower, matched });
-        self.begin_round(false, rules, out);
+        self.begin_round(RoundCause::Confirmation, rules, out);
         self.replicate_to(slot, out);
     }
 

@@ -1,6 +1,9 @@
 //! The rules on which Raft's safety properties depend: one pure function for each, with its section.
 //!
 //! The core uses this table and contains no other copy of a rule. Replacing one entry creates a well-known bug.
+//!
+//! The list below documents each rule, and the function of the same name after it is the paper's version. Some of these
+//! ignore an argument or return a constant: the argument is there for a *broken rule*, a replacement with a bug.
 
 use crate::ids::{Index, Position, ServerId, Term};
 use crate::message::Message;
@@ -181,6 +184,7 @@ fn last_told(last: Position, _current: Term) -> Position {
     last
 }
 
+// Positions compare by term first: the later last term wins, and with equal terms the longer log (§5.4.1).
 fn up_to_date(candidate: Position, voter: Position) -> bool {
     candidate >= voter
 }
@@ -217,6 +221,7 @@ fn previous_matches(previous: Position, own_term: Option<Term>) -> bool {
     own_term == Some(previous.term)
 }
 
+// A leader creates at most one entry per index in its term, so equal terms mean equal entries (§5.3).
 fn conflicts(own: Term, leaders: Term) -> bool {
     own != leaders
 }
@@ -229,6 +234,7 @@ fn refusal_proves(_previous: Index) -> Index {
     Index(0)
 }
 
+// Another leader may have overwritten the follower's entries in the meantime.
 fn match_outlives(_matched: Index) -> Index {
     Index(0)
 }

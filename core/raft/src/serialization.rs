@@ -39,10 +39,10 @@ fn bounded<E: de::Error>(index: Index) -> Result<Index, E> {
 /// Fails for a command of [`Command::standing_for`], which lacks most of its bytes.
 impl Serialize for Command {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        match self.len() == self.bytes().len() {
-            true => self.bytes().serialize(to),
-            false => Err(ser::Error::custom("the command has only its first bytes")),
+        if self.len() != self.bytes().len() {
+            return Err(ser::Error::custom("the command has only its first bytes"));
         }
+        self.bytes().serialize(to)
     }
 }
 

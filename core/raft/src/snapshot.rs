@@ -1,5 +1,9 @@
 //! Snapshots (§7): a snapshot of the state machine replaces the start of the log. A leader sends it in chunks to a
 //! follower that needs removed entries.
+//!
+//! The leader sends one chunk (`piece` in the messages) at a time. The follower replies with the number of bytes that
+//! it has, and acknowledges the last chunk like an AppendEntries. A *slot* is an index into the leader's list of
+//! followers.
 
 use alloc::sync::Arc;
 use core::fmt;
@@ -8,7 +12,7 @@ use core::ops::Deref;
 
 use crate::ids::{Index, Position, ServerId};
 use crate::membership::Membership;
-use crate::message::Message;
+use crate::message::{Message, NO_ROUND};
 use crate::node::{Node, Role};
 use crate::note::Note;
 use crate::progress::{Progress, State};
@@ -38,10 +42,10 @@ pub struct Image {
 }
 
 impl Image {
-    /// Returns a part of at most `most` bytes from an offset on.
-    pub fn piece(&self, offset: usize, most: usize) -> Image {
+    /// Returns a part of at most `max_len` bytes from an offset on.
+    pub fn piece(&self, offset: usize, max_len: usize) -> Image {
         let from = self.from + offset.min(self.len());
-        Image { all: self.all.clone(), from, to: self.to.min(from.saturating_add(most)) }
+        Image { all: self.all.clone(), from, to: self.to.min(from.saturating_add(max_len)) }
     }
 }
 
@@ -91,10 +95,12 @@ impl Node {
     /// kept (§7).
     pub(crate) fn compact(&mut self, index: Index, image: Image, out: &mut impl Sink) {
         let Some(last) = self.log().position(index.min(self.applied)) else { return };
+        // The snapshot must be newer than the current one, and contain only applied entries.
         if last.index <= self.storage.snapshot().last.index || last.index != index {
             return;
         }
         let membership = self.storage.memberships().at(index).clone();
+        // A follower that is only slightly behind can then get entries instead of the whole snapshot.
         let margin = Index(index.0.saturating_sub(self.config.keep_entries));
         let base = self.log().position(margin.max(self.log().base().index)).unwrap_or(last);
         out.note(|| Note::TakesSnapshot { last, base: base.index });
@@ -136,8 +142,8 @@ impl Node {
     pub(crate) fn receive_chunk_accepted(
         &mut self,
         from: ServerId,
-        of: Position,
-        at: usize,
+        last: Position,
+        chunk_offset: usize,
         received: usize,
         out: &mut impl Sink,
     ) {
@@ -146,7 +152,9 @@ impl Node {
         match &mut followers[slot].state {
             // Only the first reply to the current chunk counts, or each duplicate would start its own series of chunks.
             // `received` is below the offset if the follower has restarted.
-            State::Snapshot { snapshot, offset, .. } if snapshot.last == of && at == *offset && received != at => {
+            State::Snapshot { snapshot, offset, .. }
+                if snapshot.last == last && chunk_offset == *offset && received != chunk_offset =>
+            {
                 *offset = received;
                 self.send_snapshot(slot, out);
             }
@@ -156,7 +164,7 @@ impl Node {
 }
 
 impl Progress {
-    /// Returns true if a chunk is old enough to be lost.
+    /// Returns true if the last chunk has had no reply for two heartbeats. `heartbeats` is the leader's count so far.
     pub(crate) fn chunk_is_lost(&self, heartbeats: u64) -> bool {
         matches!(self.state, State::Snapshot { sent_in, .. } if sent_in + 1 < heartbeats)
     }
@@ -164,6 +172,7 @@ impl Progress {
 
 /// The follower's side (InstallSnapshot RPC, Figure 13).
 impl Node {
+    /// Collects a chunk, and installs the snapshot when it is complete.
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
     pub(crate) fn receive_snapshot_chunk(
         &mut self,
@@ -171,7 +180,7 @@ impl Node {
         last: Position,
         membership: Arc<Membership>,
         offset: usize,
-        of: usize,
+        total_bytes: usize,
         piece: &Image,
         rules: &impl RuleSet,
         out: &mut impl Sink,
@@ -179,7 +188,7 @@ impl Node {
         if !rules.snapshot_is_news(last.index, self.commit) {
             // The follower has all these entries and possibly more, and tells the leader (§7).
             out.note(|| Note::IgnoresSnapshot { last, commit: self.commit });
-            let reply = self.envelope(from, Message::AppendAccepted { matched: self.commit, round: 0 });
+            let reply = self.envelope(from, Message::AppendAccepted { matched: self.commit, round: NO_ROUND });
             return self.storage.send_when_durable(reply, out);
         }
         let incoming = match self.partial_snapshot.take() {
@@ -192,13 +201,13 @@ impl Node {
             incoming.bytes.extend_from_slice(piece);
         }
         let received = incoming.bytes.len();
-        if received < of {
+        if received < total_bytes {
             return self.send(from, Message::PieceAccepted { last, offset, received }, out);
         }
         let image = Image::from(&incoming.bytes[..]);
         self.partial_snapshot = None;
         self.install_snapshot(Snapshot { last, membership, image }, rules, out);
-        let reply = self.envelope(from, Message::AppendAccepted { matched: last.index, round: 0 });
+        let reply = self.envelope(from, Message::AppendAccepted { matched: last.index, round: NO_ROUND });
         self.storage.send_when_durable(reply, out);
     }
 
@@ -219,8 +228,8 @@ impl Node {
     }
 }
 
-/// Returns the position of a rule as one that can be before a log: not after the snapshot, where entries would be
-/// missing, and with term 0 before the first entry.
+/// Corrects the start of the log that a broken rule may return. It must not be after the snapshot, which would leave a
+/// gap, and index 0 has term 0.
 fn possible_base(base: Position, last: Position) -> Position {
     match base.index.min(last.index) {
         Index(0) => Position::default(),

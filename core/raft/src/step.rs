@@ -16,7 +16,7 @@ use crate::snapshot::{Image, Snapshot};
 pub struct ProposalId(pub u64);
 
 /// The number of a read, chosen by the host. The core returns it with the answer. A server must never use a number
-/// twice, also not after a restart, because an old reply can still be in flight.
+/// twice, not even after a restart, because an old reply can still be in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct ReadId(pub u64);
@@ -108,7 +108,7 @@ pub enum Effect {
     Answer(ProposalId, Answer),
     /// Answer a read.
     Read(ReadId, ReadAnswer),
-    /// A decision for the story, the tests and the explorer.
+    /// A decision for the event list, the tests and the explorer.
     Note(Note),
 }
 
@@ -145,7 +145,7 @@ pub trait Sink {
     /// Returns true if the sink ignores notes, so that the core does not create them.
     fn is_deaf(&self) -> bool;
 
-    /// Creates an effect directly in its final place. A copy would be expensive in the most frequent code.
+    /// Creates an effect directly where the sink stores it. A copy would be expensive in the most frequent code.
     #[inline(always)]
     fn push_with(&mut self, effect: impl FnOnce() -> Effect) {
         self.push(effect());

@@ -10,10 +10,13 @@
 //! 2. The commit index of a heartbeat is limited to these entries.
 //! 3. A stream starts at a position that both logs contain, with the same term. Conflicting entries after it are
 //!    removed.
+//!
+//! Streams are not in the paper. The *epoch* is the number of a stream, and an entry is *verified* once the stream has
+//! shown that it matches the leader's. A *slot* is an index into the leader's list of followers.
 
 use crate::ids::{Index, Position, ServerId, Time};
 use crate::log::Entries;
-use crate::message::Message;
+use crate::message::{Message, NO_ROUND};
 use crate::node::{Node, Role};
 use crate::note::Note;
 use crate::progress::{State, Window};
@@ -57,13 +60,15 @@ pub(crate) enum StreamStage {
 impl Node {
     /// Sends a heartbeat that contains no entries and proves nothing about the log.
     pub(crate) fn send_bare_heartbeat(&mut self, slot: usize, round: u64, rules: &impl RuleSet, out: &mut impl Sink) {
-        let (commit, last) = (self.commit, self.log().last_index());
+        let commit = self.commit;
+        let last = self.log().last_index();
         let Some(progress) = self.follower_mut(slot) else { return };
         let (sent, verified) = match progress.state {
             State::Stream { .. } => (Some(progress.next.previous()), progress.matched),
             _ => (None, Index(0)),
         };
-        let (server, commit) = (progress.server, rules.heartbeat_commit(commit, verified, last));
+        let server = progress.server;
+        let commit = rules.heartbeat_commit(commit, verified, last);
         self.send(server, Message::Heartbeat { commit, sent, round }, out);
     }
 
@@ -76,8 +81,8 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if !self.admit_ack(slot, verified, round, out) {
-            return;
+        if !self.is_current_ack(slot, verified, round) {
+            return self.discard_ack(slot, verified, round, out);
         }
         self.probe_suspected_loss(slot, verified, round, out);
         self.stream_verified(slot, verified, rules, out);
@@ -125,9 +130,11 @@ impl Node {
         // entries, or the request is late. Its reply to the next heartbeat decides.
         if let Some(progress) = self.follower_mut(slot)
             && last.index < progress.matched
-            && core::mem::replace(&mut progress.suspects_loss, true)
         {
-            return;
+            if progress.suspects_loss {
+                return;
+            }
+            progress.suspects_loss = true;
         }
         out.note(|| Note::OpensStream { with: from, after: last });
         if let Some(progress) = self.follower_mut(slot) {
@@ -135,11 +142,12 @@ impl Node {
             progress.next = last.index.next();
         }
         // The first message only confirms the position, because entries can take a long time.
-        let nothing = Entries::default();
-        self.send(from, Message::StreamEntries { epoch, previous: last, entries: nothing, commit: self.commit }, out);
-        if self.admit_ack(slot, last.index, 0, out) {
-            self.stream_verified(slot, last.index, rules, out);
+        let entries = Entries::default();
+        self.send(from, Message::StreamEntries { epoch, previous: last, entries, commit: self.commit }, out);
+        if !self.is_current_ack(slot, last.index, NO_ROUND) {
+            return self.discard_ack(slot, last.index, NO_ROUND, out);
         }
+        self.stream_verified(slot, last.index, rules, out);
     }
 
     /// Continues or starts a snapshot, because the follower needs removed entries (§7).
@@ -157,16 +165,16 @@ impl Node {
     pub(crate) fn receive_stream_ack(
         &mut self,
         from: ServerId,
-        _epoch: u64,
         matched: Index,
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
         // Acknowledgements of an older stream in this term are valid, too.
         let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
-        if self.admit_ack(slot, matched, 0, out) {
-            self.stream_verified(slot, matched, rules, out);
+        if !self.is_current_ack(slot, matched, NO_ROUND) {
+            return self.discard_ack(slot, matched, NO_ROUND, out);
         }
+        self.stream_verified(slot, matched, rules, out);
     }
 
     /// Records that a follower's log matches this leader's up to an index, on disk.
@@ -182,6 +190,8 @@ impl Node {
 
 /// The follower.
 impl Node {
+    /// Handles a heartbeat: commits verified entries, and opens a stream if there is none. `sent` is the last index
+    /// that the leader has sent on the stream.
     pub(crate) fn receive_heartbeat(
         &mut self,
         from: ServerId,
@@ -203,7 +213,8 @@ impl Node {
             StreamStage::Opening { .. } => {}
             StreamStage::Open { verified: known, expects_more, .. } => {
                 // A leader without a stream has closed it, unless this heartbeat is older than the stream.
-                if sent.is_none_or(|sent| sent > known) && !expects_more {
+                let may_miss_entries = sent.is_none_or(|sent| sent > known);
+                if may_miss_entries && !expects_more {
                     self.await_stream(out);
                 }
             }
@@ -247,12 +258,14 @@ impl Node {
     fn arm_stream(&self, out: &mut impl Sink) {
         let Role::Follower { stream, .. } = self.role else { return };
         // The request is short. A batch can be long, and it arrives after earlier ones.
-        let timeout = self.config.election_timeout.start.0;
-        let least = if matches!(stream.stage, StreamStage::Open { .. }) { 4 * timeout } else { timeout };
-        let patience = Time((least << stream.doublings).min(timeout << MAX_DOUBLINGS));
-        out.push(Effect::Arm(Timer::Stream, patience..patience));
+        let election_timeout = self.config.election_timeout.start.0;
+        let is_open = matches!(stream.stage, StreamStage::Open { .. });
+        let initial = if is_open { 4 * election_timeout } else { election_timeout };
+        let timeout = Time((initial << stream.doublings).min(election_timeout << MAX_DOUBLINGS));
+        out.push(Effect::Arm(Timer::Stream, timeout..timeout));
     }
 
+    /// Starts the timeout for entries that should arrive on the open stream.
     fn await_stream(&mut self, out: &mut impl Sink) {
         if let Some(FollowerStream { stage: StreamStage::Open { expects_more, .. }, .. }) = self.stream_mut() {
             *expects_more = true;
@@ -262,7 +275,10 @@ impl Node {
 
     /// Opens a new stream with a longer timeout, because expected entries have not arrived.
     pub(crate) fn stream_timeout(&mut self, out: &mut impl Sink) {
-        let Some(stream) = self.stream_mut().filter(|stream| stream.stage != StreamStage::Closed) else { return };
+        let Some(stream) = self.stream_mut() else { return };
+        if stream.stage == StreamStage::Closed {
+            return;
+        }
         stream.doublings = (stream.doublings + 1).min(MAX_DOUBLINGS);
         out.note(|| Note::StreamIsStuck);
         self.reopen_stream(out);
@@ -277,7 +293,8 @@ impl Node {
         }
     }
 
-    /// The leader has another entry there, and proposes an earlier position at which both logs may match.
+    /// Asks for a stream again, further back: the leader has refused its start, and the logs can match up to `at` at
+    /// most.
     pub(crate) fn receive_stream_reset(&mut self, from: ServerId, epoch: u64, at: Position, out: &mut impl Sink) {
         if self.stream_stage() != (StreamStage::Opening { epoch }) {
             return out.note(|| Note::IgnoresLate { from });
@@ -297,37 +314,39 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        let (own, so_far) = match self.stream_stage() {
-            StreamStage::Opening { epoch: own } => (own, previous.index),
-            StreamStage::Open { epoch: own, verified, .. } => (own, verified),
+        let (own_epoch, verified_before) = match self.stream_stage() {
+            StreamStage::Opening { epoch: own_epoch } => (own_epoch, previous.index),
+            StreamStage::Open { epoch: own_epoch, verified, .. } => (own_epoch, verified),
             StreamStage::Closed => return out.note(|| Note::IgnoresLate { from }),
         };
-        // A batch of an older stream is as good as any, if it follows what is there; if not, it
-        // says nothing of this stream.
-        let follows = rules.stream_follows(previous, so_far, self.log().term(previous.index));
-        if !follows && own != epoch {
+        // A batch of an older stream is accepted if it continues the verified entries. If it does not, it is merely
+        // late, whereas a gap in the current stream means that a batch was lost.
+        let follows = rules.stream_follows(previous, verified_before, self.log().term(previous.index));
+        if !follows && own_epoch != epoch {
             return out.note(|| Note::IgnoresLate { from });
         }
         if !follows {
-            out.note(|| Note::StreamBreaks { missing: so_far.next().min(previous.index) });
+            out.note(|| Note::StreamBreaks { missing: verified_before.next().min(previous.index) });
             return self.reopen_stream(out);
         }
         let Ok(matched) = self.accept_entries(previous, entries, commit, rules, out) else {
             out.note(|| Note::StreamBreaks { missing: previous.index });
             return self.reopen_stream(out);
         };
-        let verified = so_far.max(matched);
+        let verified = verified_before.max(matched);
         if let Some(stream) = self.stream_mut() {
             // Each batch with new entries halves the timeout again.
-            stream.doublings = stream.doublings.saturating_sub(u32::from(verified > so_far));
-            stream.stage = StreamStage::Open { epoch: own, verified, expects_more: false };
+            if verified > verified_before {
+                stream.doublings = stream.doublings.saturating_sub(1);
+            }
+            stream.stage = StreamStage::Open { epoch: own_epoch, verified, expects_more: false };
         }
         out.push(Effect::Disarm(Timer::Stream));
-        let reply = self.envelope(from, Message::StreamAck { epoch: own, matched: verified });
+        let reply = self.envelope(from, Message::StreamAck { epoch: own_epoch, matched: verified });
         self.storage.send_when_durable(reply, out);
     }
 
-    /// A snapshot replaced the log: what is verified on a stream has to be found out anew (§7).
+    /// Closes the stream after a snapshot has replaced the log (§7). The next heartbeat opens a new one.
     pub(crate) fn close_stream(&mut self, out: &mut impl Sink) {
         if self.stream_stage() != StreamStage::Closed {
             self.set_stream_stage(StreamStage::Closed);

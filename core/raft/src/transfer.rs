@@ -1,4 +1,8 @@
 //! Leadership transfer (thesis §3.10).
+//!
+//! The leader stops accepting commands, waits until the target has its whole log, and sends it TimeoutNow. The target
+//! starts an election before any other server times out, so it usually wins, and its newer term makes the old leader
+//! step down.
 
 use crate::ids::ServerId;
 use crate::message::Message;
@@ -11,7 +15,8 @@ impl Node {
     /// Starts a leadership transfer. The leader accepts no new commands, sends the target its missing entries, and then
     /// sends it a TimeoutNow request.
     pub(crate) fn transfer(&mut self, to: ServerId, rules: &impl RuleSet, out: &mut impl Sink) {
-        let (votes, listens) = (self.members().votes(to), self.members().listens(to));
+        let votes = self.members().votes(to);
+        let listens = self.members().listens(to);
         let Role::Leader { transfer, .. } = &mut self.role else { return };
         if to == self.id || !votes {
             return out.note(|| Note::RefusesTransfer { to, listens });
@@ -34,18 +39,19 @@ impl Node {
         let matched = self.progress_of(to).map(|progress| progress.matched);
         if to == server && matched.is_some_and(|matched| rules.may_hand_over(matched, last)) {
             out.note(|| Note::TellsToStand { to });
-            // From here on a majority may vote for another (thesis §6.4.1).
+            // Voters will accept the target even while they hear from this leader (thesis §6.4.1).
             self.give_up_read_leases();
             self.send(to, Message::TimeoutNow, out);
         }
     }
 
-    /// An election timeout has passed and this server still leads: it goes on as before.
+    /// Cancels a transfer that has not finished within an election timeout. The leader accepts commands again.
     pub(crate) fn give_up_transfer(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         if let Role::Leader { transfer, .. } = &mut self.role
             && let Some(to) = transfer.take()
         {
             out.note(|| Note::GivesUpTransfer { to });
+            // A membership change may have waited for the transfer.
             self.continue_reconfiguration(rules, out);
         }
     }

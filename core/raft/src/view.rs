@@ -73,7 +73,7 @@ pub struct View<'a> {
     pub reads: usize,
     /// Until this timer runs out a leader may answer reads at once (thesis §6.4.1).
     pub read_lease: Option<Timer>,
-    /// Which stream a follower has open, and up to where it is verified.
+    /// The number of a follower's open stream, and the last index known to match on it.
     pub stream: Option<(u64, Index)>,
 }
 
@@ -88,7 +88,7 @@ pub struct Brief {
     pub leader: Option<ServerId>,
     /// The end of its log.
     pub last: Position,
-    /// Up to here it knows entries to be committed.
+    /// Its commit index.
     pub commit: Index,
     /// The index of the current configuration.
     pub members_index: Index,
