@@ -8,6 +8,7 @@ import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { openLibrary } from "./lib/library.mjs";
+import { settled } from "./lib/place.mjs";
 import { button, goTo, openLink, pause, state, until } from "./lib/play.mjs";
 import { serveHost } from "./lib/server.mjs";
 
@@ -287,3 +288,57 @@ test("in a sandboxed figure of another site nothing is stored, offered or regist
   assert.equal(await figure.getByRole("dialog").count(), 0);
   assert.equal(page.context().serviceWorkers().length, 0);
 });
+
+test("only an edit replaces an edited autosave", async (t) => {
+  const page = await openPage(t, { hash: "#demo=split-vote&at=1s" });
+  const autosave = async () => {
+    await settled(page);
+    await page.evaluate(() => dispatchEvent(new Event("pagehide")));
+    return stored(page, "last");
+  };
+  const watched = await autosave();
+  await openLink(page, "#demo=leader-crash&at=2s");
+  assert.notEqual(await autosave(), watched, "one watched run replaces another");
+  await button(page, /^Write/).click();
+  const edited = await autosave();
+  await openLink(page, "#practice");
+  await page.getByRole("radio").first().check();
+  await button(page, "Check answer").click();
+  assert.equal(await autosave(), edited);
+  for (const hash of ["#lesson=one-server&stop=3", "#demo=figure-8&stop=2", "#tools&at=1s"]) {
+    await openLink(page, hash);
+    assert.equal(await autosave(), edited, hash);
+  }
+  await button(page, "Crash leader").click();
+  const { digest } = await state(page);
+  await openLink(page, "#demo=figure-8");
+  await settled(page);
+  await comeAgain(page);
+  await button(page.locator(".offer"), "Continue").click();
+  await until(page, "the last edit", (now) => now.digest === digest);
+});
+
+for (const [name, dialog, field, press] of [
+  ["a run", "Save in this browser", "Name of this run", "Save this run"],
+  ["a caption", "Captions …", "Caption", "Save caption"],
+]) {
+  test(`saving ${name} asks for persistent storage, and the list advises an export`, async (t) => {
+    const page = await openPage(t, { hash: "#tools&at=1s" });
+    await page.evaluate(() => {
+      window.requests = 0;
+      navigator.storage.persist = async () => {
+        window.requests += 1;
+        throw new TypeError("refused");
+      };
+    });
+    await button(page, "Share").click();
+    await button(page, dialog).click();
+    await page.getByRole("textbox", { name: field, exact: true }).fill("Mine");
+    assert.equal(await page.evaluate(() => window.requests), 0);
+    await button(page, press).click();
+    await page.waitForFunction(() => window.requests === 1);
+    if (field === "Caption") await button(page, "My stories").click();
+    await page.getByText(/^A browser can clear saved work/).waitFor();
+    await page.getByRole("link", { name: "Export all to a file" }).waitFor();
+  });
+}

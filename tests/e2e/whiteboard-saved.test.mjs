@@ -1,21 +1,18 @@
-// The whiteboard loses no work: closed tabs, two tabs, full storage, refused input, and the storage of release 0.1.4.
+// The whiteboard loses no work: closed tabs, two tabs, full storage, refused input, and the storage of older releases.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { settled } from "./lib/place.mjs";
 import { button, scenario, state } from "./lib/play.mjs";
-import { Author, card } from "./lib/whiteboard.mjs";
+import { Author, card, savedNames, turn } from "./lib/whiteboard.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 const openPage = pages({ before, after }, { fresh: true });
 const BOARD = { hash: "#board", reducedMotion: "reduce" };
-
-/** @type {(page: Page) => Promise<string[]>} */
-const savedNames = (page) =>
-  page.evaluate(() => JSON.parse(localStorage["raft-playground.saved"] ?? "{}").runs?.map(({ name }) => name) ?? []);
 
 /** @type {(page: Page, words: RegExp) => Promise<void>} */
 const warns = (page, words) => page.getByRole("alert").filter({ hasText: words }).waitFor();
@@ -111,9 +108,12 @@ test("full storage deletes no story, and the board offers the file until there i
   });
   await author.press("Drop all");
   await warns(page, /There is room for 200 saved runs/);
+  await settled(page);
+  await page.reload();
+  await warns(page, /There is room for 200 saved runs/);
   assert.equal((await savedNames(page)).filter((name) => name.startsWith("Run")).length, 200);
   await page.evaluate(() => void Object.defineProperty(window, "localStorage", { value: null }));
-  await author.press("Undo");
+  await author.press("Time out: S2");
   await warns(page, /does not let the page store data/);
 });
 
@@ -147,4 +147,66 @@ test("the saved runs and the autosave of 0.1.4 open, and only an edit adds a sto
   assert.match(await scenario(page), /^title Back with a high term$/m);
   await author.press("Read from the start", "Experiment from here", "Time out: N2");
   assert.deepEqual(await savedNames(page), ["Untitled story", "For the lecture"]);
+});
+
+test("the stories, drafts and autosave of 0.1.5 open whole, and stay as they were stored", async (t) => {
+  const stored = JSON.parse(readFileSync(new URL("storage-0.1.5.json", import.meta.url), "utf8"));
+  const prepare = (page) => page.addInitScript((all) => void Object.assign(localStorage, all), stored);
+  const page = await openPage(t, { reducedMotion: "reduce", prepare });
+  const author = new Author(page);
+  await button(page.locator(".offer"), "Continue").click();
+  await settled(page);
+  assert.match(await scenario(page), /at 1s crash \w+\nat 1s stop The leader is down\.\n$/);
+  await page.keyboard.press("'");
+  await author.press(/^Untitled story/);
+  await warns(page, /^S1 cannot be the leader/);
+  assert.equal(await author.control("textbox", "S3, entry 2").inputValue(), "2");
+  await author.press("My stories", /^Vote/);
+  await button(page, /^Move 2/).waitFor();
+  assert.equal(await author.control("textbox", "Caption").inputValue(), "Half a ");
+  await author.press("Stop 1: What now?");
+  assert.equal(await author.control("textbox", "Caption").inputValue(), "What does S2 ");
+  assert.match(await card(page), /^RequestVote S1 to S2/);
+  await page.evaluate(() => dispatchEvent(new Event("pagehide")));
+  const kept = await page.evaluate(() => ({ ...localStorage }));
+  for (const [key, text] of Object.entries(stored)) assert.equal(kept[key], text, key);
+});
+
+test("after Auto and a reload, By hand returns to the story with its later stops", async (t) => {
+  const page = await openPage(t, BOARD);
+  const author = new Author(page);
+  await author.keep("One.");
+  await author.press("Time out: S1");
+  await author.keep("Two.");
+  const written = await scenario(page);
+  await author.press("Stop 1: One.");
+  await turn(page, false);
+  await settled(page);
+  await page.reload();
+  await turn(page, true);
+  assert.equal(await scenario(page), written);
+  await author.press("Stop 2: Two.", "Time out: S2");
+  await author.keep("Three.");
+  assert.deepEqual(await savedNames(page), ["Three."]);
+});
+
+test("a story that another tab deletes is not called saved, until it is saved again", async (t) => {
+  const page = await openPage(t, BOARD);
+  const sign = page.getByRole("banner").getByText("Saved", { exact: true });
+  await new Author(page).keep("Mine.");
+  await sign.waitFor();
+  const other = await otherTab(page);
+  await other.press("My stories", "Delete: Mine.");
+  await sign.waitFor({ state: "hidden" });
+  await button(other.page.getByRole("dialog"), "Undo").click();
+  await sign.waitFor();
+  await other.press("Delete: Mine.");
+  await warns(page, /not saved\. It was deleted/);
+  await settled(page);
+  await page.reload();
+  await warns(page, /not saved\. It was deleted/);
+  assert.deepEqual(await savedNames(page), []);
+  await button(page, "Save it again").click();
+  await sign.waitFor();
+  assert.deepEqual(await savedNames(page), ["Mine."]);
 });

@@ -9,7 +9,7 @@ import JSZip from "jszip";
 import { axe, pages } from "./lib/browser.mjs";
 import { eventually } from "./lib/place.mjs";
 import { button, command, leader, link, scenario, state, until } from "./lib/play.mjs";
-import { Author, card } from "./lib/whiteboard.mjs";
+import { Author, card, turn } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
@@ -19,11 +19,6 @@ const STORY = text(
   ...["stop One.", "timeout S1", "stop Two.", "deliver S1->S2", "stop Three."].map((it) => `at 0ms ${it}`),
 );
 const caption = (page, words) => page.locator(".kept-caption").getByText(words, { exact: true }).waitFor();
-
-async function turn(page, byHand) {
-  await page.getByRole("switch", { name: "By hand", checked: !byHand }).click();
-  await page.getByRole("switch", { name: "By hand", checked: byHand }).waitFor();
-}
 
 async function atBoard(t, options) {
   const page = await openPage(t, options);

@@ -126,3 +126,13 @@ export class Author {
 
 /** The text of the open card of a message. */
 export const card = async (page) => (await page.locator(".message-card").innerText()).replaceAll(/\s+/g, " ");
+
+/** Uses the switch "Auto | By hand". */
+export async function turn(page, byHand) {
+  await page.getByRole("switch", { name: "By hand", checked: !byHand }).click();
+  await page.getByRole("switch", { name: "By hand", checked: byHand }).waitFor();
+}
+
+/** The names of the saved runs, the latest first. */
+export const savedNames = (page) =>
+  page.evaluate(() => JSON.parse(localStorage["raft-playground.saved"] ?? "{}").runs?.map(({ name }) => name) ?? []);
