@@ -67,7 +67,7 @@ impl Command {
         }
     }
 
-    /// Returns true if it has none.
+    /// Returns true if its length is 0.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -304,7 +304,7 @@ impl Log {
         self.entries.push(entry);
     }
 
-    /// Adds entries at the end; many of them are not copied, but shared with the message or write.
+    /// Adds entries at the end; a long run is shared with its message or write instead of being copied.
     pub fn append_all(&mut self, entries: &Entries) {
         match &entries.0 {
             EntryRun::None => {}
@@ -318,7 +318,7 @@ impl Log {
         self.entries.truncate(from.previous().0 as usize);
     }
 
-    /// Forgets the entries up to a position: those after it stay if it is in the log, else none (§7).
+    /// Removes the entries up to and including `base`. If the log does not hold `base`, it removes all entries (§7).
     pub fn compact(&mut self, base: Position) {
         if self.holds(base) {
             self.entries.forget(base.index.0 as usize);
@@ -328,14 +328,15 @@ impl Log {
         }
     }
 
-    /// The last entry that lies in a run: see [`Log::runs_ending_in`].
+    /// Returns the index at which the runs end. Later entries are in a tail that still grows and cannot be shared
+    /// through [`Log::runs_ending_in`].
     pub fn closed(&self) -> Index {
         Index(self.entries.closed() as u64)
     }
 
     /// Returns the runs that end in a range of indexes, each with its first index, for [`Log::share`] of another log.
-    pub fn runs_ending_in(&self, last: RangeInclusive<Index>) -> impl Iterator<Item = (Index, &Arc<[Entry]>)> {
-        let ends = last.start().0 as usize..=last.end().0 as usize;
+    pub fn runs_ending_in(&self, range: RangeInclusive<Index>) -> impl Iterator<Item = (Index, &Arc<[Entry]>)> {
+        let ends = range.start().0 as usize..=range.end().0 as usize;
         self.entries.runs_ending_in(ends).map(|(offset, run)| (Index(offset as u64 + 1), run))
     }
 
@@ -373,8 +374,8 @@ impl Log {
         fits.map(|(_, entry)| entry.clone()).collect()
     }
 
-    /// Returns the content of a message that begins at an offset, if its entries arrived together and are still stored
-    /// together.
+    /// Returns the run that begins at `offset` if it can be sent without copying: it is within the limits of `batch`,
+    /// and either has the maximum number of entries or ends the log.
     fn whole_run(&self, offset: usize, batch: Batch) -> Option<&Arc<[Entry]>> {
         let run = self.entries.run_at(offset)?;
         let is_whole_batch =

@@ -5,7 +5,9 @@
 //! the round. This holds only if the clocks drift no more than the settings allow.
 //!
 //! A leader has two *slots* for leases, each with a timer, so that one lease is valid while the next waits for its
-//! replies.
+//! replies. These slots are unrelated to the followers' slots in `replication.rs`.
+//!
+//! `Timer::Lease` is the voter's timer, and `LEASE_TIMERS` are the leader's. A timer range `t..t` means exactly `t`.
 
 use crate::ids::{Term, Time};
 use crate::node::{Config, Node, ReadMode, Role};
@@ -47,6 +49,7 @@ impl Node {
         if !leases || reads.sent_timeout_now || length == Time::ZERO {
             return;
         }
+        // If both slots are taken, this round gets no lease. That is safe: a read without a lease waits for a round.
         if let Some(slot) = reads.leases.iter().position(Option::is_none) {
             reads.leases[slot] = Some(ReadLease { round, confirmed: false });
             out.push(Effect::Arm(LEASE_TIMERS[slot], length..length));
@@ -72,7 +75,7 @@ impl Node {
         }
     }
 
-    /// Ends a lease whose time is over.
+    /// Ends a lease whose time is over. `rules.lease_ends` is always true, unless the host has replaced it by a bug.
     pub(crate) fn read_lease_timeout(&mut self, timer: Timer, rules: &impl RuleSet) {
         if let Role::Leader { reads, .. } = &mut self.role
             && let Some(slot) = LEASE_TIMERS.iter().position(|candidate| *candidate == timer)

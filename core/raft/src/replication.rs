@@ -11,6 +11,11 @@
 //! - The count of *heartbeats* includes only the timer's rounds, so it serves as a clock for detecting lost messages.
 //! - `rules` answers as the paper does, unless the host has replaced a rule to show a bug (a *broken rule*). `out.note`
 //!   only reports a decision.
+//! - The leader's `reads` holds the counts of rounds and of heartbeats, because rounds confirm reads.
+//! - A follower's [`State`] is `Probe` (one message at a time), `Replicate` (a *window* of messages in flight),
+//!   `Snapshot` or `Stream`. A *stream* carries the entries separately from the heartbeats, which are then *bare*: they
+//!   have no entries and no consistency check (`stream.rs`).
+//! - `progress.told` is the last commit index sent to a follower.
 
 use alloc::vec::Vec;
 
@@ -60,6 +65,7 @@ impl Node {
                 return out.push(Effect::Answer(id, Answer::HandingOver(to)));
             }
             Role::Leader { .. } => {
+                // The position of the first new entry; a batch has several.
                 let at = append(self, out);
                 for index in at.index.0..=self.log().last_index().0 {
                     out.note(|| Note::AppendsCommand { at: Position { index: Index(index), ..at } });
@@ -82,6 +88,7 @@ impl Node {
             return;
         }
         let interval = self.config.heartbeat;
+        // An empty range means exactly this duration.
         out.push(Effect::Arm(Timer::Heartbeat, interval..interval));
         self.begin_round(RoundCause::Heartbeat, rules, out);
     }
@@ -116,7 +123,8 @@ impl Node {
         match progress.state {
             // The settings have changed, and streams are now off.
             State::Stream { .. } => progress.probe(),
-            // A short message without a reply is repeated as the heartbeat. A long one may still be in flight.
+            // `send_entries` below serves as the heartbeat, and repeats a message that has no reply. One with many
+            // bytes is not repeated, because it may still be in flight.
             State::Probe { in_flight } if in_flight.is_none_or(|sent| !sent.is_long()) => {}
             State::Probe { .. } | State::Replicate { .. } | State::Snapshot { .. } => {
                 return self.send_empty_append(slot, out);
@@ -214,12 +222,14 @@ impl Node {
         if !self.is_current_ack(slot, matched, round) {
             return self.discard_ack(slot, matched, round, out);
         }
+        // Whatever the reply claims, `matchIndex` must stay within the leader's log.
         self.record_match(slot, matched.min(last), rules, out);
         // The commit can have changed the cluster or the role, and with it the slots (§6).
         let Some(slot) = self.follower_slot(from) else { return };
         let Role::Leader { followers, reads, .. } = &self.role else { return };
         let heartbeats = reads.heartbeats_at(round);
-        // This comes first, because recording the reply marks its round as answered.
+        // Entries are overdue if a later heartbeat is answered before them.
+        // This check comes first, because recording the reply marks its round as answered.
         let overdue = followers.get(slot).is_some_and(|progress| progress.is_overdue(round, heartbeats));
         self.record_reply_at(slot, round, heartbeats, rules, out);
         if overdue {
@@ -245,6 +255,7 @@ impl Node {
         if round >= progress.first_valid_round {
             return true;
         }
+        // Acknowledgements of snapshots and streams carry `NO_ROUND`.
         // Without a round, the index decides. An entry that was appended after the reset proves that the reply is new,
         // and an entry that is already committed cannot cause a wrong commit.
         round == NO_ROUND && (matched > progress.last_index_at_reset || matched <= self.commit)
@@ -324,6 +335,7 @@ impl Node {
         let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
         // Figure 2 goes back one entry at a time. The reply lets the leader skip entries that cannot match (§5.3).
         let possible_match = match self.config.backtrack {
+            // This is only an upper limit: `back_off` goes back by at least one entry.
             Backtrack::Entry => last,
             Backtrack::Term => self.log().last_not_newer(hint.index, hint.term).index,
         };

@@ -94,7 +94,8 @@ pub enum Input {
 pub enum Effect {
     /// Send a message. It may be lost, late, duplicated or reordered.
     Send(Envelope),
-    /// Start or restart a timer with a random time in the range, which the host draws.
+    /// Start or restart a timer with a random time in the range, which the host draws. The empty range `t..t` means
+    /// exactly `t`.
     Arm(Timer, Range<Time>),
     /// Stop a timer.
     Disarm(Timer),

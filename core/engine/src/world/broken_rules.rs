@@ -13,7 +13,7 @@ pub use raft_sim_scenario::bugs::{Bug, Row, TABLE, reference};
 pub struct Habits {
     /// The term and vote that the host writes to disk.
     pub persists: fn(HardState) -> HardState,
-    /// True if the host reports a write as complete before it is on disk. Writes of a leader can differ.
+    /// True if the host reports a write as complete before it is on disk. `leads` is true on a leader.
     pub acks_early: fn(&Write, leads: bool) -> bool,
     /// The change to a disk when its server crashes. The second argument is the server's commit index.
     pub after_crash: fn(&mut Durable, commit: Index),
@@ -26,6 +26,7 @@ pub struct Habits {
 }
 
 impl Habits {
+    /// The behaviour of a host without bugs.
     pub(super) const RIGHT: Habits = Habits {
         persists: |state| state,
         acks_early: |_, _| false,

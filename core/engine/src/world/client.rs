@@ -2,6 +2,10 @@
 //!
 //! An operation is a [`Wish`] while it is queued and an [`Attempt`] while it is in progress. The client's history
 //! has a [`Call`] for it, which ends with a [`Verdict`].
+//! A *manual retry* sends the last request again, with the same serial number.
+//!
+//! A *lock* is a key with a time to live. Its *fencing token* is the log index of the write that created it. The store
+//! refuses a write with an outdated token, which stops a client that has lost its lock without knowing.
 
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
@@ -13,10 +17,11 @@ use raft_core::{Chunked, Index, ServerId, Time};
 use super::event_queue::Event;
 use super::kv_store::{ClientId, Operation, Outcome, Token};
 
-/// The number of attempts after which a client gives up.
+/// The number of attempts after which a client gives up a call. A manual retry after that allows as many again.
 pub const MOST_ATTEMPTS: u32 = 20;
 
-/// The maximum number of attempts for one operation, including retries.
+/// The total number of attempts for one operation after which a manual retry is refused. It is also the limit of the
+/// first call if the servers are external programs.
 pub const MOST_TRIES: u32 = 10_000;
 
 /// The time that a client waits when no server knows a leader.
@@ -145,6 +150,7 @@ impl Client {
     /// Returns an operation as the client sends it: with its fencing token.
     pub(crate) fn with_token(&self, mut operation: Operation) -> Operation {
         if let Operation::SetWith { token: Some(Token { key, index }), .. } = &mut operation {
+            // A client without the lock sends 0, which is never a valid token.
             *index = Some(self.tokens.get(key).map_or(Index(0), |lock| lock.token));
         }
         operation
@@ -155,6 +161,7 @@ impl Client {
         let key = operation.key();
         match (operation, outcome) {
             (_, Outcome::Token(token)) => {
+                // Applying the operation to an absent key gives the value that it writes.
                 let (value, _) = operation.on(None);
                 self.tokens.insert(key.clone(), HeldLock { token: *token, value });
             }
@@ -163,7 +170,8 @@ impl Client {
             (_, Outcome::Value(value)) if self.tokens.get(key).is_some_and(|lock| lock.value != *value) => {
                 self.tokens.remove(key);
             }
-            // A write without `ttl` ends the time to live of its key.
+            // A write without `ttl` ends the time to live of its key. After a mismatch, the key has an unexpected
+            // value, so the client no longer counts on its lock either.
             (_, Outcome::Done | Outcome::Mismatch(_)) => _ = self.tokens.remove(key),
             _ => {}
         }

@@ -54,10 +54,10 @@ impl World {
     /// Sends a message, which the network may duplicate. Only Multi-Paxos attaches a `vote`.
     pub(super) fn send_with(&mut self, from: Place, to: Place, parcel: Parcel, vote: Option<Arc<Vote>>) {
         let nth = self.network.ordinal(from, to, self.now);
-        let who = [from.number(), to.number()];
+        let random_key = [from.number(), to.number()];
         let between_servers = from.server().is_some() && to.server().is_some();
         let percent = if between_servers { self.settings_between(from, to).duplicate_percent } else { 0 };
-        let twice = self.setup.random.happens(percent, Purpose::Duplicate, who, self.now, nth);
+        let twice = self.setup.random.happens(percent, Purpose::Duplicate, random_key, self.now, nth);
         let copy = twice.then(|| parcel.clone());
         // Originals get even numbers and copies odd ones, so that each has its own latency and loss.
         self.dispatch(from, to, parcel, vote.clone(), 2 * nth);
@@ -78,7 +78,7 @@ impl World {
             return;
         }
         let id = self.next_flight_id();
-        let who = [from.number(), to.number()];
+        let random_key = [from.number(), to.number()];
         let between_servers = matches!((from, to), (Place::Server(_), Place::Server(_)));
         let manual = self.settings.network() == scenario::Network::Manual;
         // With a manual network only the messages between servers wait. Clients' messages arrive at once.
@@ -87,7 +87,7 @@ impl World {
         let lost = if self.network.is_cut(from, to) {
             Some(Loss::Cut)
         } else {
-            self.setup.random.happens(percent, Purpose::Loss, who, self.now, nth).then_some(Loss::Chance)
+            self.setup.random.happens(percent, Purpose::Loss, random_key, self.now, nth).then_some(Loss::Chance)
         };
         let departure = self.transmit(from, to, &parcel, vote.as_deref());
         let is_ordered = self.settings_between(from, to).ordered_links;
@@ -135,13 +135,15 @@ impl World {
     }
 
     fn travel_time(&self, from: Place, to: Place, nth: u64) -> Time {
-        let set = self.settings_between(from, to);
+        let settings = self.settings_between(from, to);
         let random = self.setup.random;
-        let who = [from.number(), to.number()];
-        if set.latency_slow > Time::ZERO && random.happens(set.slow_share, Purpose::SlowMessage, who, self.now, nth) {
-            return set.latency_slow;
+        let random_key = [from.number(), to.number()];
+        if settings.latency_slow > Time::ZERO
+            && random.happens(settings.slow_share, Purpose::SlowMessage, random_key, self.now, nth)
+        {
+            return settings.latency_slow;
         }
-        random.time(&set.latency, Purpose::Latency, who, self.now, nth)
+        random.time(&settings.latency, Purpose::Latency, random_key, self.now, nth)
     }
 
     /// Returns the time at which the last byte of a message has left. A link transmits one message after another.
@@ -218,6 +220,7 @@ impl World {
                 {
                     self.feed_program(id, Message { from, body }, trace);
                 } else if let Place::Client(client) = from {
+                    // A deliberate bug can replace this hook (`broken_rules.rs`).
                     let sessions = (self.setup.in_force.habits.sessions)(self.settings.sessions());
                     let request = Request { client: Some(client), serial, operation, sessions };
                     self.request(id, client, tries, request, trace);

@@ -4,6 +4,8 @@
 //! requests and timers. Then the server handles all of it at one moment, messages before timers, and its new writes
 //! share one flush. etcd works this way, because one loop writes the log, sends the heartbeats and counts the ticks of
 //! the election timer.
+//!
+//! A [`Token`] identifies a write to its server. `habits` holds the hooks for deliberate bugs (`broken_rules.rs`).
 
 use alloc::boxed::Box;
 
@@ -18,13 +20,15 @@ use crate::world::World;
 impl World {
     /// Returns the duration of a disk write that starts now.
     fn write_time(&self, id: ServerId) -> Time {
-        let set = self.settings.of_server(id);
-        let who = [u64::from(id.0), 0];
+        let settings = self.settings.of_server(id);
+        let random_key = [u64::from(id.0), 0];
         let random = self.setup.random;
-        if set.fsync_slow > Time::ZERO && random.happens(set.slow_share, Purpose::SlowWrite, who, self.now, 0) {
-            return set.fsync_slow;
+        if settings.fsync_slow > Time::ZERO
+            && random.happens(settings.slow_share, Purpose::SlowWrite, random_key, self.now, 0)
+        {
+            return settings.fsync_slow;
         }
-        set.fsync + random.time(&(Time::ZERO..set.fsync_jitter), Purpose::WriteTime, who, self.now, 0)
+        settings.fsync + random.time(&(Time::ZERO..settings.fsync_jitter), Purpose::WriteTime, random_key, self.now, 0)
     }
 
     /// Starts a disk write. Returns its token if the server may treat it as complete at once: the write takes no time,
@@ -36,7 +40,7 @@ impl World {
         write: Write,
         recorder: &mut Recorder,
     ) -> Option<Token> {
-        let takes = self.write_time(id);
+        let duration = self.write_time(id);
         let now = self.now;
         let habits = self.setup.in_force.habits;
         let blocks = self.settings.of_server(id).disk_blocks;
@@ -45,7 +49,7 @@ impl World {
             other => other,
         };
         let disk = &mut self.process_mut(id)?.disk;
-        if takes == Time::ZERO && disk.unsynced.is_empty() {
+        if duration == Time::ZERO && disk.unsynced.is_empty() {
             disk.durable.write(&write);
             return Some(token);
         }
@@ -54,9 +58,10 @@ impl World {
             Some(last) if blocks && last.since == now => last.due,
             last => {
                 // The disk completes one write after another.
-                let due = last.map_or(now, |last| last.due) + takes;
-                if blocks && takes >= self.settings.heartbeat(id) {
-                    self.record(recorder, || What::Blocks(id, takes));
+                let due = last.map_or(now, |last| last.due) + duration;
+                // Only a write that lasts a whole heartbeat interval is worth reporting.
+                if blocks && duration >= self.settings.heartbeat(id) {
+                    self.record(recorder, || What::Blocks(id, duration));
                 }
                 due
             }
@@ -135,6 +140,7 @@ impl World {
         let now = self.now;
         let Some(process) = self.process_mut(id) else { return };
         let began = process.disk.unsynced.front().map_or(now, |first| first.since);
+        // When the write began, the timer had `now - began` left. The election timer resumes with that remainder.
         let due = if timer.timer() == Ok(Timer::Election) { until + now.since(began) } else { until };
         let key = self.schedule_last(due, Event::Timer(id, timer));
         if let Some(armed) = self.process_mut(id).and_then(|process| process.timers.of(timer).as_mut()) {

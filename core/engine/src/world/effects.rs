@@ -1,5 +1,7 @@
 //! The loop that drives a server. The protocol does no I/O: it takes an *input*, such as a message, and returns
 //! *effects*, such as messages to send and data to write. The world executes these on its simulated network and disks.
+//!
+//! Besides recording events, [`Trace`] holds the buffers of this loop: the outbox of effects and the pending inputs.
 
 use raft_core::{Effect, Envelope, Input, ServerId};
 use raft_sim_scenario::Protocol;
@@ -13,8 +15,9 @@ use crate::world::{World, server_index};
 
 impl World {
     /// Executes a server's effects and gives it the inputs that follow at once, such as a completed write of a fast
-    /// disk, until no effect is left.
+    /// disk, until no effect is left. `input` is `None` if the caller has already put effects in the outbox.
     pub(crate) fn drive_server(&mut self, id: ServerId, input: Option<Input>, trace: &mut Trace) {
+        // External programs can take the place of the built-in servers.
         if self.has_programs() {
             return self.drive_program(id, input, trace);
         }
@@ -42,6 +45,7 @@ impl World {
         // All servers share this buffer, so no input may remain for the next one.
         trace.inputs.clear();
         self.report_violations(known_violations, trace);
+        // These steps may have completed a request to add a server, or elected a leader that must repeat it.
         self.continue_joins(id, trace);
     }
 
@@ -51,6 +55,7 @@ impl World {
         for effect in outbox.drain() {
             match effect {
                 Effect::Send(envelope) => {
+                    // The checker compares the message with the sender's earlier ones: its term must not decrease.
                     self.checker.tells(self.now, &envelope);
                     self.send_envelope(envelope);
                 }
@@ -73,6 +78,7 @@ impl World {
                 Effect::Read(read, answer) => self.handle_read_answer(id, read, answer),
                 Effect::Answer(proposal, answer) => self.handle_proposal_answer(id, proposal, answer),
                 Effect::Note(note) => {
+                    // The explorer keeps its own list of the servers' decisions.
                     marks.add(id, &note);
                     self.record(recorder, || What::Decided(id, note));
                 }

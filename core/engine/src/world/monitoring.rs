@@ -1,4 +1,6 @@
 //! Reports to the safety checker and the metrics: the data that servers store, and the changes of their state.
+//!
+//! A *step* is a server's handling of one input. A [`Standing`] summarises its state before or after a step.
 
 use alloc::boxed::Box;
 
@@ -12,11 +14,11 @@ use crate::world::{World, server_index};
 impl World {
     /// Tells the checker about the log that a scenario puts on a disk.
     pub(super) fn check_initial_log(&mut self, id: ServerId, disk: &Durable) {
-        let mut previous = Term(0);
+        let mut previous_term = Term(0);
         for (entry, index) in disk.log.iter().zip(1..) {
             let at = Position { term: entry.term, index: Index(index) };
-            self.checker.stored(self.now, id, at, previous, &entry.payload);
-            previous = entry.term;
+            self.checker.stored(self.now, id, at, previous_term, &entry.payload);
+            previous_term = entry.term;
         }
     }
 
@@ -26,6 +28,7 @@ impl World {
         let (first, entries) = match write {
             Write::Log { first, entries } => (first, entries),
             Write::Snapshot { snapshot, .. } => {
+                // A snapshot's image is its serialised state machine. The checker needs only a hash of it.
                 self.checker.imaged(now, id, snapshot.last, Digest::of(&snapshot.image));
                 // The checker no longer needs the entries that every server has compacted.
                 let bases = self.servers.iter().map(|server| server.disk().log.base().index);
@@ -36,18 +39,18 @@ impl World {
         if self.metrics.counts() {
             self.metrics.stored(id, entries.len(), entries.iter().map(|entry| entry.payload.len()).sum());
         }
-        let index = server_index(&self.servers, id);
-        let Some(process) = index.and_then(|index| self.servers[index].process()) else { return };
-        let mut previous = process.node.log().term(first.previous()).unwrap_or_default();
+        let found = server_index(&self.servers, id);
+        let Some(process) = found.and_then(|index| self.servers[index].process()) else { return };
+        let mut previous_term = process.node.log().term(first.previous()).unwrap_or_default();
         for (entry, index) in entries.iter().zip(first.0..) {
             let at = Position { term: entry.term, index: Index(index) };
-            self.checker.stored(now, id, at, previous, &entry.payload);
-            previous = entry.term;
+            self.checker.stored(now, id, at, previous_term, &entry.payload);
+            previous_term = entry.term;
         }
     }
 
     /// Tells the checker and the metrics about a step of a server. A new leader also starts timing the keys that
-    /// expire.
+    /// expire. `heartbeat_from` is the sender of the input, if it shows a follower that its leader is alive.
     #[inline(always)]
     pub(super) fn after_server_step(
         &mut self,
@@ -72,8 +75,8 @@ impl World {
             self.checker.takes_back(now, id, before.commit, after.commit);
         }
         let Some(term) = after.leads() else { return };
-        let index = server_index(&self.servers, id);
-        let Some(process) = index.and_then(|index| self.servers[index].process()) else { return };
+        let found = server_index(&self.servers, id);
+        let Some(process) = found.and_then(|index| self.servers[index].process()) else { return };
         if before.leads() != Some(term) {
             self.checker.elected(now, term, id, process.node.log());
             return;

@@ -14,11 +14,11 @@ impl World {
     /// Starts or restarts a timer with a random duration from `range`, measured by the server's own clock.
     pub(crate) fn arm(&mut self, id: ServerId, alarm: Alarm, range: &core::ops::Range<Time>) {
         self.disarm(id, alarm);
-        let who = [u64::from(id.0), 0];
-        let after = self.setup.random.time(range, Purpose::ElectionTimeout, who, self.now, 0);
+        let random_key = [u64::from(id.0), 0];
+        let duration = self.setup.random.time(range, Purpose::ElectionTimeout, random_key, self.now, 0);
         let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
         // A timer that restarts itself with no delay would keep the time from advancing.
-        let due = self.now + pace.lasts(after).max(Time(1));
+        let due = self.now + pace.lasts(duration).max(Time(1));
         let key = self.schedule(due, Event::Timer(id, alarm));
         let since = self.now;
         if let Some(process) = self.process_mut(id) {
