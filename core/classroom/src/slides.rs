@@ -32,7 +32,7 @@ use crate::lesson::heading_and_rest;
 pub use of_run::MOST_SLIDES;
 pub use raft_sim_picture::slide::{HEIGHT, Paragraph, Slide, SlideText, TextRole, WIDTH};
 
-/// The most lines of the story in the notes of a slide.
+/// The most lines of the event list in the notes of a slide.
 const MOST_NOTES: usize = 12;
 
 /// Slides in their order.
@@ -121,7 +121,7 @@ impl Deck {
         self.say(Text::sentences([right, String::from(reason).into()]))
     }
 
-    /// Returns the last lines of the story of some records, each with its reason and its section of the paper.
+    /// Returns the last lines of the event list of some records, each with its reason and its section of the paper.
     fn reasons(&self, records: &[Record]) -> Vec<String> {
         let mut lines: Vec<_> = story(records).collect();
         let is_cut = lines.len() > MOST_NOTES;
@@ -137,7 +137,7 @@ impl Deck {
     }
 }
 
-/// Returns the lines of the story that the scenario's author did not write, each with the place of its record.
+/// Returns the lines of the event list that the scenario's author did not write, each with the place of its record.
 fn story(records: &[Record]) -> impl Iterator<Item = (usize, raft_sim_explain::narration::Line)> {
     let is_told = |place: &usize| !is_authors(&records[*place].what) && !matches!(records[*place].what, What::Holds(_));
     let places = (0..records.len()).filter(is_told).filter(|place| !is_undone(&records[*place..]));

@@ -98,7 +98,7 @@ impl OpenDocument {
                 "with another seed or size, this is a plain run without the captions and expectations of '#demo={name}'"
             ));
             if *is_cut {
-                note("its script ends early, before a step that is not possible in this run");
+                note("its scenario ends early, before a step that is not possible in this run");
             }
             if let Some(stop) = stop.take() {
                 note(format!("`&stop={stop}` is left out: a plain run has no stops"));

@@ -36,7 +36,7 @@ pub struct PageOptions {
     /// The page, if this program contains none: the file raft-playground.html
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     page: Option<PathBuf>,
-    /// The port on this machine. The browser keeps saved runs for each port; 0 chooses a free one
+    /// The port on this machine. The browser keeps saved work for each port; 0 chooses a free one
     #[arg(long, value_name = "PORT", default_value_t = 7248)]
     port: u16,
     /// Print the URL without opening a browser

@@ -244,7 +244,13 @@ pub fn of(scenario: &Scenario) -> Option<&'static Shipped> {
 /// The scenario of a first visit: five servers that have just started, shortly before the first election. It needs no
 /// parser.
 pub fn first() -> Scenario {
-    Scenario { title: "Free play".to_owned(), seed: 3, ..Scenario::default() }
+    Scenario { title: "Sandbox".to_owned(), seed: 3, ..Scenario::default() }
+}
+
+/// Returns true for the title that every new sandbox has. Runs that were saved up to 0.1.5 have "Free play".
+#[doc(hidden)]
+pub fn is_default_title(title: &str) -> bool {
+    [first().title.as_str(), "Free play"].contains(&title)
 }
 
 #[cfg(test)]
@@ -264,7 +270,14 @@ mod tests {
             assert_eq!(fix_name(shipped.name), fix_of(shipped.name).map(|fix| fix.name));
         }
         let first = raft_sim_scenario::format(&first());
-        assert_eq!(first, "raft 1\ntitle Free play\nseed 3\n");
+        assert_eq!(first, "raft 1\ntitle Sandbox\nseed 3\n");
+    }
+
+    #[test]
+    fn a_sandbox_of_an_earlier_release_still_has_a_default_title() {
+        assert!(is_default_title("Sandbox"));
+        assert!(is_default_title("Free play"));
+        assert!(!is_default_title("Leader crash"));
     }
 
     #[test]

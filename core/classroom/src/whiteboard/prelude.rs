@@ -104,7 +104,11 @@ fn check_election(setup: &Setup, leader: &SetupRow) -> Result<(), Text> {
             let other = row.id;
             let reason = match is_prefix {
                 true => {
-                    text!("{other} has an entry of this term, so the board needs it to follow {server}.", other, server)
+                    text!(
+                        "{other} has an entry of this term, so the whiteboard needs it to follow {server}.",
+                        other,
+                        server
+                    )
                 }
                 false => text!("{other} has an entry of this term, but its log is not a part of the leader's.", other),
             };

@@ -55,16 +55,16 @@ pub struct Route {
 /// The main part of a route.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum Place {
-    /// No fragment: the home page, or free play in an embed.
+    /// No fragment: the home page, or the sandbox in an embed.
     #[default]
     Start,
     /// `#home`: the home page.
     Home,
-    /// `#tools`: free play with all tools.
+    /// `#sandbox` or `#tools`: the sandbox.
     FreePlay,
     /// `#library`: the first page of the library, or with a name such as `#library=snapshots`, a topic.
     Library(String),
-    /// `#board`: an empty whiteboard, or with a name such as `#board=figure-7`, a template.
+    /// `#whiteboard` or `#board`: an empty whiteboard, or with a name such as `#board=figure-7`, a template.
     Board(String),
     /// `#s2.…`: a scenario with its labels. One that is too long for this form prints as its [`Place::Text`].
     Scenario(Labelled),
@@ -150,12 +150,15 @@ pub enum Workload {
     Snapshot,
 }
 
+/// The values of `&in=`. A frame prints as its first name, which every release can read.
 const FRAMES: &[(&str, Frame)] = &[
     ("home", Frame::Home),
     ("tools", Frame::Tools),
+    ("sandbox", Frame::Tools),
     ("exercise", Frame::Exercise),
     ("answer", Frame::Answer),
     ("board", Frame::Board),
+    ("whiteboard", Frame::Board),
 ];
 
 const OVERLAYS: &[(&str, Overlay)] = &[
@@ -288,9 +291,9 @@ impl Route {
             }
             return Some(match head {
                 "home" => Route::with_view(Place::Home, rest),
-                "tools" => Route::with_view(Place::FreePlay, rest),
+                "sandbox" | "tools" => Route::with_view(Place::FreePlay, rest),
                 "library" => Route::from(Place::Library(String::new())).with_parts(rest),
-                "board" => Route::with_view(Place::Board(String::new()), rest),
+                "whiteboard" | "board" => Route::with_view(Place::Board(String::new()), rest),
                 _ => Ok(named(OVERLAYS, head)?.into()),
             });
         };
@@ -300,7 +303,7 @@ impl Route {
             "#lesson=" => Route::from(Place::Lesson(name)).with_parts(parts),
             "#level=" => Route::from(Place::Level(name)).with_parts(parts),
             "#library=" => Route::from(Place::Library(name)).with_parts(parts),
-            "#board=" => Route::with_view(Place::Board(name), parts),
+            "#whiteboard=" | "#board=" => Route::with_view(Place::Board(name), parts),
             "#large=" => Route::with_view(Place::Large(name), parts),
             "#recording=" => Route::with_view(Place::Recording(name), parts),
             SOLVED_LINK => Ok(Overlay::Solved(whole).into()),

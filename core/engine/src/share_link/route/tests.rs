@@ -140,6 +140,21 @@ fn a_link_that_a_tool_has_changed_keeps_its_meaning() {
 }
 
 #[test]
+fn the_names_on_the_page_open_the_same_places_as_the_released_names() {
+    for (typed, released) in [
+        ("#sandbox", "#tools"),
+        ("#sandbox&at=1s", "#tools&at=1s"),
+        ("#whiteboard", "#board"),
+        ("#whiteboard=figure-7", "#board=figure-7"),
+        ("#demo=terms&in=sandbox", "#demo=terms&in=tools"),
+        ("#demo=terms&in=whiteboard", "#demo=terms&in=board"),
+    ] {
+        assert_eq!(Route::parse(typed), Route::parse(released), "{typed}");
+        assert_eq!(Route::parse(typed).map(|route| route.to_string()).as_deref(), Ok(released), "{typed}");
+    }
+}
+
+#[test]
 fn an_invalid_part_is_refused_with_an_example() {
     let error = Route::parse("#demo=terms&in=tool").expect_err("no such layout");
     assert_eq!(error.to_string(), "the link has an invalid part \"in=tool\": write for example \"in=tools\"");
