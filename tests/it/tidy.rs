@@ -166,10 +166,11 @@ fn nothing_is_unwrapped_outside_tests() {
 fn layer(folder: &str) -> usize {
     match folder {
         "dom" | "text" => 0,
-        "scene" => 1,
+        "drawing" => 1,
         "state" => 2,
-        "app" => 4,
-        _ => 3,
+        "components" => 3,
+        "app" => 5,
+        _ => 4,
     }
 }
 
@@ -202,8 +203,8 @@ fn imports_are_found_alone_and_in_lists() {
     let of = |code: &str| imported(code).into_iter().collect::<Vec<_>>().join(" ");
     assert_eq!(of("use crate::dom::{browser, scheduler};"), "dom");
     assert_eq!(
-        of("use crate::{lenses, state::{time, quiz::Halt}, why};\nlet n = crate::ring::view::N;"),
-        "lenses ring state why"
+        of("use crate::{highlights, state::{time, quiz::Halt}, why};\nlet n = crate::ring::view::N;"),
+        "highlights ring state why"
     );
 }
 
@@ -222,6 +223,12 @@ fn the_page_imports_only_from_the_layers_below() {
         }
     }
     nothing(found);
+}
+
+#[test]
+fn the_state_of_the_page_has_no_views() {
+    let with_views = files("web/src/state", &[".rs"]).into_iter().filter(|(_, text)| text.contains("view! {"));
+    nothing(with_views.map(|(path, _)| format!("{path}: a shared view belongs in web/src/components")).collect());
 }
 
 #[test]

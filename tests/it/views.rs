@@ -200,7 +200,7 @@ fn only_the_painter_of_moving_parts_creates_an_element_by_its_name() {
         ["create_element", "createElement", "custom("].iter().any(|call| source.contains(call))
     };
     let paths: Vec<String> = files("web/src", &[".rs"]).into_iter().filter(creates).map(|(path, _)| path).collect();
-    assert_eq!(paths, ["web/src/scene/canvas.rs"]);
+    assert_eq!(paths, ["web/src/drawing/canvas.rs"]);
 }
 
 #[test]

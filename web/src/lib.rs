@@ -1,13 +1,15 @@
 //! The page of the Raft Playground.
 //!
-//! The code has one folder per feature, in layers: `dom, text < scene < state < features < app`. A module imports only
-//! from layers to its left and from its own feature; `tests/it/tidy.rs` checks this.
+//! The code has one folder per feature, in layers: `dom, text < drawing < state < components < features < app`. A
+//! module imports only from layers to its left and from its own feature; `tests/it/tidy.rs` checks this.
 //!
 //! In each folder, the file with the feature's name contains plain data and is tested without a browser. Views are
 //! compiled only for WebAssembly.
 //!
-//! - `dom`: shared components, animation frames, storage. [`text`]: shared sentences and their translation.
-//! - [`scene`]: the data and the painting of pictures. [`state`]: the run, the reader's selection, and actions on both.
+//! - `dom`: basic widgets, animation frames, storage. [`text`]: shared sentences and their translation.
+//! - [`drawing`]: the data and the painting of pictures.
+//! - [`state`]: the run, the reader's selection, and actions on both.
+//! - `components`: the views that several features share and that need the state.
 //! - The features, one folder each.
 //! - `app`: the page as a whole, and the table of its panels.
 //!
@@ -74,23 +76,29 @@
 
 pub mod dom;
 pub mod text;
-pub mod scene;
+pub mod drawing;
 pub mod state;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod components;
 
-pub mod stage;
+pub mod cluster_view;
 pub mod controls;
 pub mod timeline;
 pub mod spacetime;
-pub mod story;
+pub mod event_list;
 pub mod viewer;
 pub mod inspector;
 pub mod metrics;
-pub mod lenses;
+pub mod highlights;
 pub mod why;
 pub mod rules;
 pub mod compare;
-pub mod search;
-pub mod learn;
+pub mod explorer;
+pub mod course;
+pub mod library;
+pub mod exercise;
+pub mod answers;
+pub mod about_simulation;
 pub mod game;
 pub mod grade;
 pub mod editor;

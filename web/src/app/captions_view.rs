@@ -4,13 +4,14 @@ use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_scenario::text;
 
-use super::board::STORE;
+use super::whiteboard_frame::STORE;
+use crate::components::popover::PopoverCard;
 use crate::dom::flow::{Anew, When};
 use crate::dom::{browser, scheduler};
-use crate::learn::writing_text::ASKS;
-use crate::learn::writing_view::DraftField;
+use crate::exercise::writing_text::ASKS;
+use crate::exercise::writing_view::DraftField;
 use crate::state::app_state::{Page, use_page};
-use crate::state::popover::{Popover, PopoverCard};
+use crate::state::popover::Popover;
 use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::whiteboard::notes_view::UnsavedNote;

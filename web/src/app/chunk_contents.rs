@@ -5,12 +5,16 @@ use leptos::prelude::*;
 use super::bars::OpenCard;
 use super::chunks::{BOARD, Board, COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools};
 use super::dialogs::{self, OpenDialog};
-use super::{board, captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url};
+use super::{
+    captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
+};
+use crate::answers::chunks::AnswerTools;
+use crate::course::chunks::{CourseCards, CourseTools};
 use crate::dom::loading::split_functions;
-use crate::learn::chunks::{LearnCourse, LearnTools};
-use crate::learn::{answer_view, course_view, lesson_view};
+use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
+use crate::library::chunks::LibraryTools;
 use crate::state::library_texts::LibraryTexts;
-use crate::{compare, game, grade, inspector, lenses, rules, whiteboard};
+use crate::{answers, compare, course, game, grade, highlights, inspector, rules, whiteboard};
 
 split_functions! {
     TOOLS: Tools {
@@ -18,28 +22,28 @@ split_functions! {
         card = |popover| view! { <OpenCard popover /> }.into_any();
         panel = side_panel::tool_panel;
         story_session = || captions_view::StorySession().into_any();
-        lens_panel = || lenses::view::LensPanel().into_any();
+        lens_panel = || highlights::view::LensPanel().into_any();
         library_parts = || library::LibraryParts().into_any();
-        answer_parts = || answer_view::AnswerParts().into_any();
+        answer_parts = || answers::view::AnswerParts().into_any();
         task = tasks::tool_task;
         command = commands::tool_command;
         open_overlay = dialogs::open_overlay;
-        find_answer = answer_view::find;
+        find_answer = answers::view::find;
         compare_protocols = compare::view::protocols;
         first_difference = || rules::first_difference::FirstDifferenceCard().into_any();
         open_files = dropped_file::open;
         grade_drop = grade::view::take_drop;
         start_program = own_program::start;
         follow_program = own_program::follow;
-        look_through_lens = lenses::view::look_through;
+        look_through_lens = highlights::view::look_through;
     }
 }
 
 split_functions! {
     COURSE: Course {
-        open = course_view::open;
-        command = course_view::command;
-        head = || lesson_view::LessonHead().into_any();
+        open = course::navigation::open;
+        command = course::navigation::command;
+        head = || course::lesson_view::LessonHead().into_any();
         exercise_parts = || play::TaskParts().into_any();
         lesson_parts = || talk::LessonParts().into_any();
     }
@@ -55,7 +59,7 @@ split_functions! {
 
 split_functions! {
     BOARD: Board {
-        parts = || board::BoardParts().into_any();
+        parts = || whiteboard_frame::BoardParts().into_any();
         command = whiteboard::story::command;
         template = whiteboard::draft::template;
         linked_logs = whiteboard::draft::linked_logs;
@@ -99,9 +103,9 @@ macro_rules! chunks {
 }
 
 chunks! {
-    course: Course, LearnCourse;
+    course: Course, CourseCards, ExerciseCards;
     game: Game;
     board: Board;
     details: Details;
-    tools: Tools, LearnTools, LibraryTexts;
+    tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts;
 }

@@ -9,11 +9,11 @@ use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_scenario::labels::Labelled;
 
 use crate::dom::loading::split_points;
-use crate::scene::spacetime::Frame;
+use crate::drawing::spacetime::Frame;
 use crate::state::activity::ShownAnswer;
 use crate::state::app_state::{Dialog, Model, Page};
+use crate::state::highlight::LensNotes;
 use crate::state::keymap::Command;
-use crate::state::lens::LensNotes;
 use crate::state::popover::Popover;
 use crate::state::side_panel::{Panel, PanelId};
 use crate::state::tasks::Task;

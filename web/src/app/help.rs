@@ -3,17 +3,17 @@
 use leptos::prelude::*;
 
 use super::key_settings::ShortcutSwitch;
+use super::preferences::Tastes;
 use super::presentation::PresentationButtons;
-use super::tastes::Tastes;
+use crate::about_simulation::text as about_simulation_text;
+use crate::components::modal::{DialogButton, Modal};
 use crate::dom::browser;
 use crate::dom::widgets::OuterLink;
-use crate::learn::about_simulation_text;
-use crate::scene::spacetime::Stroke;
-use crate::scene::still::SampleSign;
+use crate::drawing::spacetime::Stroke;
+use crate::drawing::still::SampleSign;
 use crate::spacetime::event_marks::Kind;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::keymap::keys;
-use crate::state::modal::{DialogButton, Modal};
 use crate::text::language::t;
 
 /// The dialog.

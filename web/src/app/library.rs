@@ -6,13 +6,14 @@ use raft_sim_scenario::MAX_BYTES;
 
 use super::header::{Brand, HelpAndShare};
 use super::url;
+use crate::components::modal::DialogButton;
+use crate::components::place_link::PlaceLink;
+use crate::course::list_view::Courses;
 use crate::dom::widgets::CloseButton;
-use crate::learn::library_text;
-use crate::learn::library_view::LibraryPage;
+use crate::library::text as library_text;
+use crate::library::view::LibraryPage;
 use crate::saved::view::SavedRuns;
 use crate::state::app_state::{Dialog, use_page};
-use crate::state::modal::DialogButton;
-use crate::state::place_link::PlaceLink;
 use crate::text::common;
 use crate::text::language::t;
 use crate::trace;
@@ -30,7 +31,7 @@ pub fn LibraryParts() -> impl IntoView {
             <HelpAndShare />
             <CloseButton name="Close the library" close=move || page.close_library() />
         </header>
-        <LibraryPage your_runs=|| view! { <YourRuns /> } log_button />
+        <LibraryPage your_runs=|| view! { <YourRuns /> } log_button courses=|| view! { <Courses /> } />
     }
 }
 

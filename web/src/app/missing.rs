@@ -6,11 +6,11 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::header::Brand;
+use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
-use crate::learn::library::Section;
+use crate::library::Section;
 use crate::state::activity::Activity;
 use crate::state::app_state::use_page;
-use crate::state::place_link::PlaceLink;
 use crate::text::language::t;
 use crate::{program, trace};
 

@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 
-use super::tastes::LanguageNotice;
+use super::preferences::LanguageNotice;
 use super::variant_notice::VariantNotice;
+use crate::answers::view::AnswerNotice;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::learn::answer_view::AnswerNotice;
 use crate::saved::offer_view::OfferNotice;
 use crate::state::app_state::{Notice, use_page};
 use crate::text::language::{self, t};

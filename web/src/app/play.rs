@@ -3,17 +3,17 @@
 use leptos::prelude::*;
 
 use super::header::Brand;
-use super::stage::PictureArea;
+use super::main_area::PictureArea;
 use super::talk::SpeechStrip;
 use super::text as says;
 use super::write_raft::WriteRaftParts;
+use crate::cluster_view::tools::DrawWallButton;
+use crate::course::rule_course_view;
 use crate::dom::flow::When;
+use crate::exercise::text as exercise_text;
+use crate::exercise::view::ExerciseCard;
 use crate::game::board_view::GameBoard;
 use crate::game::view::{LevelHead, LevelStrip, LevelTask};
-use crate::learn::exercise_text;
-use crate::learn::exercise_view::ExerciseCard;
-use crate::learn::rule_course_view;
-use crate::stage::tools::DrawWallButton;
 use crate::state::app_state::use_page;
 use crate::text::common;
 use crate::text::language::t;

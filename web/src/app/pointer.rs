@@ -4,15 +4,15 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
+use crate::cluster_view::view::NEAR_MESSAGE;
+use crate::cluster_view::{log_keys, wall_gesture};
 use crate::dom::browser::{self, closest};
 use crate::dom::events;
-use crate::scene::geometry::Point;
-use crate::scene::highlight::{Fact, at};
-use crate::scene::links::{Link, link_at};
-use crate::scene::painter::{fact_of, point_in};
+use crate::drawing::emphasis::{Fact, at};
+use crate::drawing::geometry::Point;
+use crate::drawing::links::{Link, link_at};
+use crate::drawing::painter::{fact_of, point_in};
 use crate::spacetime;
-use crate::stage::view::NEAR_MESSAGE;
-use crate::stage::{log_keys, wall_gesture};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Chosen, Model, Page};
 

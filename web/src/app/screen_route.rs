@@ -11,14 +11,14 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Speed, format};
 
 use super::missing;
-use crate::learn::library::Section;
+use crate::library::Section;
 use crate::state::activity::{Activity, Layout, asks_for_story, stop_name};
 use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::first_run;
 use crate::state::playback::{Pace, Reader, is_story};
 use crate::text::common;
 use crate::text::language::t;
-use crate::{compare, exam, game, grade, learn, trace, whiteboard};
+use crate::{compare, exam, game, grade, library, trace, whiteboard};
 
 /// Returns the open dialog if it is a place of its own, and subscribes to it.
 pub fn overlay(page: Page) -> Option<Overlay> {
@@ -124,7 +124,7 @@ pub fn id_of(text: &str) -> String {
 /// Returns the title of the tab, and subscribes to it.
 pub fn title(page: Page) -> String {
     let place: Text = match (overlay(page), page.activity()) {
-        (Some(Overlay::Library | Overlay::Problems), _) => learn::library_text::TITLE.into(),
+        (Some(Overlay::Library | Overlay::Problems), _) => library::text::TITLE.into(),
         (Some(Overlay::Map | Overlay::Solved(_)), _) => game::text::NAME.into(),
         (Some(Overlay::Teach), _) => super::teach::text::TITLE.into(),
         (Some(Overlay::ServerLogs), _) => trace::text::TITLE.into(),
@@ -139,7 +139,7 @@ pub fn title(page: Page) -> String {
         (Some(Overlay::PossibleLogs(_)), _) => common::POSSIBLE_LOGS.into(),
         (None, Activity::Home) => return t(common::NAME),
         (None, Activity::Library(library)) => match Section::named(library.section) {
-            Some(Section::Start) | None => learn::library_text::TITLE.into(),
+            Some(Section::Start) | None => library::text::TITLE.into(),
             Some(section) => section.words().0.into(),
         },
         (None, Activity::Lesson(lesson)) => lesson.title,

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
 
 use super::side_panel::SidePanel;
+use crate::cluster_view::view::LogsPicture;
 use crate::dom::flow::When;
-use crate::stage::view::LogsPicture;
 use crate::state::app_state::use_page;
 use crate::state::embed_options::Part;
 use crate::text::language::t;

@@ -5,14 +5,14 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
-use super::stage::PictureArea;
+use super::main_area::PictureArea;
 use super::text as says;
+use crate::components::place_link::PlaceLink;
+use crate::course::next_step_view::{self, DeedButton, HintSentence};
 use crate::dom::flow::When;
 use crate::game;
-use crate::learn::course_view;
-use crate::learn::next_step_view::{self, DeedButton, HintSentence};
 use crate::state::app_state::{Page, use_page};
-use crate::state::place_link::PlaceLink;
+use crate::state::chapter_link;
 use crate::text::language::t;
 use crate::timeline::scrubber::ScrubBar;
 use crate::timeline::transport::{BackButton, ForwardButton, PlayButton};
@@ -69,7 +69,7 @@ fn Demonstration() -> impl IntoView {
 fn WaysOn() -> impl IntoView {
     view! {
         <nav class="ways-on" aria-label=t(says::WAYS_ON)>
-            <WayOn words=says::LEARN route=course_view::next_lesson() />
+            <WayOn words=says::LEARN route=chapter_link::next_lesson() />
             <WayOn words=says::PLAY route=game::link::entrance() />
             <WayOn words=says::LIBRARY route=Place::Library(String::new()).into() />
             <WayOn words=says::SANDBOX route=Place::FreePlay.into() open=Page::choose_all_tools />

@@ -3,13 +3,13 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Place, Route};
 
+use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::{CloseButton, OuterLink};
 use crate::dom::{browser, scheduler};
-use crate::embed::figure;
+use crate::embed::embedded_page;
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
-use crate::state::place_link::PlaceLink;
 use crate::text::language::t;
 
 /// The notice, for as long as the variant is open. An exam does not reveal its story.
@@ -25,7 +25,7 @@ pub fn VariantNotice() -> impl IntoView {
     });
     let notice = move || {
         if page.embed {
-            scheduler::later(0, move || figure::tell_height(page));
+            scheduler::later(0, move || embedded_page::tell_height(page));
         }
         let (name, is_cut) = shown.get()?;
         Some(view! {

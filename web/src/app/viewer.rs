@@ -4,19 +4,19 @@ use leptos::prelude::*;
 
 use super::chunks::TOOLS;
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
-use super::stage::PictureArea;
+use super::main_area::PictureArea;
 use super::{presentation, text as says};
+use crate::answers::own_cluster_view::OwnClusterCard;
+use crate::components::place_link::BackLink;
 use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
-use crate::learn::own_cluster_view::OwnClusterCard;
-use crate::learn::question_text;
-use crate::learn::question_view::SearchField;
-use crate::learn::quiz_view::StoryQuestion;
-use crate::learn::related_view::RelatedCards;
+use crate::exercise::quiz_view::StoryQuestion;
+use crate::library::related_view::RelatedCards;
+use crate::library::search_text;
+use crate::library::search_view::SearchField;
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
-use crate::state::place_link::BackLink;
 use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::timeline::transport::PlaygroundLink;
@@ -82,7 +82,7 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
             <BackLink />
             <ScenarioChooser />
             <span class="space" />
-            {has_search.then(|| view! { <SearchField id="question" resting=question_text::ASK /> })}
+            {has_search.then(|| view! { <SearchField id="question" resting=search_text::ASK /> })}
             <Anew view=edit />
             <button class="experiment" aria-label=t("Experiment from here") on:click=move |_| page.experiment_here()>
                 <span>{t("Experiment from here")}</span>

@@ -2,13 +2,13 @@
 
 use leptos::prelude::*;
 
-use super::stage::PictureArea;
+use super::main_area::PictureArea;
 use super::text as says;
+use crate::course::rule_course_view::RuleStepCard;
 use crate::dom::flow::When;
-use crate::learn::rule_course_view::RuleStepCard;
+use crate::event_list::caption_view::CaptionLine;
 use crate::rules::violation_card::{StallCard, ViolationCard};
 use crate::state::app_state::use_page;
-use crate::story::caption_view::CaptionLine;
 use crate::text::language::t;
 use crate::timeline::transport::StepButtons;
 

@@ -17,9 +17,9 @@ use super::text as says;
 use super::with_raft::{States, is_reported};
 use crate::dom::charts::Spark;
 use crate::dom::flow::Anew;
-use crate::scene::hidden_setup::{IN_SETUP, is_in_setup};
-use crate::scene::still::WidePicture;
-use crate::scene::translated;
+use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
+use crate::drawing::still::WidePicture;
+use crate::drawing::translated;
 use crate::text::common;
 use crate::text::language::t;
 

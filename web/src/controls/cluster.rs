@@ -6,10 +6,11 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_SERVERS, Reconfiguration, Scenario, Who, text};
 
+use crate::components::popover::{PopoverButton, PopoverCard};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::popover::{self, Popover, PopoverButton, PopoverCard};
+use crate::state::popover::{self, Popover};
 use crate::state::tasks::Task;
 use crate::state::{first_run, membership, scenarios, toggle};
 use crate::text::common;

@@ -8,13 +8,14 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Who, text};
 
 use super::text as say;
+use crate::components::popover::PopoverCard;
+use crate::components::range_fields::range_fields;
 use crate::dom::events::on_enter;
 use crate::dom::fields::{Choice, NumberField};
 use crate::dom::flow::When;
-use crate::scene::partition::minority;
+use crate::drawing::partition::minority;
 use crate::state::app_state::use_page;
-use crate::state::popover::{Popover, PopoverCard};
-use crate::state::settings::range_fields;
+use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::state::{popover, toggle};
 use crate::text::common;

@@ -7,9 +7,10 @@ use raft_sim_scenario::settings::{Setting, TABLE, Takes};
 use raft_sim_scenario::text::Text;
 
 use super::text as say;
+use crate::components::popover::PopoverCard;
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
-use crate::state::popover::{Popover, PopoverCard};
+use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;

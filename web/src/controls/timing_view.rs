@@ -14,6 +14,7 @@ use raft_sim_scenario::{Change, Scenario};
 use super::text as say;
 use super::timing;
 use super::timing::{BARS, Bar, Scale, Timing, Warning};
+use crate::components::popover::PopoverCard;
 use crate::dom::charts::Histogram;
 use crate::dom::events::on_number;
 use crate::dom::flow::Anew;
@@ -21,7 +22,7 @@ use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::WithSome as _;
 use crate::state::actions::whole_milliseconds;
 use crate::state::app_state::use_page;
-use crate::state::popover::{Popover, PopoverCard};
+use crate::state::popover::Popover;
 use crate::text::common::length;
 use crate::text::language::t;
 

@@ -2,7 +2,7 @@
 
 pub mod commands;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod figure;
+pub(crate) mod embedded_page;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod post_message;
 pub mod raftscope;

@@ -17,10 +17,10 @@ use raft_sim_explain::state::State;
 use serde::Serialize;
 
 use super::commands::{Field, Request};
-use super::{commands, figure};
+use super::{commands, embedded_page};
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, loading, scheduler};
-use crate::scene::history::told;
+use crate::drawing::history::told;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Notice, Page};
 use crate::state::keymap::Command;
@@ -129,7 +129,7 @@ fn play(page: Page) {
 /// Loads a run and pauses. If that fails, replies with the reason from the notice of the page.
 fn load(page: Page, task: Task, reply: Reply) {
     page.notice.set(None);
-    figure::set_unread(page, false);
+    embedded_page::set_unread(page, false);
     let is_taken = page.dispatch(task);
     // A scenario of the library opens when its file has come. The loader holds later commands back until then.
     loading::after_scenarios(move |is_loaded| {

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_core::Term;
 use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion, ShownLog};
 
-use crate::scene::tint;
+use crate::drawing::tint;
 use crate::text::language::verbatim;
 
 /// The words before the field for an index.

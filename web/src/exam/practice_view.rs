@@ -8,10 +8,10 @@ use super::answer_view::OpenQuestion;
 use super::practice::{QUESTIONS, Round, proof_of};
 use super::practice_text as says;
 use super::settings_view::ExamSelect;
+use crate::components::modal::Modal;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::use_page;
-use crate::state::modal::Modal;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{t, verbatim};
 

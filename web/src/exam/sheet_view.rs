@@ -8,6 +8,7 @@ use raft_sim_classroom::possible_logs::exam::{AnswerSheet, SheetQuestion};
 use super::answer_view::OpenQuestion;
 use super::paper_view::ExamPaper;
 use super::text as says;
+use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::When;
 use crate::dom::signal::SetIfNew as _;
@@ -15,7 +16,6 @@ use crate::dom::storage::{self, Refusal, Value};
 use crate::dom::take_away::CopyField;
 use crate::dom::versions::StorageWarning;
 use crate::state::app_state::{Page, use_page};
-use crate::state::modal::Modal;
 use crate::text::language::t;
 
 /// The sheet of the last link.

@@ -10,10 +10,10 @@ use super::pile_view::{self, OpenPile};
 use super::table::{self, with_game};
 use super::text as words;
 use super::win_view::WinCard;
+use crate::components::board::{Board, BoardRows, of_server};
 use crate::dom::flow::{Each, When};
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
-use crate::state::board::{Board, BoardRows, of_server};
 use crate::text::language::t;
 
 /// The moves of the player, or the card of a win. It covers the picture.

@@ -12,11 +12,11 @@ use raft_sim_scenario::text;
 
 use super::share_view::SolutionsField;
 use super::{link, table, text as words};
+use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::state::activity::EXERCISES_SECTION;
 use crate::state::app_state::{Page, use_page};
-use crate::state::modal::Modal;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

@@ -12,13 +12,13 @@ use super::board_view::play;
 use super::hint::suggested;
 use super::table::{table, with_game};
 use super::text as words;
+use crate::components::board::{MessageWords, PileActions, pile_id, pixels, row};
 use crate::dom::browser;
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::CloseButton;
 use crate::state::app_state::{Page, use_page};
-use crate::state::board::{MessageWords, PileActions, pile_id, pixels, row};
 use crate::text::language::t;
 
 /// The effect of a pile in a level.

@@ -5,10 +5,10 @@ use raft_sim_engine::share_link::route::Route;
 
 use super::table::solutions;
 use super::text as words;
+use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::take_away::CopyField;
 use crate::state::app_state::use_page;
-use crate::state::modal::Modal;
 use crate::text::language::t;
 
 /// The share dialog of a level. `embed` creates the field with the embed code from a fragment and a title.

@@ -10,6 +10,8 @@ use raft_sim_scenario::text::Text;
 use super::hint_view::{HintButton, HintLine};
 use super::table::{self, with_game};
 use super::{link, text as words};
+use crate::components::place_link::PlaceLink;
+use crate::components::sentence::Sentence;
 use crate::dom::browser;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
@@ -18,8 +20,6 @@ use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::open_game::GameScene;
-use crate::state::place_link::PlaceLink;
-use crate::state::sentence::Sentence;
 use crate::text::language::{authored, t};
 
 /// The parts of the header in a level: its name, which opens the map, and the ways out.

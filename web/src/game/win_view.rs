@@ -9,12 +9,12 @@ use raft_sim_scenario::text::Text;
 use super::table::go_to;
 use super::text as words;
 use super::view::WayOnButton;
+use crate::components::sentence::Sentence;
 use crate::dom::flow::When;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
 use crate::state::open_game::{GameScene, OpenGame};
-use crate::state::sentence::Sentence;
 use crate::text::language::t;
 
 /// The id of the button that goes on.

@@ -12,8 +12,8 @@ use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::{World, network};
 
-use crate::scene::geometry::{Point, draw};
-use crate::scene::spacetime::Frame;
+use crate::drawing::geometry::{Point, draw};
+use crate::drawing::spacetime::Frame;
 use raft_sim_explain::intervals::End;
 
 // ---- Requests of a client ----------------------------------------------------------------------------

@@ -19,10 +19,10 @@ use super::text as say;
 use super::view::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, Repeat, When};
-use crate::scene::geometry::tenths;
-use crate::scene::highlight::{Fact, Highlight};
-use crate::scene::painter::{Painter, overlay};
-use crate::scene::spacetime::{ENDS, Frame, SIGNS};
+use crate::drawing::emphasis::{Fact, Highlight};
+use crate::drawing::geometry::tenths;
+use crate::drawing::painter::{Painter, overlay};
+use crate::drawing::spacetime::{ENDS, Frame, SIGNS};
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Playback;
 use crate::state::tasks::Task;
@@ -212,7 +212,7 @@ pub fn light(painter: &mut Painter, playback: &Playback, frame: &Frame, highligh
         for request in client.calls(*serial).map(clients::request) {
             let Some((left, right)) = frame.cut(request.from, request.to.unwrap_or(now)) else { continue };
             let (left, right) = (left - 2.0, right + 2.0);
-            crate::scene::geometry::draw(
+            crate::drawing::geometry::draw(
                 &mut bars,
                 &[("M", left), (" ", y - 6.0), ("H", right), ("V", y + 6.0), ("H", left)],
                 "z",

@@ -7,14 +7,14 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 
 use super::link_text as say;
+use crate::components::range_fields::range_fields;
 use crate::dom::fields::NumberField;
 use crate::dom::flow::{Each, When};
+use crate::drawing::links::Link;
 use crate::inspector::text;
-use crate::scene::links::Link;
 use crate::state::actions::message_action;
 use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
-use crate::state::settings::range_fields;
 use crate::text::common;
 use crate::text::language::t;
 

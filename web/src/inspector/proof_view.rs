@@ -14,7 +14,7 @@ use super::text as say;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
-use crate::scene::geometry::tenths;
+use crate::drawing::geometry::tenths;
 use crate::state::app_state::{Page, use_page};
 use crate::text::language::{t, verbatim};
 

@@ -7,7 +7,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::clients::{Answer, Lock, PastRequest, Pending, Place, Proof, Stage, Step};
-use crate::scene::spacetime::SIGNS;
+use crate::drawing::spacetime::SIGNS;
 use crate::text::common::moment;
 use raft_sim_explain::intervals::End;
 

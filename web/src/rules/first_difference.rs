@@ -14,7 +14,7 @@ use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::SetIfNew as _;
-use crate::scene::hidden_setup::{IN_SETUP, is_in_setup};
+use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
 use crate::state::app_state::{Page, use_page};
 use crate::state::tasks::Task;
 use crate::text::common::moment;

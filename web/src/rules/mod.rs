@@ -20,7 +20,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{line, title, violations};
 use raft_sim_scenario::text::Text;
 
-use crate::scene::highlight::Fact;
+use crate::drawing::emphasis::Fact;
 use crate::state::rule_topics::TOPICS;
 
 /// The rules of a topic.

@@ -13,7 +13,7 @@ use super::text as words;
 use super::{Side, ViolationFacts};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
-use crate::scene::highlight::Fact;
+use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;

@@ -5,11 +5,11 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 
 use super::{SavedRun, store};
+use crate::components::modal::DialogButton;
 use crate::dom::flow::{Each, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
 use crate::state::app_state::{Dialog, use_page};
-use crate::state::modal::DialogButton;
 use crate::state::tasks::Task;
 use crate::text::language::{self, t};
 

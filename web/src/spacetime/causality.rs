@@ -12,10 +12,10 @@ use raft_sim_explain::why::Cone;
 use super::text as words;
 use super::view;
 use crate::dom::browser;
-use crate::scene::geometry::draw;
-use crate::scene::highlight::Fact;
-use crate::scene::painter::fact_of;
-use crate::scene::spacetime::Share;
+use crate::drawing::emphasis::Fact;
+use crate::drawing::geometry::draw;
+use crate::drawing::painter::fact_of;
+use crate::drawing::spacetime::Share;
 use crate::state::app_state::{Model, Page, use_page};
 use crate::text::language::t;
 

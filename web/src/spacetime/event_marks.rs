@@ -5,9 +5,9 @@ use raft_paxos::Note::Promises;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 
-use crate::scene::geometry::{circle, draw};
-use crate::scene::history::StoryRecord;
-use crate::scene::spacetime::Frame;
+use crate::drawing::geometry::{circle, draw};
+use crate::drawing::history::StoryRecord;
+use crate::drawing::spacetime::Frame;
 
 /// The maximum number of lines of the story that are examined for a window.
 const MOST: usize = 2_000;
@@ -85,7 +85,7 @@ impl Kind {
             Kind::Leads => (0.0, -9.0, "l7.5 14h-15z"),
             Kind::StepsDown => (0.0, 9.0, "l7.5 -14h-15z"),
             Kind::Commits => (0.0, -5.5, "v11"),
-            Kind::Back => return circle(path, crate::scene::geometry::Point { x, y }, 4.0),
+            Kind::Back => return circle(path, crate::drawing::geometry::Point { x, y }, 4.0),
             Kind::Pauses => (-2.5, -5.0, "v10m5 0v-10"),
             Kind::Violated => (0.0, -9.0, "v11m0 5v2"),
         };

@@ -9,5 +9,5 @@ pub(crate) mod view;
 pub(crate) mod zoom_view;
 pub mod zoom;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod highlight;
+pub(crate) mod emphasis;
 pub mod text;

@@ -4,7 +4,7 @@ use core::ops::Range;
 
 use raft_core::Time;
 
-use crate::scene::spacetime::window;
+use crate::drawing::spacetime::window;
 
 /// The widths of the window to choose from, in milliseconds.
 const WIDTHS: [u64; 11] = [20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];

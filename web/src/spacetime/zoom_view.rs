@@ -8,8 +8,8 @@ use leptos::web_sys::{Element, Event, PointerEvent, WheelEvent};
 use raft_core::Time;
 
 use super::view::{DiagramState, now_in};
-use crate::scene::geometry::scrub;
-use crate::scene::painter::point_in;
+use crate::drawing::geometry::scrub;
+use crate::drawing::painter::point_in;
 use crate::state::app_state::Page;
 
 /// The gesture of the reader in the diagram.

@@ -25,8 +25,8 @@ use raft_sim_scenario::labels::{Labelled, Labels};
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer, stop_name};
 use super::embed_options::{Figure, Part, is_about_logs, rows_fit};
 use super::fixed_times::is_arranged;
+use super::highlight::Lens;
 use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
-use super::lens::Lens;
 use super::navigation::Origin;
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
@@ -39,10 +39,10 @@ use super::side_panel::PanelId;
 use super::tasks::{Hooks, Task};
 use crate::dom::signal::{SetIfNew as _, assert_unsealed};
 use crate::dom::{browser, js, scheduler};
-use crate::scene::ClusterState;
-use crate::scene::highlight::{Focus, Highlight};
-use crate::scene::painter::Painter;
-use crate::scene::screen::Screen;
+use crate::drawing::ClusterState;
+use crate::drawing::emphasis::{Focus, Highlight};
+use crate::drawing::painter::Painter;
+use crate::drawing::screen::Screen;
 use crate::text::language;
 
 /// The id of the element that describes the picture in words.
@@ -197,7 +197,7 @@ pub struct Model {
     pub(crate) stage: Screen,
     /// The picture of the logs, beside a ring.
     pub(crate) logs: Screen,
-    /// The replies in flight that had news when they were first drawn, see `stage/paint.rs`.
+    /// The replies in flight that had news when they were first drawn, see `cluster_view/paint.rs`.
     pub(crate) telling_replies: Vec<u64>,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,

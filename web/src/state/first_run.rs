@@ -8,7 +8,7 @@ use raft_sim_scenario::{Action, Change, Replication, Scenario, Scope, Set, Start
 use super::activity::RunKind;
 use super::playback::Playback;
 use super::scenarios;
-use crate::scene::history::Sign;
+use crate::drawing::history::Sign;
 
 /// A seed with which S1 wins the first election. A client asks S1 first, so its write takes no detour.
 const SEED: u64 = 19;

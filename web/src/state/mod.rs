@@ -1,16 +1,19 @@
 //! The state of the page: the run, its speed, the reader's selection, and the actions on them.
 //!
-//! State that only one feature uses is in the folder of the feature.
+//! State that only one feature uses is in the folder of the feature, and shared views are in `components`.
 
 pub mod activity;
+pub mod answer_link;
+pub mod course;
 pub mod membership;
 pub mod fixed_times;
 pub mod first_run;
 pub mod progress;
 pub mod embed_options;
 pub mod keymap;
-pub mod lens;
+pub mod highlight;
 pub mod lesson_files;
+pub mod lesson_text;
 pub mod open_game;
 pub mod open_lesson;
 pub mod playback;
@@ -24,7 +27,7 @@ pub(crate) mod actions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod app_state;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod board;
+pub(crate) mod chapter_link;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod mode;
 #[cfg(target_arch = "wasm32")]
@@ -34,21 +37,17 @@ pub(crate) mod layout;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod library_texts;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod modal;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
 mod open_story;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod place_link;
+pub(crate) mod own_cluster;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod popover;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod rule_failure;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod selection;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod sentence;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod settings;
 #[cfg(target_arch = "wasm32")]
@@ -57,8 +56,6 @@ pub(crate) mod share_form;
 mod shown_moment;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod stop_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod tasks;
 #[cfg(target_arch = "wasm32")]

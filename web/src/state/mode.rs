@@ -1,4 +1,4 @@
-//! The switch "Auto | By hand". By hand, the run is on the whiteboard: its clock stands still, and messages wait.
+//! The modes Auto and By hand. By hand, the run is on the whiteboard: its clock stands still, and messages wait.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -13,11 +13,9 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
 
 use super::activity::{Activity, Layout, Sandbox};
-use super::app_state::{Page, use_page};
+use super::app_state::Page;
 use super::playback::Playback;
 use crate::dom::browser;
-use crate::dom::icons::HandIcon;
-use crate::text::language::t;
 
 /// The automatic run as the user left it: its scenario, whether it played, and the visit of the whiteboard.
 #[derive(Default)]
@@ -164,38 +162,4 @@ impl Page {
 
 fn moves(scenario: &Scenario) -> impl Iterator<Item = &Action> {
     scenario.steps.iter().flat_map(|step| &step.actions).filter(|action| !action.is_remark())
-}
-
-/// The switch. The recorded log of a real cluster has none, because no move could change it.
-#[component]
-pub fn ModeSwitch() -> impl IntoView {
-    let page = use_page();
-    let is_by_hand = page.layout.get_untracked() == Layout::Board;
-    let switch = move |_| {
-        if is_by_hand {
-            page.go_auto()
-        } else {
-            page.go_by_hand()
-        }
-        // The other layout has a switch of its own.
-        crate::dom::scheduler::later(50, || browser::focus_soon("mode"));
-    };
-    view! {
-        <button
-            id="mode"
-            class="mode"
-            role="switch"
-            aria-checked=is_by_hand.to_string()
-            aria-label=t("By hand")
-            title=t("By hand, the clock stops and you deliver each message")
-            hidden=move || page.watch(|playback| playback.is_recording)
-            on:click=switch
-        >
-            <span>{t("Auto")}</span>
-            <span>
-                <HandIcon />
-                <i>{t("By hand")}</i>
-            </span>
-        </button>
-    }
 }

@@ -36,7 +36,7 @@ use raft_sim_scenario::{Action, Answers, Change, Scenario, Speed, Step, Trigger,
 use super::activity::Layout;
 use super::quiz::{Asked, Halt};
 use super::quiz_text;
-use crate::scene::history::History;
+use crate::drawing::history::History;
 
 use guide::Guide;
 use lesson::NextStop;

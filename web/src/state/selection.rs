@@ -1,13 +1,13 @@
 //! The selection of an object, and its menu.
 
 use super::app_state::{Chosen, Page};
-use super::lens::Lens;
+use super::highlight::Lens;
 use super::quiz::Halt;
 use super::side_panel::DETAILS;
 use super::tasks::Task;
 use crate::dom::scheduler;
-use crate::scene::highlight::Fact;
-use crate::scene::links::next_link;
+use crate::drawing::emphasis::Fact;
+use crate::drawing::links::next_link;
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_picture::Picture;

@@ -7,14 +7,15 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::branches::{Node, tree};
+use crate::components::popover::{PopoverButton, PopoverCard};
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::ForkIcon;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
-use crate::scene::geometry::tenths;
+use crate::drawing::geometry::tenths;
 use crate::state::app_state::use_page;
-use crate::state::popover::{Popover, PopoverButton, PopoverCard};
+use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;

@@ -11,6 +11,7 @@ use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
 use raft_sim_scenario::{parse_time, read_condition};
 
 use super::text as says;
+use crate::components::popover::PopoverCard;
 use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, for_code};
@@ -19,7 +20,7 @@ use crate::state::app_state::{Model, Page, use_page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
-use crate::state::popover::{Popover, PopoverCard};
+use crate::state::popover::Popover;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;

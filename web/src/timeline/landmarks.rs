@@ -8,10 +8,10 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::Repeat;
-use crate::scene::geometry::scrub::{NUMBERS, TRACK, tick};
-use crate::scene::geometry::{Point, circle, draw, tenths, translate, whole};
-use crate::scene::history::{History, LeaderInterval, Sign};
-use crate::scene::tint;
+use crate::drawing::geometry::scrub::{NUMBERS, TRACK, tick};
+use crate::drawing::geometry::{Point, circle, draw, tenths, translate, whole};
+use crate::drawing::history::{History, LeaderInterval, Sign};
+use crate::drawing::tint;
 use crate::text::common;
 use crate::text::language::t;
 

@@ -5,8 +5,8 @@ use raft_sim_picture::{Arrangement, Moment, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::scene::history::{History, last_line};
-use crate::scene::partition;
+use crate::drawing::history::{History, last_line};
+use crate::drawing::partition;
 use crate::state::playback::Playback;
 use crate::text::common;
 use raft_sim_explain::intervals::{Cuts, State, Stretch};

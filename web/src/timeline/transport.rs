@@ -4,13 +4,13 @@ use leptos::html;
 use leptos::prelude::*;
 
 use super::scrubber::ScrubBar;
+use crate::components::mode_switch::ModeSwitch;
+use crate::components::place_link::BackToStoryLink;
 use crate::dom::browser;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::icons::{BackIcon, ForwardIcon, PauseIcon, PlayIcon};
 use crate::state::app_state::use_page;
 use crate::state::embed_options::{Control, Part};
-use crate::state::mode::ModeSwitch;
-use crate::state::place_link::BackToStoryLink;
 use crate::state::playback::Pace;
 use crate::text::language::t;
 

@@ -23,9 +23,9 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::{Change, Failure, Message, Replay, Report, Server, Step, value};
 
-use crate::scene::geometry::draw;
-use crate::scene::history::History;
-use crate::scene::spacetime::{Drawing, Frame, Stroke};
+use crate::drawing::geometry::draw;
+use crate::drawing::history::History;
+use crate::drawing::spacetime::{Drawing, Frame, Stroke};
 use crate::text::common;
 
 /// An imported trace, and the reader's position in it.

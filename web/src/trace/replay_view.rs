@@ -12,11 +12,11 @@ use super::{Said, Walk, text as says};
 use crate::dom::events::on_number;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
-use crate::scene::geometry::tenths;
-use crate::scene::painter::point_in;
-use crate::scene::spacetime::{Frame, window};
-use crate::scene::still::WidePicture;
-use crate::scene::translated;
+use crate::drawing::geometry::tenths;
+use crate::drawing::painter::point_in;
+use crate::drawing::spacetime::{Frame, window};
+use crate::drawing::still::WidePicture;
+use crate::drawing::translated;
 use crate::text::language::t;
 
 /// The number of visible lines before the current position, and after it.

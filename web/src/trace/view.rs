@@ -11,11 +11,11 @@ use super::desk::TraceDesk;
 use super::replay_view::TraceReplay;
 use super::report_view::{KnownProblems, TraceFindings, TraceLeaders, TraceVerdict};
 use super::{Walk, text as says};
+use crate::components::modal::Modal;
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::Anew;
 use crate::dom::widgets::Prose;
 use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::modal::Modal;
 use crate::text::language::t;
 
 /// The maximum number of events that are taken from the page's own run.

@@ -6,13 +6,13 @@ use raft_sim_scenario::text::Text;
 use super::contents_view::{broken_rule, read};
 use super::room_view::TextRoom;
 use super::text as words;
+use crate::components::sentence::{Sentence, lead_while};
+use crate::components::stop_view::{LatestEvents, StopWords};
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Reader;
-use crate::state::sentence::{Sentence, lead_while};
-use crate::state::stop_view::{LatestEvents, StopWords};
 use crate::text::common;
 use crate::text::language::{authored, t};
 

@@ -6,12 +6,12 @@ use raft_sim_explain::figure_2::on_arrival;
 use raft_sim_scenario::text::Text;
 
 use super::contents_view::read;
+use crate::components::board::mark_deciding;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
-use crate::scene::checks::CheckList;
+use crate::drawing::checks::CheckList;
 use crate::state::app_state::{Chosen, use_page};
-use crate::state::board::mark_deciding;
 use crate::text::language::{t, verbatim};
 
 /// The card of a message. Without a margin, that of a delivered message waits behind a button.

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::text;
 
 use super::contents_view::read;
+use crate::components::stop_view::Dashes;
 use crate::dom::flow::When;
 use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::{WithSome as _, react};
@@ -12,7 +13,6 @@ use crate::state::activity::END;
 use crate::state::app_state::{Chosen, Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::{Autoplay, Playback, Reader, Turn};
-use crate::state::stop_view::Dashes;
 use crate::text::language::t;
 
 /// The id of the button that goes on.

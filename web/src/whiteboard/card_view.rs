@@ -12,12 +12,12 @@ use raft_sim_scenario::{Action, Select, Who, text};
 use super::decision_view::reveal_deciding_check;
 use super::story::{OpenCard, close_card, neighbour, story};
 use super::{draft, session, text as words};
+use crate::components::board::{BoardState, mark_deciding};
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
-use crate::scene::checks::CheckList;
+use crate::drawing::checks::CheckList;
 use crate::state::app_state::{Page, use_page};
-use crate::state::board::{BoardState, mark_deciding};
 use crate::text::language::{t, verbatim};
 
 /// The content of the card.

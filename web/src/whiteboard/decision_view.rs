@@ -4,10 +4,10 @@ use leptos::prelude::*;
 use raft_sim_picture::geometry::path;
 use web_sys::DomRect;
 
+use crate::components::board::BoardState;
 use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::use_page;
-use crate::state::board::BoardState;
 
 const CARD: &str = ".message-card";
 const CHECK: &str = ".check.decides";

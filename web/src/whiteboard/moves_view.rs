@@ -8,10 +8,10 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Select, Which, Who};
 
 use super::text as words;
+use crate::components::board::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::state::app_state::{Chosen, use_page};
-use crate::state::board::of_server;
 use crate::text::language::{t, verbatim};
 
 const ALL: Select = Select { link: None, kind: None, which: Which::All };

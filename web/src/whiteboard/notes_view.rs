@@ -4,12 +4,12 @@ use leptos::prelude::*;
 
 use super::story::{self, steps_done, story};
 use super::{draft, session};
+use crate::components::place_link::PlaceLink;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::dom::take_away::save_file;
 use crate::state::app_state::{Page, use_page};
 use crate::state::mode::ByHand;
-use crate::state::place_link::PlaceLink;
 use crate::text::language::t;
 
 /// Returns true if the picture of the stop in a step has changed under its typed caption, and subscribes to this.

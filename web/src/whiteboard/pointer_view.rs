@@ -8,7 +8,7 @@ use super::session;
 use super::story::{OpenCard, position, story};
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
-use crate::scene::highlight::Fact;
+use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Chosen, Page, use_page};
 use crate::text::language::t;
 

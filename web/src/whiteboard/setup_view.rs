@@ -14,6 +14,7 @@ use super::entry_view::{EntryField, EntryTools, SelectedEntry};
 use super::moves_view::ServerButtons;
 use super::verdict_view::{LogsVerdict, UncheckedLogs};
 use super::{session, story, text as words};
+use crate::components::board::of_server;
 use crate::dom::events::select_all;
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::{Anew, Repeat, When};
@@ -21,7 +22,6 @@ use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
-use crate::state::board::of_server;
 use crate::state::exam::WantsPaste;
 use crate::text::language::{t, verbatim};
 

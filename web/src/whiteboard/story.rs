@@ -7,11 +7,11 @@ use raft_sim_scenario::{Scenario, text};
 
 use super::draft;
 use super::session::{self, StoryStore};
+use crate::components::board::pile_id;
 use crate::dom::browser;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::state::actions::message_action;
 use crate::state::app_state::{Dialog, Page};
-use crate::state::board::pile_id;
 use crate::state::keymap::Command;
 use crate::state::mode::ByHand;
 

@@ -11,13 +11,13 @@ use raft_sim_scenario::text::Text;
 
 use super::draft::draft;
 use super::verdict_text as says;
+use crate::components::modal::DialogButton;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::take_away::CopyField;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
-use crate::state::modal::DialogButton;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 

@@ -10,13 +10,13 @@ use super::revise_view::leave_field;
 use super::setup_view::{SetupPanel, SetupTable};
 use super::story::{OpenCard, story};
 use super::{draft, session, text as words};
+use crate::components::board::{Board, BoardRows, PileActions};
+use crate::components::modal::DialogButton;
 use crate::dom::events::on_window;
 use crate::dom::flow::When;
 use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::board::{Board, BoardRows, PileActions};
-use crate::state::modal::DialogButton;
 use crate::text::language::t;
 
 /// The number of entries that fit beside a wide card.

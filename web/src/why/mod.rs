@@ -15,7 +15,7 @@ use raft_sim_explain::why::{Answer, Goal, Question, Since};
 use raft_sim_scenario::text::Text;
 
 use self::text as words;
-use crate::scene::highlight::Fact;
+use crate::drawing::emphasis::Fact;
 use crate::state::playback::Playback;
 
 /// The maximum number of entries with a question.

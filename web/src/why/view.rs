@@ -7,14 +7,14 @@ use raft_sim_scenario::text::Text;
 
 use super::inquiry::{self, Solution, Why, asked};
 use super::text as words;
+use crate::components::sentence::{Sentence, lead_while};
 use crate::dom::browser;
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
-use crate::scene::highlight::Fact;
+use crate::drawing::emphasis::Fact;
 use crate::state::app_state::use_page;
-use crate::state::sentence::{Sentence, lead_while};
 use crate::state::side_panel::Panel;
 use crate::state::tasks::Task;
 use crate::text::common;

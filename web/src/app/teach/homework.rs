@@ -6,12 +6,12 @@ use raft_sim_classroom::class_list::Homework;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 
 use super::{TaskCard, text as says};
+use crate::components::modal::DialogButton;
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::dom::take_away::CopyButton;
-use crate::learn::library::Section;
+use crate::library::Section;
 use crate::state::app_state::{Dialog, use_page};
-use crate::state::modal::DialogButton;
 use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::{game, grade};

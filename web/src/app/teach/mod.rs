@@ -1,6 +1,6 @@
 //! The page for instructors: four tasks, each with a preview of its result and a button that delivers it.
 
-mod figure;
+mod embed;
 mod homework;
 pub mod slides;
 pub mod text;
@@ -8,14 +8,14 @@ pub mod text;
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place};
 
-use self::figure::FigureTask;
+use self::embed::FigureTask;
 use self::homework::HomeworkTask;
 use self::slides::SlidesTask;
+use crate::components::modal::{DialogButton, Modal};
 use crate::exam;
 use crate::exam::sample_view::ExamSample;
 use crate::state::app_state::{Dialog, use_page};
 use crate::state::exam::WantsPaste;
-use crate::state::modal::{DialogButton, Modal};
 use crate::text::common;
 use crate::text::language::t;
 

@@ -10,16 +10,17 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{self, View};
 use raft_sim_picture::Arrangement;
 
-use super::figure::{RunChoices, shipped_run};
+use super::embed::{RunChoices, shipped_run};
 use super::{TaskCard, text as says};
+use crate::course::lecture;
 use crate::dom::browser;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
-use crate::learn::course::Course;
-use crate::learn::{lecture, lesson_text};
-use crate::scene::translated;
+use crate::drawing::translated;
 use crate::slides::view::SlideDeck;
 use crate::state::app_state::{Page, use_page};
+use crate::state::course::Course;
+use crate::state::lesson_text;
 use crate::text::common;
 use crate::text::language::{authored, t};
 

@@ -13,7 +13,7 @@ use super::request::{Download, Obstacle, Request, code, shipped};
 use super::run;
 use crate::app::chunks::{BOARD, COURSE, DETAILS, GAME, TOOLS};
 use crate::app::history::{self, Arrival};
-use crate::learn::library::Section;
+use crate::library::Section;
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::Page;
 use crate::{editor, program, saved};

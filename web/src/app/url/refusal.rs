@@ -4,7 +4,7 @@ use raft_sim_engine::share_link::LinkError;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{ParseError, text};
 
-use crate::embed::figure;
+use crate::embed::embedded_page;
 use crate::state::app_state::Page;
 use crate::text::common;
 
@@ -30,7 +30,7 @@ impl Refusal {
         match self {
             Refusal::Link(error) => show_link_error(page, &error),
             // The author of a figure has written a text, and knows of no link.
-            Refusal::Mistake { text, mistake } if page.embed => figure::show_mistake(page, &text, &mistake),
+            Refusal::Mistake { text, mistake } if page.embed => embedded_page::show_mistake(page, &text, &mistake),
             Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
             Refusal::File { url, reason } => page.tell("The file could not be opened.", reason, url),
             Refusal::Stop { found, stops } => {

@@ -9,7 +9,7 @@ use crate::text::common;
 /// Repairs a text that the parser refuses, if its meaning is clear. Otherwise shows its first error.
 pub fn repair(page: Page, text: &str) -> Option<String> {
     let heading = match DocumentKind::of(text) {
-        DocumentKind::Lesson => crate::learn::lesson_text::UNREADABLE,
+        DocumentKind::Lesson => crate::state::lesson_text::UNREADABLE,
         DocumentKind::Level => crate::game::text::UNREADABLE,
         _ => "This scenario cannot be read.",
     };

@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set, Step};
 
 use super::{Drive, EVENTS_A_SEEK, Playback};
-use crate::scene::history::History;
+use crate::drawing::history::History;
 
 impl Playback {
     /// Returns true on the whiteboard.

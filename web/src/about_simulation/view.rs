@@ -1,0 +1,78 @@
+//! The dialog about the simulation. It loads the text of `docs/model.md` when it opens.
+
+use leptos::prelude::*;
+
+use super::text as words;
+use super::{Block, Span, read};
+use crate::components::modal::Modal;
+use crate::dom::browser;
+use crate::dom::flow::Anew;
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::widgets::NotLoaded;
+use crate::text::language::{t, verbatim};
+
+/// The file with the text.
+const FILE: &str = "model.md";
+
+/// The state of the text.
+#[derive(Clone, PartialEq)]
+enum Text {
+    Coming,
+    Here(String),
+    Missing,
+}
+
+/// The dialog about the simulation. Its children stand below the text.
+#[component]
+pub fn AboutSimulationDialog(children: Children) -> impl IntoView {
+    let text = RwSignal::new(Text::Coming);
+    load(text);
+    let body = move || match text.get() {
+        Text::Coming => view! { <p role="status">{t(words::COMING)}</p> }.into_any(),
+        Text::Missing => view! { <NotLoaded file=FILE again=move || load(text) /> }.into_any(),
+        // The text is available only in English.
+        Text::Here(text) => view! {
+            <div class="model" lang="en">
+                {read(&text).into_iter().map(block).collect_view()}
+            </div>
+        }
+        .into_any(),
+    };
+    view! {
+        <Modal title=words::TITLE>
+            <p>
+                <b>{verbatim(concat!("raft-core ", env!("CARGO_PKG_VERSION")))}</b>
+                {t(words::VERSION)}
+            </p>
+            <div>
+                <Anew view=body />
+            </div>
+            {children()}
+        </Modal>
+    }
+}
+
+fn load(text: RwSignal<Text>) {
+    text.set_if_new(Text::Coming);
+    leptos::task::spawn_local(async move {
+        text.try_set(browser::fetch(FILE).await.map_or(Text::Missing, Text::Here));
+    });
+}
+
+fn block(block: Block) -> AnyView {
+    let line = |spans: Vec<Span>| spans.into_iter().map(span).collect_view();
+    let item = |spans| view! { <li>{line(spans)}</li> };
+    match block {
+        Block::Heading(text) => view! { <h3>{text}</h3> }.into_any(),
+        Block::Text(spans) => view! { <p>{line(spans)}</p> }.into_any(),
+        Block::List(items) => view! { <ul>{items.into_iter().map(item).collect_view()}</ul> }.into_any(),
+    }
+}
+
+fn span(span: Span) -> AnyView {
+    match span {
+        Span::Plain(text) => view! { <span>{text}</span> }.into_any(),
+        Span::Strong(text) => view! { <b>{text}</b> }.into_any(),
+        Span::Code(text) => view! { <code>{text}</code> }.into_any(),
+    }
+}

@@ -1,0 +1,130 @@
+//! The answer to a question of the reader: beside the run that shows it, or as a notice if the reader works with all
+//! tools.
+
+use leptos::prelude::*;
+use raft_library::answers::{Answer, answers};
+use raft_library::scenarios;
+
+use super::text as words;
+use crate::components::sentence::PointingSentence;
+use crate::dom::flow::Anew;
+use crate::dom::widgets::CloseButton;
+use crate::state::activity::{ABOUT, Layout, ShownAnswer};
+use crate::state::answer_link::{moment_route, with_answer};
+use crate::state::app_state::{Page, use_page};
+use crate::state::chapter_link;
+use crate::state::course::Course;
+use crate::state::lesson_text;
+use crate::text::language::t;
+
+/// The end of the name of an answer that refutes what many people think.
+const WHY_NOT: &str = ".why-not";
+
+/// Returns the answer that a URL names.
+pub fn find(name: &str, library_scenario: Option<&'static str>) -> Option<ShownAnswer> {
+    let (question, text, scenario) = if name == ABOUT {
+        let shipped = scenarios::find(library_scenario?)?;
+        let said = |word| shipped.text.lines().find_map(|line| line.strip_prefix(word)).unwrap_or_default();
+        (said("title "), said("about "), shipped.name)
+    } else {
+        let refuted = name.strip_suffix(WHY_NOT);
+        let answer = answers().into_iter().find(|answer| answer.name == refuted.unwrap_or(name))?;
+        (answer.question, if refuted.is_some() { answer.correction } else { answer.text }, answer.moment.scenario)
+    };
+    Some(ShownAnswer { name: name.into(), question, text, lesson: Course::first().number(scenario) })
+}
+
+/// Opens the run that refutes what many people think.
+fn refute(page: Page, answer: &Answer) {
+    page.go(with_answer(&[answer.name, WHY_NOT].concat(), moment_route(answer.refuted.scenario, answer.refuted.at)));
+}
+
+/// The parts of the viewer for an answer: its text, and the ways into the story of its run and into the course.
+#[component]
+pub fn AnswerParts() -> impl IntoView {
+    let page = use_page();
+    let said = move || {
+        let told = page.answer.get()?;
+        Some(view! {
+            <div>
+                <h2 class="stop-heading" id="stop-says">
+                    {t(told.question)}
+                </h2>
+                <AnswerText words=told.text />
+                <CommonBelief answer=told.text />
+            </div>
+        })
+    };
+    let to_lesson = move || page.answer.get().map(|told| view! { <ToLessonButton told /> });
+    let has_no_story = move || {
+        page.version.track();
+        !page.can_tell()
+    };
+    view! {
+        <section class="talk-text" id="answer" tabindex="0" aria-label=t(words::ANSWER)>
+            <Anew view=said />
+        </section>
+        <div class="talk-buttons">
+            <button class="primary" hidden=has_no_story on:click=move |_| page.tell_story(0)>
+                {t("Read from the start")}
+            </button>
+            <Anew view=to_lesson />
+        </div>
+    }
+}
+
+/// The text of an answer. It leads the picture while the run is paused.
+#[component]
+fn AnswerText(words: &'static str) -> impl IntoView {
+    let page = use_page();
+    let is_paused = Memo::new(move |_| !page.playing.get());
+    view! {
+        <p>
+            <PointingSentence text=move || words leads=is_paused />
+        </p>
+    }
+}
+
+/// The belief that many people have instead of an answer, and the button that shows why it is wrong.
+#[component]
+fn CommonBelief(answer: &'static str) -> impl IntoView {
+    let page = use_page();
+    let answer = answers().into_iter().find(|known| known.text == answer && !known.belief.is_empty())?;
+    let thought = words::many_think(answer.belief);
+    Some(view! {
+        <p class="doubt">
+            <span>{t(thought)}</span>
+            <button class="small" on:click=move |_| refute(page, &answer)>
+                {t(words::WHY_NOT)}
+            </button>
+        </p>
+    })
+}
+
+/// The button that leads to the lesson that explains the answer.
+#[component]
+fn ToLessonButton(told: ShownAnswer) -> impl IntoView {
+    let page = use_page();
+    let lesson = told.lesson?;
+    let words = t(lesson_text::open(lesson, Course::first().chapters()));
+    let go = move |_| chapter_link::go(page, lesson);
+    Some(view! { <button on:click=go>{words}</button> })
+}
+
+/// The answer as a notice, in the layout with all tools.
+#[component]
+pub fn AnswerNotice() -> impl IntoView {
+    let page = use_page();
+    let notice = move || {
+        let told = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
+        Some(view! {
+            <div class="notice calm" role="status">
+                <b>{t(told.question)}</b>
+                <CloseButton name="Dismiss" close=move || page.change_sandbox(|sandbox| sandbox.answer = None) />
+                <AnswerText words=told.text />
+                <ToLessonButton told />
+            </div>
+        })
+    };
+    view! { <Anew view=notice /> }
+}

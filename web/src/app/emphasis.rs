@@ -1,0 +1,79 @@
+//! Highlights the fact under the pointer in all pictures.
+//!
+//! Elements have their fact in `data-fact`. Messages and arrows have no elements of their own, because there are too
+//! many. They are found by their position, and a path above the picture highlights them.
+
+use std::cell::Cell;
+
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+use leptos::wasm_bindgen::closure::Closure;
+use leptos::web_sys::{MutationObserver, MutationObserverInit};
+
+use crate::dom::browser;
+use crate::drawing::emphasis::{Fact, Highlight};
+use crate::drawing::painter::fact_of;
+use crate::drawing::spacetime::Frame;
+use crate::inspector::clients_view;
+use crate::spacetime::causality;
+use crate::state::app_state::{Model, Page};
+use crate::{highlights, spacetime};
+
+/// Looks for the places of the highlighted fact: when the reader points at another fact or does something, and ten times
+/// per second.
+pub fn find(model: &mut Model, page: Page, anew: bool) {
+    let (fact, playback) = (page.focus.get_untracked().shown(), &model.playback);
+    if anew || model.highlight.fact != fact {
+        let of = |fact| Highlight::of(fact, playback.world(), playback.all_records(), playback.records().len());
+        model.highlight = fact.map(of).unwrap_or_default();
+        watch(page);
+    }
+}
+
+/// Highlights these places in the pictures that were painted just now.
+pub fn light(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) {
+    mark(&model.highlight);
+    if let Some(frame) = diagram {
+        spacetime::emphasis::paint(model, frame);
+        let Model { playback, painter, highlight, .. } = model;
+        clients_view::light(painter, playback, frame, highlight);
+    }
+    causality::paint(model, page, anew);
+}
+
+/// Marks each element with a fact as highlighted or not.
+fn mark(highlight: &Highlight) {
+    browser::mark_app("data-about", Some(highlight.fact.map_or("", Fact::kind)));
+    for element in browser::all("[data-fact]") {
+        let on = fact_of(&element).is_some_and(|fact| highlight.has(fact));
+        if on != element.has_attribute("data-lit") {
+            browser::set_or_remove(&element, "data-lit", on.then_some(""));
+        }
+    }
+}
+
+/// Highlights new lines of the story before they are drawn. While time runs, the page builds them again and again.
+pub fn watch(page: Page) {
+    #[derive(Default)]
+    struct IsWatched(Cell<bool>);
+    let Some(side) = browser::find(".side") else { return };
+    if page.state::<IsWatched>().0.replace(true) {
+        return;
+    }
+    let look: Closure<dyn FnMut()> = Closure::new(move || {
+        page.with(|model| mark(&model.highlight));
+        highlights::view::shade(page);
+        causality::shade(page);
+    });
+    if let Ok(observer) = MutationObserver::new(look.as_ref().unchecked_ref()) {
+        let what = MutationObserverInit::new();
+        what.set_child_list(true);
+        what.set_subtree(true);
+        // The page reuses an element for another fact.
+        what.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
+        let _ = observer.observe_with_options(&side, &what);
+        // Both must live as long as the page.
+        std::mem::forget(observer);
+        look.forget();
+    }
+}

@@ -1,0 +1,228 @@
+//! The main part of the page: the picture, with a task above it and notes under it.
+//!
+//! The picture always has at least half of the height. Only the task and the notes shrink, and they scroll.
+
+use leptos::prelude::*;
+use raft_sim_engine::share_link::route::Place;
+use raft_sim_picture::Arrangement;
+use raft_sim_scenario::{Action, Protocol};
+
+use super::chunks::{DETAILS, TOOLS};
+use super::text as says;
+use crate::answers::own_cluster_view::OwnClusterCard;
+use crate::cluster_view::log_tools::LogTools;
+use crate::cluster_view::text::DRAW_NOW;
+use crate::cluster_view::tools::PictureTools;
+use crate::cluster_view::view::{ClusterPicture, Poster};
+use crate::course::rule_course_view::RuleStepCard;
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::{WithSome as _, react};
+use crate::dom::{browser, scheduler};
+use crate::embed::embedded_page;
+use crate::event_list::caption_view::{CaptionLine, NoteBeforeHalt};
+use crate::event_list::live_region::PictureSummary;
+use crate::exercise::quiz_view::QuizCard;
+use crate::exercise::view::ExerciseCard;
+use crate::highlights::text::LENS;
+use crate::rules::first_difference;
+use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationCard};
+use crate::state::activity::Layout;
+use crate::state::app_state::use_page;
+use crate::state::embed_options::Part;
+use crate::state::playback::Playback;
+use crate::state::quiz::Halt;
+use crate::state::tasks::Task;
+use crate::text::common;
+use crate::text::language::t;
+use crate::why::view::EntryQuestionButton;
+
+/// The picture and all cards that belong to it.
+#[component]
+pub fn Stage() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <main class="stage" aria-label=t(says::CLUSTER)>
+            // The menus and cards have headings of the next level.
+            <h2 class="unseen">{t(says::CLUSTER)}</h2>
+            <OwnClusterCard />
+            <RuleStepCard />
+            <PictureArea />
+            <When holds=move || !page.embed && page.is_panel_open.get()>
+                <PictureTools ask=EntryQuestionButton lenses=LENS />
+            </When>
+            <StageNotes />
+        </main>
+    }
+}
+
+/// The picture, with its description for screen readers.
+#[component]
+pub fn PictureArea() -> impl IntoView {
+    let page = use_page();
+    let layout = page.layout.get_untracked();
+    // With all tools, the controls of the logs are in the row under the picture.
+    let has_log_tools = layout == Layout::Answer || page.embed && layout == Layout::Tools;
+    view! {
+        <ClusterPicture>
+            <When holds=move || has_log_tools && page.arrangement() == Arrangement::Rows>
+                <LogTools ask=EntryQuestionButton />
+            </When>
+            <When holds=move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos)>
+                <PaxosSign />
+            </When>
+            <When holds=move || !page.playing.get()>
+                <PictureSummary />
+            </When>
+            <When holds=move || page.poster.get()>
+                <Poster />
+            </When>
+        </ClusterPicture>
+    }
+}
+
+/// The sign that the servers do not run Raft.
+#[component]
+fn PaxosSign() -> impl IntoView {
+    let page = use_page();
+    let compare = move |_| _ = page.dispatch(Task::CompareWithPaxos);
+    view! {
+        <div class="protocol">
+            <b>{t(Protocol::MultiPaxos.title())}</b>
+            {(!page.embed)
+                .then(|| {
+                    view! {
+                        <button class="small" on:click=compare>
+                            {t("Beside Raft …")}
+                        </button>
+                    }
+                })}
+        </div>
+    }
+}
+
+/// The cards under the picture: first the switched-off rules, then the card on which the reader acts.
+#[component]
+fn StageNotes() -> impl IntoView {
+    let page = use_page();
+    // The strip has one height for a whole run, so that no text moves the picture.
+    let class = move || {
+        page.version.track();
+        let scenario = page.scenario();
+        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+        let has_texts = actions.any(|action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_)));
+        if has_texts { "notes with-texts" } else { "notes" }
+    };
+    // The library's logs are not worth a download of their check.
+    let has_own_start = move || {
+        page.version.track();
+        let scenario = page.scenario();
+        let is_shipped = page.with(|model| {
+            let shipped = model.origin.as_ref().filter(|origin| matches!(origin.route.place, Place::Demo(_)));
+            shipped.is_some_and(|origin| origin.scenario.starts == scenario.starts)
+        });
+        !scenario.starts.is_empty() && !is_shipped && !page.figure.exam
+    };
+    view! {
+        // Long texts scroll here, also by keyboard.
+        <div class=class tabindex="0">
+            <RulesOffBanner />
+            <When holds=move || first_difference::is_known(page)>{TOOLS.view(|tools| (tools.first_difference)())}</When>
+            <When holds=move || page.lens.with(Option::is_some)>{TOOLS.view(|tools| (tools.lens_panel)())}</When>
+            // The task comes before the texts of its run.
+            <ExerciseCard />
+            {(!page.embed).then(|| view! { <NextNote /> })}
+            {(!page.embed).then(|| view! { <ScriptEndCard /> })}
+            <ViolationCard />
+            <StallCard />
+            <UnstableCard />
+            <When holds=has_own_start>{DETAILS.view(|details| (details.impossible_start)())}</When>
+        </div>
+    }
+}
+
+/// The ways to go on when the script of a manual network is over.
+#[component]
+fn ScriptEndCard() -> impl IntoView {
+    let page = use_page();
+    let auto = move |_| {
+        page.let_flow();
+        browser::focus("play");
+    };
+    let by_hand = move |_| {
+        page.go_by_hand();
+        scheduler::later(50, || browser::focus_soon("mode"));
+    };
+    view! {
+        <When holds=move || page.waits.with(Option::is_none) && page.watch(Playback::is_stranded)>
+            <div class="script-end" role="group" aria-labelledby="script-end">
+                <span id="script-end" role="status">
+                    {t("No steps are left. How should messages be delivered now?")}
+                </span>
+                <button class="primary" on:click=auto>
+                    {t("Auto")}
+                </button>
+                <button on:click=by_hand>{t("By hand")}</button>
+            </div>
+        </When>
+    }
+}
+
+/// The strip of a figure with its caption, or with the reason why its run waits. An exam hides the reason, which can be the answer.
+#[component]
+pub fn FigureHalt() -> impl IntoView {
+    let page = use_page();
+    let is_violated = Memo::new(move |_| page.waits.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
+    let card = move || match is_violated.get() {
+        None => page.figure.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
+        _ if page.figure.exam => Some(view! { <ExamHalt /> }.into_any()),
+        Some(false) => Some(view! { <HaltCard /> }.into_any()),
+        // The ring has this card under it.
+        Some(true) => (!page.figure.shows(Part::Ring)).then(|| view! { <ViolationCard /> }.into_any()),
+    };
+    react(move || {
+        page.waits.track();
+        scheduler::later(0, move || embedded_page::tell_height(page));
+    });
+    view! {
+        // A run can wait from its start, and its reader then needs no poster.
+        <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.poster.set(false)>
+            <Anew view=card />
+        </section>
+    }
+}
+
+/// The card of a figure in an exam whose run waits.
+#[component]
+fn ExamHalt() -> impl IntoView {
+    let page = use_page();
+    view! {
+        <div class="stop-card">
+            <span role="status">{t(says::PAUSES)}</span>
+            <button class="primary" on:click=move |_| page.play()>
+                {t(common::GO_ON)}
+            </button>
+        </div>
+    }
+}
+
+/// The text or question of the scenario while the run waits for the reader, otherwise the caption.
+#[component]
+fn NextNote() -> impl IntoView {
+    let page = use_page();
+    // A violation has its own card.
+    let waits = Memo::new(move |_| page.waits.with_some(|halt| *halt != Halt::Violated));
+    let note = move || match (waits.get(), page.is_drawing.get()) {
+        (_, true) => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
+        (true, _) => view! { <HaltCard /> }.into_any(),
+        (false, _) => view! { <CaptionLine /> }.into_any(),
+    };
+    view! { <Anew view=note /> }
+}
+
+#[component]
+fn HaltCard() -> impl IntoView {
+    view! {
+        <NoteBeforeHalt />
+        <QuizCard />
+    }
+}

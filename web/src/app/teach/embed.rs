@@ -1,0 +1,107 @@
+//! The task that puts a scenario of the library into an instructor's page.
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_explain::export::Until;
+use raft_sim_scenario::labels;
+use raft_sim_scenario::{self as scenario, Scenario};
+
+use super::slides::FIGURE_8;
+use super::{TaskCard, text as says};
+use crate::dom::fields::Choice;
+use crate::dom::flow::Anew;
+use crate::dom::take_away::CopyButton;
+use crate::dom::{browser, scheduler};
+use crate::share::embed_snippets::Run;
+use crate::share::forms_view::FigurePreview;
+use crate::share::text::LOCAL;
+use crate::state::answer_link;
+use crate::state::app_state::{Page, use_page};
+use crate::state::embed_options::STAGED_HEIGHT;
+use crate::state::share_form::Form;
+use crate::text::language::t;
+
+/// The scenarios that courses show most often.
+const RUNS: [&str; 8] = [
+    "first-election",
+    "split-vote",
+    "write-and-commit",
+    "leader-crash",
+    "minority-leader-and-heal",
+    "longer-log",
+    "figure-7",
+    "figure-8",
+];
+
+/// The id of the field with the code.
+const CODE: &str = "teach-figure";
+
+/// Returns a scenario of the library.
+pub fn shipped_run(page: Page, name: &str) -> Option<Scenario> {
+    Some(scenario::parse(page.shipped(name)?.text).ok()?.scenario)
+}
+
+/// The scenarios as choices of a list, each with its name as its value.
+#[component]
+pub fn RunChoices() -> impl IntoView {
+    let page = use_page();
+    let choice = |value| Some(view! { <Choice value name=shipped_run(page, value)?.title is_chosen=false /> });
+    RUNS.map(choice).collect_view()
+}
+
+/// The task with the choice of a scenario, the preview of its figure, and its code.
+#[component]
+pub fn FigureTask() -> impl IntoView {
+    let chosen = RwSignal::new(RUNS[0]);
+    let choose =
+        move |event| chosen.set(RUNS.into_iter().find(|name| *name == event_target_value(&event)).unwrap_or(RUNS[0]));
+    let choice = move || {
+        view! {
+            <select aria-label=t(says::FIGURE_OF) on:change=choose>
+                <RunChoices />
+            </select>
+        }
+    };
+    view! {
+        <TaskCard words=says::FIGURE choice>
+            <Anew view=move || view! { <FigureOffer name=chosen.get() /> } />
+        </TaskCard>
+    }
+}
+
+/// The figure of a scenario at its start.
+#[component]
+fn FigureOffer(name: &'static str) -> impl IntoView {
+    let page = use_page();
+    let scenario = shipped_run(page, name)?;
+    let mut run = Run::of_shipped(browser::published(), name, &scenario);
+    let mut height = run.height();
+    if name == "figure-8" {
+        run.fragment = Route::from(Place::Text(FIGURE_8.into())).to_string().replace('#', "");
+        height = STAGED_HEIGHT as i32;
+    }
+    let (is_dark, is_local, framed) = (RwSignal::new(false), run.is_local(), run.clone());
+    let code = move || Run { is_dark: is_dark.get(), ..framed.clone() }.frame(height);
+    let open = move || {
+        page.go(answer_link::moment_route(name, Time::ZERO));
+        scheduler::soon(move || page.share_as(Form::Frame));
+    };
+    Some(view! {
+        <div class="offer">
+            <FigurePreview story=labels::Labelled::plain(scenario) until=Until::Time(Time::ZERO) run />
+            <div class="offer-buttons">
+                <CopyButton field=CODE words=says::COPY_CODE />
+                <input type="text" id=CODE readonly aria-label=t(says::CODE) value=code />
+                <label>
+                    <input type="checkbox" on:change=move |event| is_dark.set(event_target_checked(&event)) />
+                    {t("For a dark page")}
+                </label>
+                <button aria-haspopup="dialog" on:click=move |_| page.leave_dialog(open)>
+                    {t(says::OTHER_FORMS)}
+                </button>
+                {is_local.then(|| view! { <small>{t(LOCAL)}</small> })}
+            </div>
+        </div>
+    })
+}

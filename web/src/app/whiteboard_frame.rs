@@ -1,0 +1,106 @@
+//! The frame of the whiteboard: its header, the task of an exercise, and the tools that other features add to it.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text;
+
+use super::chunks::TOOLS;
+use super::header::{Brand, HelpAndShare, SafetySign};
+use super::main_area::PictureArea;
+use crate::cluster_view::tools::DrawWallButton;
+use crate::components::mode_switch::ModeSwitch;
+use crate::components::place_link::{BackLink, ReadButton};
+use crate::components::popover::PopoverButton;
+use crate::dom::flow::{Anew, When};
+use crate::dom::icons::DownIcon;
+use crate::exercise::view::ExerciseCard;
+use crate::saved::store;
+use crate::saved::stories_view::RecentStories;
+use crate::state::app_state::use_page;
+use crate::state::keymap::Command;
+use crate::state::popover::Popover;
+use crate::text::common;
+use crate::text::language::t;
+use crate::timeline::transport::PlaygroundLink;
+use crate::whiteboard::session::StoryStore;
+use crate::whiteboard::story;
+use crate::whiteboard::strip_view::StoryStrip;
+use crate::whiteboard::view::{StoriesButton, StoryTitle, Whiteboard};
+
+/// The store of all stories, also of those from the sandbox.
+pub(super) const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
+
+/// The parts of the whiteboard.
+#[component]
+pub fn BoardParts() -> impl IntoView {
+    let page = use_page();
+    story::follow(page, STORE);
+    let is_exercise = move || page.watch(|playback| !playback.scenario().goals.is_empty());
+    let card = move || page.popover.get().map(|popover| TOOLS.view(move |tools| (tools.card)(popover)));
+    view! {
+        <header class="top">
+            <div>
+                {if page.embed {
+                    view! { <h1 class="unseen">{t(common::NAME)}</h1> }.into_any()
+                } else {
+                    view! { <Brand /> }.into_any()
+                }} <BackLink /> {(!page.embed).then(|| view! { <StoryTitle /> })} <ReadButton />
+            </div>
+            {(!page.figure.readonly).then(|| view! { <ModeSwitch /> })}
+            <div>
+                <When holds=move || !page.embed && !is_exercise()>
+                    <StoriesButton />
+                </When>
+                {(!page.figure.exam).then(|| view! { <SafetySign has_chip=false /> })}
+                <div class="pops">
+                    <When holds=move || page.figure.allows(Command::Rules) && !is_exercise()>
+                        <RulesButton />
+                    </When>
+                    <Anew view=card />
+                </div>
+                {match page.embed {
+                    true => page.figure.links.then(|| view! { <PlaygroundLink /> }).into_any(),
+                    false => view! { <HelpAndShare /> }.into_any(),
+                }}
+            </div>
+        </header>
+        <When holds=is_exercise>
+            <section class="notes exercise-task" aria-label=t("Your task") tabindex="0">
+                <ExerciseCard />
+            </section>
+        </When>
+        // A narrow header has no room for these.
+        <When holds=move || !page.embed && !is_exercise()>
+            <nav class="story-tools" aria-label=t("My stories")>
+                <StoryTitle />
+                <ReadButton />
+                <StoriesButton />
+            </nav>
+        </When>
+        <Whiteboard picture=PictureArea tools=NetworkTools stories=RecentStories />
+        <StoryStrip />
+    }
+}
+
+/// The button that opens the rules and the protocol settings. It says whether a rule is broken.
+#[component]
+fn RulesButton() -> impl IntoView {
+    let page = use_page();
+    let words = move || match page.cluster.with(|cluster| cluster.bugs.len() + cluster.rules.len()) {
+        0 => text!("Correct Raft"),
+        count => text!("Broken rules: {count}", count),
+    };
+    view! { <PopoverButton popover=Popover::Rules>{move || t(words())} <DownIcon /></PopoverButton> }
+}
+
+/// The buttons for walls, and the way to the other changes of the cluster.
+#[component]
+fn NetworkTools() -> impl IntoView {
+    let page = use_page();
+    view! {
+        {(!page.embed).then(|| view! { <DrawWallButton /> })}
+        <When holds=move || page.cluster.with(|cluster| !cluster.cuts.is_empty())>
+            <button on:click=move |_| page.heal()>{t("Heal links")}</button>
+        </When>
+        <PopoverButton popover=Popover::Cluster>{t("More …")}</PopoverButton>
+    }
+}

@@ -1,0 +1,82 @@
+//! Keyboard access to the entries of the logs.
+
+use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
+use raft_core::{Index, Position};
+use raft_sim_engine::world::World;
+
+use super::text as words;
+use crate::drawing::emphasis::Fact;
+use crate::state::app_state::Page;
+
+/// Handles a key: the arrow keys go from entry to entry, Home and End to the first and the last, and Enter keeps the
+/// entry highlighted.
+pub fn walk(page: Page, event: &KeyboardEvent) {
+    let pointed = page.focus.get_untracked().pointed;
+    let found = match event.key().as_str() {
+        "Home" => go_to(page, 1),
+        "End" => go_to(page, u64::MAX),
+        "ArrowLeft" => entry_at(page, -1, 0),
+        "ArrowRight" => entry_at(page, 1, 0),
+        "ArrowUp" => entry_at(page, 0, -1),
+        "ArrowDown" => entry_at(page, 0, 1),
+        "Enter" => {
+            event.prevent_default();
+            if !matches!(pointed, Some(Fact::Entry(at)) if page.answer_by(&at.to_string())) {
+                page.pin(pointed);
+            }
+            return;
+        }
+        _ => return,
+    };
+    event.prevent_default();
+    page.point(found);
+}
+
+/// Returns the different entries at an index, in the order of the servers.
+fn entries(world: &World, index: u64) -> Vec<Position> {
+    let mut found = Vec::new();
+    for server in world.servers() {
+        let at = server.log().entry(Index(index)).map(|entry| Position { term: entry.term, index: Index(index) });
+        found.extend(at.filter(|at| !found.contains(at)));
+    }
+    found
+}
+
+/// Returns the entry beside the highlighted one; without one, the last entry of a log. Left and right move along a
+/// log, and up and down to another entry at this index.
+pub fn entry_at(page: Page, across: i64, down: i64) -> Option<Fact> {
+    let Some(here) = page.focus.get_untracked().entry() else { return go_to(page, u64::MAX) };
+    let index = here.index.0.saturating_add_signed(across);
+    let found = page.world(|world| {
+        let all = entries(world, index);
+        let own = world.servers().iter().map(|server| server.log()).find(|log| log.holds(here));
+        let own = own.and_then(|log| log.position(Index(index)));
+        let place = all.iter().position(|at| Some(*at) == own).unwrap_or(0) as i64;
+        all.get((place + down).rem_euclid(all.len().max(1) as i64) as usize).copied()
+    });
+    Some(show(page, found.unwrap_or(here)))
+}
+
+/// Returns the entry that is nearest to an index, with the newest term if servers differ, and shows it.
+pub fn go_to(page: Page, index: u64) -> Option<Fact> {
+    let found = page.world(|world| {
+        let logs = world.servers().iter().map(|server| server.log()).filter(|log| !log.indexes().is_empty());
+        let nearest =
+            logs.filter_map(|log| log.position(Index(index).clamp(log.base().index.next(), log.last_index())));
+        nearest.min_by_key(|at| (at.index.0.abs_diff(index), std::cmp::Reverse(at.term)))
+    })?;
+    Some(show(page, found))
+}
+
+/// Scrolls an entry into view, and announces it to a screen reader.
+fn show(page: Page, at: Position) -> Fact {
+    let (columns, index) = (page.columns.get_untracked(), at.index.0);
+    if index < columns.first || index >= columns.first + columns.count {
+        page.show_logs_from(index.saturating_sub(columns.count / 2));
+    }
+    if let Some(text) = page.world(|world| words::entry_on(world, at)) {
+        page.live.set(text);
+    }
+    Fact::Entry(at)
+}

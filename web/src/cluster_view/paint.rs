@@ -1,0 +1,166 @@
+//! The drawing of the present moment: the page's choices become a view, and its screens show the result.
+
+use leptos::prelude::*;
+use raft_core::ServerId;
+use raft_sim_engine::world::network::Place;
+use raft_sim_picture::mentions::Mention;
+use raft_sim_picture::{Arrangement, Moment, Picture, View};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::{names, text as words};
+use crate::components::board::BoardState;
+use crate::dom::signal::SetIfNew as _;
+use crate::drawing::emphasis::{Fact, Highlight};
+use crate::drawing::screen::Pass;
+use crate::drawing::translated;
+use crate::state::activity::Layout;
+use crate::state::app_state::{Chosen, Model, Page, Target};
+use crate::state::embed_options::Part;
+use crate::state::highlight::{Lens, LensNotes};
+use crate::state::playback::Playback;
+use crate::text::common;
+use crate::text::language::t;
+
+/// The maximum number of messages that the keyboard can reach.
+const TARGETS: usize = 60;
+
+/// Draws the present moment. `anew` also updates the names for screen readers.
+pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew: bool) {
+    let Model { playback, stage, logs, highlight, pointed_link, telling_replies, .. } = model;
+    let mut moment = page.shown_moment(playback);
+    keep_forms(&mut moment, telling_replies, playback.playing);
+    let (chosen, focus) = (page.chosen.get_untracked(), page.focus.get_untracked().shown());
+    // In the viewer, the caption of a stop and its question lead together.
+    let leading = if playback.reader().is_some() && playback.waits.is_some() { 2 } else { 1 };
+    let mut mentions: Vec<Mention> = page.sentences.with_untracked(|all| {
+        let naming = all.iter().rev().map(|(_, mentions)| mentions).filter(|it| !it.is_empty());
+        naming.take(leading).flatten().cloned().collect()
+    });
+    // A stop that names no single entry is about the whole logs of its servers.
+    let is_entry = |mention: &Mention| matches!(mention, Mention::Value(_) | Mention::Entries(..));
+    if playback.is_lesson() && !mentions.is_empty() && !mentions.iter().any(is_entry) {
+        mentions.push(Mention::Entries(1, u64::MAX, None));
+    }
+    let (links, message_notes) = (links(highlight, chosen, *pointed_link), message_notes(playback, chosen, focus));
+    let mut view = choices(page, playback);
+    (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
+    view.labels = playback.labels();
+    view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
+    (view.circled, view.links, view.message_notes) = (&highlight.messages, &links, &message_notes);
+    for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
+        if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
+            (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
+            (view.is_phone, view.is_board) = (screen.is_phone, playback.is_board(view.width));
+            if playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
+                screen.shrink_to_fit(&moment, &mut view);
+            }
+            screen.show(&moment, &view, pass);
+        }
+    }
+    let columns = if logs.is_visible() { logs.picture.columns } else { stage.picture.columns };
+    page.columns.set_if_new(columns);
+    if page.menu.get_untracked() || playback.is_lesson() {
+        let seating = &stage.picture.seating;
+        let resting = seating.servers.iter().filter(|_| !stage.is_sliding());
+        page.seats.set_if_new(resting.map(|seat| seating.body(seat)).collect());
+    }
+    if playback.level().is_some() || playback.is_by_hand() {
+        let rows = if view.is_board { stage.picture.seating.board_rows() } else { Vec::new() };
+        page.state::<BoardState>().rows.set_if_new(rows);
+    }
+    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &stage.picture) });
+    if stage.is_visible() && (anew || pass.has_servers) {
+        names::name_controls(&mut model.painter, &moment, &stage.picture);
+    }
+    if anew {
+        names::write(&mut model.painter, page, &moment, columns, !playback.playing);
+    }
+}
+
+/// Lets a reply keep its label while time runs, although another reply has brought its news first.
+fn keep_forms(moment: &mut Moment<'_>, telling: &mut Vec<u64>, is_playing: bool) {
+    if is_playing {
+        moment.messages.iter_mut().for_each(|it| it.is_routine &= telling.binary_search(&it.id).is_err());
+    }
+    telling.clear();
+    telling.extend(moment.messages.iter().filter(|it| is_playing && !it.is_routine).map(|it| it.id));
+}
+
+/// Returns the parts of the picture that the page shows now.
+fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
+    let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
+    // A figure with rows is as calm as a lesson.
+    let has_tools = layout == Layout::Tools && !(page.embed && untrack(|| page.arrangement()) == Arrangement::Rows);
+    let knower = page.lens.with_untracked(|lens| match lens {
+        Some(Lens::Knowledge(id)) => Some(*id),
+        _ => None,
+    });
+    view.has_key = page.figure.shows(Part::Legend) || page.figure.shows(Part::Logs);
+    view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
+    view.has_facts =
+        !page.has_open_question(playback) && !page.figure.exam && knower.is_none() && !playback.is_won_level();
+    view.has_progress =
+        (has_tools || playback.is_by_hand()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
+    (view.is_whiteboard, view.deciding) = (playback.is_by_hand(), page.state::<BoardState>().deciding.get_untracked());
+    view.has_idle_clients = has_tools && !page.embed || playback.is_staged();
+    if has_tools && !page.embed && !playback.is_by_hand() {
+        view.extent.expect_requests(playback.world());
+    }
+    view.has_wide_lane = !playback.is_staged();
+    view.is_moving = playback.playing;
+    view.first_column = page.logs_from.get_untracked();
+    view.translate = translated;
+    if let Some(reader) = playback.reader() {
+        view.has_facts = !reader.has_open_question();
+        // Clients are visible from the beginning, so that no request moves the rows.
+        view.has_idle_clients = true;
+        view.is_whiteboard = reader.walk().story().is_drawn();
+        view.is_moving &= !reader.has_arrived();
+        view.final_index = reader.longest_log();
+        view.extent = reader.extent();
+    }
+    view
+}
+
+/// Returns the links that are drawn although they may be empty: the selected one, the one under the pointer, and those
+/// of highlighted messages that have ended.
+fn links(highlight: &Highlight, chosen: Option<Chosen>, pointed: Option<(ServerId, ServerId)>) -> Vec<(Place, Place)> {
+    let chosen = match chosen {
+        Some(Chosen::Link(a, b)) => Some((a, b)),
+        _ => None,
+    };
+    let mut links = Vec::new();
+    links.extend(chosen.into_iter().chain(pointed).map(|(a, b)| (Place::Server(a), Place::Server(b))));
+    if !matches!(highlight.fact, Some(Fact::Entry(_) | Fact::Client(_))) {
+        links.extend(highlight.ended_messages.iter().map(|message| (message.trip.from, message.trip.to)));
+    }
+    links
+}
+
+/// Returns the words beside the selected message and the one under the pointer.
+fn message_notes(playback: &Playback, chosen: Option<Chosen>, focus: Option<Fact>) -> Vec<(u64, String)> {
+    let is_noted = |id: u64| chosen == Some(Chosen::Message(id)) || focus == Some(Fact::Message(id));
+    if chosen.and_then(Chosen::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
+        return Vec::new();
+    }
+    let flights = playback.world().flights().into_iter().filter(|flight| is_noted(flight.id));
+    flights.map(|flight| (flight.id, t(words::label(flight)))).collect()
+}
+
+/// Returns the messages that keyboard and pointer can select while time is paused.
+fn targets(playback: &Playback, picture: &Picture) -> Vec<Target> {
+    let flights = playback.world().flights();
+    let target = |(id, area): &(u64, _)| {
+        let flight = flights.iter().find(|flight| flight.id == *id)?;
+        let message = Text::from(common::kind(flight.kind())).capital();
+        let name = text!("{message}, from {from} to {to}", message, from = flight.from, to = flight.to);
+        let name = match (flight.lost, flight.held) {
+            (Some(_), _) => text!("{message}, lost", message = name),
+            (None, Some(_)) => text!("{message}, held", message = name),
+            (None, None) => name,
+        };
+        Some(Target { id: *id, name, area: *area })
+    };
+    picture.messages.iter().take(TARGETS).filter_map(target).collect()
+}

@@ -1,0 +1,241 @@
+//! The boxes of the picture: the one with the servers, and the one with the logs beside a ring.
+
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsCast;
+use leptos::web_sys::{Element, Event, MouseEvent};
+use leptos::{html, svg};
+use raft_sim_picture::geometry::tenths;
+use raft_sim_scenario::text;
+
+use super::log_tools::LogTools;
+use super::menu::ActionMenu;
+use super::{text as words, wall_gesture};
+use crate::dom::browser;
+use crate::dom::direction::directed;
+use crate::dom::flow::Anew;
+use crate::dom::icons::PlayIcon;
+use crate::dom::resize::watch_box;
+use crate::dom::signal::react;
+use crate::drawing::canvas::Access;
+use crate::drawing::emphasis::Fact;
+use crate::drawing::painter::{fact_of, point_in};
+use crate::drawing::screen::Screen;
+use crate::state::activity::Layout;
+use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target, use_page};
+use crate::state::embed_options::Part;
+use crate::text::common;
+use crate::text::language::{authored, t};
+
+/// The greatest distance between a click and the edge of its message.
+pub const NEAR_MESSAGE: f64 = 10.0;
+
+/// The picture, with the menu of the selected server or message. Its children follow these in the same box.
+#[component]
+pub fn ClusterPicture(children: Children) -> impl IntoView {
+    let page = use_page();
+    let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
+    attach(page, frame, group, Access::Everything, |model| &mut model.stage);
+    // The picture shows these without a change of the run.
+    react(move || {
+        page.arrangement();
+        page.chosen.track();
+        page.menu.track();
+        page.sentences.track();
+        page.waits.track();
+        page.lesson.track();
+        page.redraw_soon();
+    });
+    let label = move || {
+        t(page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))))
+    };
+    let is_level = page.layout.get_untracked() == Layout::Level;
+    let menu = move || page.menu.get().then(|| page.chosen.get())?.map(|chosen| view! { <ActionMenu chosen /> });
+    view! {
+        <div class="picture-box" style=("--servers", move || server_count(page))>
+            // A lesson and a level have their own buttons, and their own description of the picture.
+            <div class="picture-frame" inert=move || is_level || page.lesson.with(Option::is_some) node_ref=frame>
+                <svg
+                    class="picture"
+                    role="group"
+                    aria-label=label
+                    aria-describedby=move || (!page.playing.get()).then(|| PICTURE_SUMMARY.to_owned())
+                    on:click=move |event| press(page, &event)
+                    on:contextmenu=move |event| press(page, &event)
+                    on:keydown=move |event| key(page, &event)
+                >
+                    <g node_ref=group />
+                    <MessageTargets />
+                </svg>
+            </div>
+            <Anew view=menu />
+            {children()}
+        </div>
+    }
+}
+
+/// The rows without messages. `ask` creates the button with the question about the selected entry.
+#[component]
+pub fn LogsPicture(#[prop(into)] ask: ViewFn) -> impl IntoView {
+    let page = use_page();
+    let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
+    attach(page, frame, group, Access::Logs, |model| &mut model.logs);
+    view! {
+        <section class="logs" aria-label=t(words::LOGS)>
+            <div class="logs-box" style=("--servers", move || server_count(page))>
+                <div class="picture-frame" node_ref=frame>
+                    <svg class="logs-picture">
+                        <g node_ref=group />
+                    </svg>
+                </div>
+            </div>
+            <LogTools ask />
+        </section>
+    }
+}
+
+/// Returns the number of servers, from which the stylesheet computes the height that they need.
+fn server_count(page: Page) -> String {
+    page.roster.with(|(servers, _)| servers.len().to_string())
+}
+
+/// Makes a group the canvas of a screen, which has the size of the frame.
+fn attach(
+    page: Page,
+    frame: NodeRef<html::Div>,
+    group: NodeRef<svg::G>,
+    access: Access,
+    screen: fn(&mut Model) -> &mut Screen,
+) {
+    react(move || {
+        let (Some(frame), Some(group)) = (frame.get(), group.get()) else { return };
+        page.try_update(|model| *screen(model) = Screen::new(group.into(), access));
+        let watched = frame.clone();
+        watch_box(&frame, move |width, height| {
+            // An earlier frame reports its removal after the next one exists.
+            if watched.is_connected() {
+                page.try_update(|model| screen(model).resize(width, height));
+                page.repaint();
+            }
+        });
+    });
+}
+
+/// Returns the server that an event happened on.
+fn server_of(event: &Event) -> Option<Chosen> {
+    match fact_of(&browser::closest(&browser::target(event)?, ".server")?)? {
+        Fact::Server(id) => Some(Chosen::Server(id)),
+        _ => None,
+    }
+}
+
+/// Opens the menu of the server or message under the pointer. A click beside everything clears the selection.
+fn press(page: Page, event: &MouseEvent) {
+    let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
+    let at = point_in(&svg, event.client_x(), event.client_y());
+    let message = || page.with(|model| model.stage.picture.message_at(at, NEAR_MESSAGE)).map(Chosen::Message);
+    match server_of(event).or_else(message) {
+        _ if wall_gesture::drawn(page) => {}
+        Some(chosen) => open_menu(page, chosen, event),
+        None if event.type_() == "click" && !is_on_logs(event) => page.choose_nothing(),
+        None => {}
+    }
+}
+
+fn is_on_logs(event: &Event) -> bool {
+    browser::target(event).is_some_and(|target| browser::closest(&target, ".matrix").is_some())
+}
+
+fn open_menu(page: Page, chosen: Chosen, event: &Event) {
+    event.stop_propagation();
+    event.prevent_default();
+    page.choose(chosen, true);
+    browser::enter(".menu");
+}
+
+fn key(page: Page, event: &Event) {
+    if let Some(server) = server_of(event) {
+        walk(page, server, &page.roster.get_untracked().0.into_iter().map(Chosen::Server).collect::<Vec<_>>(), event);
+    }
+}
+
+/// Lets Enter open the menu of a server or message. Up and down move to its neighbours among `all`.
+fn walk(page: Page, here: Chosen, all: &[Chosen], event: &Event) {
+    let turn = match browser::key(event).as_str() {
+        "Enter" | " " => return open_menu(page, here, event),
+        "ArrowDown" => 1,
+        "ArrowUp" => all.len().saturating_sub(1),
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    let place = all.iter().position(|other| *other == here).unwrap_or(0);
+    if let Some(next) = all.get((place + turn) % all.len().max(1)) {
+        page.choose(*next, false);
+        next.focus();
+    }
+}
+
+/// A control for each message while time is paused. The shapes of messages have no elements of their own.
+#[component]
+fn MessageTargets() -> impl IntoView {
+    let page = use_page();
+    // The elements stay and get new attributes, so that a message keeps the focus when it is selected.
+    let targets = move || {
+        let (all, chosen) = (page.targets.get(), page.chosen.get().and_then(Chosen::message));
+        // Tab reaches one message, and the arrow keys reach the others.
+        let reached = chosen.filter(|id| all.iter().any(|it| it.id == *id)).or(all.first().map(|first| first.id));
+        let target = |Target { id, name, area }| {
+            let area = area.grown((24.0 - area.height()).max(0.0) / 2.0);
+            view! {
+                <rect
+                    class=if chosen == Some(id) { "flight selected" } else { "flight" }.to_owned()
+                    id=format!("flight-{id}")
+                    data-fact=Fact::Message(id).to_string()
+                    role="button"
+                    tabindex=if reached == Some(id) { "0" } else { "-1" }.to_owned()
+                    aria-haspopup="dialog"
+                    aria-label=t(name)
+                    x=tenths(area.left)
+                    y=tenths(area.top)
+                    width=tenths(area.width())
+                    height=tenths(area.height())
+                    rx=tenths(area.height() / 2.0)
+                />
+            }
+        };
+        all.into_iter().map(target).collect_view()
+    };
+    let message = |event: &Event| match fact_of(&browser::target(event)?)? {
+        Fact::Message(id) => Some(Chosen::Message(id)),
+        _ => None,
+    };
+    let open = move |event: MouseEvent| message(&event).into_iter().for_each(|it| open_menu(page, it, &event));
+    let key = move |event: leptos::web_sys::KeyboardEvent| {
+        let all: Vec<Chosen> = page.targets.with_untracked(|all| all.iter().map(|it| Chosen::Message(it.id)).collect());
+        message(&event).into_iter().for_each(|here| walk(page, here, &all, &event));
+    };
+    view! {
+        <g class="targets" on:click=open on:contextmenu=open on:keydown=key>
+            {targets}
+        </g>
+    }
+}
+
+/// The title above a figure that has not started yet. A click on it or on the picture plays.
+#[component]
+pub fn Poster() -> impl IntoView {
+    let page = use_page();
+    let title = move || page.title_or(common::NAME);
+    view! {
+        <button
+            class="poster"
+            aria-label=move || t(text!("Play: {title}", title = title()))
+            on:click=move |_| page.play()
+        >
+            <span class="disc">
+                <PlayIcon />
+            </span>
+            <b>{move || directed(if page.figure.shows(Part::Title) { t("Play") } else { authored(title()) })}</b>
+        </button>
+    }
+}

@@ -1,0 +1,219 @@
+//! The board that the game and the whiteboard share: controls over the free areas of the picture, and the piles of
+//! waiting messages.
+
+use leptos::prelude::*;
+use raft_core::{ServerId, Term};
+use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
+use raft_sim_engine::world::network::Place;
+use raft_sim_picture::card::DecidingEntry;
+use raft_sim_picture::geometry::Rect;
+use raft_sim_picture::marks::hue;
+use raft_sim_picture::seating::BoardRow;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::dom::flow::Each;
+use crate::state::app_state::{Page, use_page};
+use crate::text::language::t;
+
+/// The parts that the picture and the controls over it tell each other.
+#[derive(Default)]
+pub struct BoardState {
+    /// The rows; none if the picture has no room for a board.
+    pub rows: RwSignal<Vec<BoardRow>>,
+    /// The entry that decided about the message whose card is open.
+    pub deciding: RwSignal<Option<DecidingEntry>>,
+}
+
+/// Returns the free areas in the row of a server, and subscribes to them.
+pub fn row(page: Page, id: ServerId) -> Option<BoardRow> {
+    page.state::<BoardState>().rows.with(|rows| rows.iter().find(|row| row.id == id).copied())
+}
+
+/// Lets the picture mark an entry while the current owner exists.
+pub fn mark_deciding(page: Page, entry: impl Fn() -> Option<DecidingEntry> + 'static) {
+    let mark = move |entry| {
+        if page.state::<BoardState>().deciding.try_get_untracked() != Some(entry) {
+            page.state::<BoardState>().deciding.try_set(entry);
+            page.redraw_soon();
+        }
+    };
+    crate::dom::signal::react(move || mark(entry()));
+    on_cleanup(move || mark(None));
+}
+
+/// Returns a length for a style.
+pub fn pixels(length: f64) -> String {
+    format!("{}px", length as i32)
+}
+
+/// Returns the name of a button in a server's row.
+pub fn of_server(words: impl Into<Text>, server: ServerId) -> Text {
+    text!("{words}: {server}", words = words.into(), server)
+}
+
+/// Returns the id of the pile on a link.
+pub fn pile_id(from: Place, to: Place) -> String {
+    let [from, to] = [from, to].map(|end| end.server().map_or_else(|| end.to_string(), |id| id.0.to_string()));
+    format!("pile-{from}-{to}")
+}
+
+/// The layer over the picture.
+#[component]
+pub fn Board(children: Children) -> impl IntoView {
+    let page = use_page();
+    let first = Memo::new(move |_| page.state::<BoardState>().rows.with(|rows| rows.first().copied()));
+    let lane = move || first.get().map(|row| row.inbox).unwrap_or_default();
+    view! {
+        <div
+            class="board"
+            data-beside=move || first.get().is_some_and(|row| row.is_beside)
+            style=("--lane-left", move || pixels(lane().left))
+            style=("--lane-width", move || pixels(lane().width()))
+        >
+            {children()}
+        </div>
+    }
+}
+
+/// The things that a board does with its piles.
+#[derive(Clone, Copy)]
+pub struct PileActions {
+    /// Opens or closes the messages of a pile.
+    pub press: fn(Page, &WaitingPile),
+    /// Returns true while they are open.
+    pub is_open: fn(Page, &WaitingPile) -> bool,
+    /// Returns true if a guide points at the pile.
+    pub is_suggested: fn(Page, &WaitingPile) -> bool,
+}
+
+/// A row for each server, with its piles and with the buttons that `buttons` creates.
+#[component]
+pub fn BoardRows(actions: PileActions, buttons: fn(ServerId) -> AnyView) -> impl IntoView {
+    let page = use_page();
+    let piles = Memo::new(move |_| page.watch(|playback| WaitingPile::all(playback.world())));
+    // The messages that wait when the board opens do not fly.
+    let sent = Memo::new(move |before: Option<&(u64, u64)>| {
+        let now = page.watch(|playback| playback.world().flights_sent());
+        before.map_or((now, now), |&(earlier, last)| if now == last { (earlier, last) } else { (last, now) })
+    });
+    let server_row = move |id: ServerId| {
+        let areas = Memo::new(move |_| row(page, id));
+        let own = move || {
+            let is_new = |pile: &WaitingPile| pile.messages.last().is_some_and(|it| it.id > sent.get_untracked().0);
+            piles.get().into_iter().filter(|pile| pile.row() == Some(id)).map(|pile| (is_new(&pile), pile)).collect()
+        };
+        let pile = move |(is_new, pile)| view! { <PileButton pile actions is_new /> };
+        let flight = move |(is_new, pile): (bool, WaitingPile)| is_new.then(|| view! { <FlyingCard pile /> });
+        let name = move || page.watch(|_| t(text!("Messages and moves of {server}", server = id)));
+        view! {
+            <div id=format!("board-row-{}", id.0) class="board-row" role="group" tabindex="-1" aria-label=name>
+                <Placed class="inbox" area=move || areas.get().map(|row| row.inbox)>
+                    <Each items=own children=pile />
+                </Placed>
+                <Each items=own children=flight />
+                <Placed
+                    class="server-moves"
+                    area=move || areas.get().map(|row| row.buttons).filter(|it| it.width() > 0.0)
+                >
+                    {buttons(id)}
+                </Placed>
+            </div>
+        }
+    };
+    sent.get_untracked();
+    view! { <Each items=move || page.roster.get().0 children=server_row /> }
+}
+
+/// A box over an area of the picture.
+#[component]
+fn Placed(
+    class: &'static str,
+    area: impl Fn() -> Option<Rect> + Send + Sync + 'static,
+    children: Children,
+) -> impl IntoView {
+    let area = Memo::new(move |_| area());
+    let length = move |of: fn(Rect) -> f64| move || pixels(area.get().map_or(0.0, of));
+    view! {
+        <div
+            class=class
+            hidden=move || area.with(Option::is_none)
+            style:left=length(|area| area.left)
+            style:top=length(|area| area.top)
+            style:width=length(|area| area.width())
+            style:height=length(|area| area.height())
+        >
+            {children()}
+        </div>
+    }
+}
+
+/// The latest message on a link. It opens all of them.
+#[component]
+fn PileButton(pile: WaitingPile, actions: PileActions, is_new: bool) -> impl IntoView {
+    let (page, message, older) = (use_page(), pile.messages.last()?.clone(), pile.messages.len() - 1);
+    let (from, to, pile) = (pile.from, pile.to, StoredValue::new(pile));
+    let ask = move |question: fn(Page, &WaitingPile) -> bool| pile.with_value(|pile| question(page, pile));
+    let (class, is_reply) = (format!("pile hue{}", hue(message.card.term)), message.card.is_reply);
+    let sign = message.agrees.map_or("", |agrees| if agrees { "✓" } else { "✕" });
+    Some(view! {
+        <button
+            id=pile_id(from, to)
+            class=class
+            data-reply=is_reply
+            data-many=older != 0
+            data-new=is_new
+            data-sign=sign
+            data-sender=t(Text::from(if to.server().is_some() { from } else { to }))
+            data-suggested=move || ask(actions.is_suggested)
+            aria-haspopup="dialog"
+            aria-expanded=move || ask(actions.is_open).to_string()
+            on:click=move |_| (actions.press)(page, &pile.get_value())
+        >
+            <MessageWords message from to older />
+        </button>
+    })
+}
+
+/// The name of a message, its sender and term, and what it says.
+#[component]
+pub fn MessageWords(message: WaitingMessage, from: Place, to: Place, older: usize) -> impl IntoView {
+    let origin = match (to, message.card.term) {
+        (Place::Client(_), _) => text!("to {to}", to),
+        (_, Term(0)) => text!("from {from}", from),
+        // On a phone, the piles of a level lie between two rows.
+        (_, term) if use_page().has_level() => text!("{from} to {to} · term {term}", from, to, term),
+        (_, term) => text!("from {from} · term {term}", from, term),
+    };
+    // A narrow pile breaks "AppendEntries" between its words.
+    let mut name = t(message.card.name);
+    let second_word = name.rfind(char::is_uppercase).filter(|at| *at > 0).map(|at| name.split_off(at));
+    view! {
+        <b>
+            {name} <wbr /> {second_word} " " {(older > 0).then(|| view! { <i>{t(text!("+{n} older", n = older))}</i> })}
+        </b>
+        " "
+        <small>{t(origin)}</small>
+        " "
+        <span>{t(message.card.says)}</span>
+    }
+}
+
+/// The copy of a new card that slides from its sender to its pile. The pile itself stays still, so it can be pressed.
+#[component]
+fn FlyingCard(pile: WaitingPile) -> impl IntoView {
+    let (page, card) = (use_page(), pile.messages.last()?.card.clone());
+    let (from, to) = untrack(|| Some((row(page, pile.from.server()?)?, row(page, pile.to.server()?)?)))?;
+    let (start, end) = (from.server, to.inbox.centre());
+    Some(view! {
+        <span
+            class=format!("flying-card hue{}", hue(card.term))
+            aria-hidden="true"
+            data-reply=card.is_reply
+            data-name=t(card.name)
+            style:left=pixels(end.x)
+            style:top=pixels(end.y)
+            style=("--from", [pixels(start.x - end.x), pixels(start.y - end.y)].join(" "))
+        />
+    })
+}

@@ -1,0 +1,11 @@
+//! The components that several features share and that need the state of the page. Those that do not are in `dom`.
+
+pub(crate) mod board;
+pub(crate) mod done_sign;
+pub(crate) mod modal;
+pub(crate) mod mode_switch;
+pub(crate) mod place_link;
+pub(crate) mod popover;
+pub(crate) mod range_fields;
+pub(crate) mod sentence;
+pub(crate) mod stop_view;

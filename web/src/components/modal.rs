@@ -1,0 +1,89 @@
+//! The frame of the dialogs. They are the browser's own, so focus and Escape work as usual.
+
+use std::cell::Cell;
+
+use leptos::html;
+use leptos::prelude::*;
+use leptos::web_sys::MouseEvent;
+
+use crate::dom::widgets::CloseButton;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Dialog, use_page};
+use crate::text::language::t;
+
+/// The sentence with which the next dialog says what its URL could not contain.
+#[derive(Default)]
+pub struct MissingContent(pub Cell<Option<&'static str>>);
+
+/// An open dialog.
+#[component]
+pub fn Modal(
+    title: &'static str,
+    /// True if the first field takes the focus, and not the dialog itself.
+    #[prop(optional)]
+    has_fields: bool,
+    children: Children,
+) -> impl IntoView {
+    let (page, before) = (use_page(), browser::document().active_element());
+    let (dialog, body) = (NodeRef::<html::Dialog>::new(), NodeRef::<html::Div>::new());
+    // A dialog can be opened only after it has been added to the page.
+    leptos::task::spawn_local(async move {
+        let Some(dialog) = dialog.try_get_untracked().flatten() else { return };
+        // The dialog would cover the card of a panic.
+        if browser::has_stopped() {
+            return;
+        }
+        let _ = dialog.show_modal();
+        // The browser refuses `autofocus` in a frame from another site.
+        if let Some(body) = body.get_untracked().filter(|_| !has_fields) {
+            browser::focus_on(&body);
+        }
+    });
+    let close = move || dialog.get_untracked().iter().for_each(|dialog| dialog.close());
+    let closed = move |_| {
+        page.dialog.set(None);
+        before.iter().for_each(browser::focus_on);
+    };
+    // A click on the backdrop has the dialog itself as its target, because the content covers the dialog.
+    let outside = move |event: MouseEvent| {
+        if event.target() == event.current_target() {
+            close();
+        }
+    };
+    let missing = page.state::<MissingContent>().0.take().map(|words| {
+        view! {
+            <p class="warm" role="status">
+                {t(words)}
+            </p>
+        }
+    });
+    view! {
+        <dialog aria-labelledby="dialog-title" node_ref=dialog on:close=closed on:click=outside>
+            <div class="dialog-head">
+                <h2 id="dialog-title">{t(title)}</h2>
+                <CloseButton name="Close" close />
+            </div>
+            // The dialog takes the focus before a field that copies a text, so that it opens at its top.
+            <div class="dialog-body" tabindex="0" autofocus=!has_fields node_ref=body>
+                {missing}
+                {children()}
+            </div>
+        </dialog>
+    }
+}
+
+/// A button that opens a dialog, also from another dialog.
+#[component]
+pub fn DialogButton(
+    dialog: Dialog,
+    words: &'static str,
+    #[prop(optional)] class: Option<&'static str>,
+) -> impl IntoView {
+    let page = use_page();
+    let open = move |_| scheduler::soon(move || page.dialog.set(Some(dialog)));
+    view! {
+        <button class=class aria-haspopup="dialog" on:click=open>
+            {t(words)}
+        </button>
+    }
+}

@@ -1,0 +1,43 @@
+//! The switch "Auto | By hand".
+
+use leptos::prelude::*;
+
+use crate::dom::browser;
+use crate::dom::icons::HandIcon;
+use crate::state::activity::Layout;
+use crate::state::app_state::use_page;
+use crate::text::language::t;
+
+/// The switch. The recorded log of a real cluster has none, because no move could change it.
+#[component]
+pub fn ModeSwitch() -> impl IntoView {
+    let page = use_page();
+    let is_by_hand = page.layout.get_untracked() == Layout::Board;
+    let switch = move |_| {
+        if is_by_hand {
+            page.go_auto()
+        } else {
+            page.go_by_hand()
+        }
+        // The other layout has a switch of its own.
+        crate::dom::scheduler::later(50, || browser::focus_soon("mode"));
+    };
+    view! {
+        <button
+            id="mode"
+            class="mode"
+            role="switch"
+            aria-checked=is_by_hand.to_string()
+            aria-label=t("By hand")
+            title=t("By hand, the clock stops and you deliver each message")
+            hidden=move || page.watch(|playback| playback.is_recording)
+            on:click=switch
+        >
+            <span>{t("Auto")}</span>
+            <span>
+                <HandIcon />
+                <i>{t("By hand")}</i>
+            </span>
+        </button>
+    }
+}

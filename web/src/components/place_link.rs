@@ -1,0 +1,99 @@
+//! Links to places of the page, which the user can also copy or open in another tab.
+
+use leptos::prelude::*;
+use leptos::web_sys::MouseEvent;
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
+use raft_sim_scenario::text;
+
+use crate::dom::flow::{Anew, When};
+use crate::state::activity::{Layout, has_moment, is_stop_of_story};
+use crate::state::app_state::{Page, use_page};
+use crate::text::language::t;
+
+/// A link to a route.
+#[component]
+pub fn PlaceLink(
+    route: Route,
+    class: &'static str,
+    /// The effect of a plain click, if it does more than open the route.
+    #[prop(optional_no_strip)]
+    open: Option<fn(&Page)>,
+    /// True while the link leads to the open page of a navigation.
+    #[prop(optional)]
+    is_current: Option<Signal<bool>>,
+    children: Children,
+) -> impl IntoView {
+    let page = use_page();
+    let href = route.to_string();
+    // The browser's own navigation would lose the present moment, and add to the history of a page around this one.
+    let click = move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            event.prevent_default();
+            match open {
+                Some(open) => open(&page),
+                None => _ = page.go(route.clone()),
+            }
+        }
+    };
+    view! {
+        <a class=class href=href aria-current=move || is_current?.get().then_some("page") on:click=click>
+            {children()}
+        </a>
+    }
+}
+
+/// The link to the place that the user left to experiment, if there is one.
+#[component]
+pub fn BackLink() -> impl IntoView {
+    let page = use_page();
+    let back = Memo::new(move |_| page.activity().sandbox()?.back.clone());
+    let link = move || {
+        let route = *back.get()?;
+        let words = match route.place {
+            _ if route.overlay == Some(Overlay::Practice) => text!("Back to the question"),
+            _ if route.frame == Some(Frame::Board) || is_stop_of_story(&route) => text!("Back to the story"),
+            _ if route.saved_story.is_some() => text!("Back to the story"),
+            _ if has_moment(&route.view) => text!("Back to the original run"),
+            Place::Level(_) | Place::Text(_) if route.stop.is_none() => text!("Back to the level"),
+            _ => text!("Back to the lesson"),
+        };
+        Some(view! {
+            <PlaceLink route class="button way-back">
+                <span>{t(words)}</span>
+            </PlaceLink>
+        })
+    };
+    view! { <Anew view=link /> }
+}
+
+/// Returns true if a run with stops leads to the viewer, because it has no other way back, and subscribes to that.
+pub fn offers_story(page: Page) -> bool {
+    page.version.track();
+    let has_back = page.activity().sandbox().is_none_or(|it| it.back.is_some());
+    !has_back && matches!(page.layout.get(), Layout::Tools | Layout::Board) && page.can_tell()
+}
+
+/// The way from a run with stops to the viewer.
+#[component]
+pub fn ReadButton(#[prop(default = "quiet read-story")] class: &'static str) -> impl IntoView {
+    let page = use_page();
+    view! {
+        <When holds=move || offers_story(page)>
+            <button class=class title=t("Read from the start") on:click=move |_| page.tell_story(0)>
+                <span>{t("Read from the start")}</span>
+            </button>
+        </When>
+    }
+}
+
+/// The way from an experiment in an embed to its story.
+#[component]
+pub fn BackToStoryLink() -> impl IntoView {
+    let page = use_page();
+    let has_story = move || page.activity().sandbox().and_then(|it| it.back.as_deref()).is_some_and(is_stop_of_story);
+    view! {
+        <When holds=has_story>
+            <BackLink />
+        </When>
+    }
+}

@@ -1,0 +1,69 @@
+//! The addresses of lessons: `#lesson=one-vote&stop=3`, and those of earlier courses.
+
+use raft_sim_engine::share_link::route::{Place, Route};
+
+use crate::state::course::Course;
+
+/// The scenarios of the first lessons. Old links name a lesson by its number here.
+const FIRST_ORDER: [&str; 11] = [
+    "terms",
+    "first-election",
+    "leader-crash",
+    "split-vote",
+    "write-and-commit",
+    "minority-leader-and-heal",
+    "longer-log",
+    "figure-7",
+    "figure-8",
+    "one-term-two-leaders",
+    "raft-or-paxos",
+];
+
+/// Returns the name for which an old number stands, or else the same name.
+fn without_number(name: &str) -> &str {
+    name.parse::<usize>().ok().and_then(|old| FIRST_ORDER.get(old.checked_sub(1)?)).copied().unwrap_or(name)
+}
+
+/// Returns the lesson, from 1, for the name or the old number in a link.
+pub fn number(name: &str) -> Option<usize> {
+    Course::first().number(without_number(name))
+}
+
+/// Returns the scenario of the library that the link to an old lesson opens: if no lesson has replaced it, and in a
+/// figure without a stop.
+pub fn former_scenario(route: &Route, is_figure: bool) -> Option<&'static str> {
+    let Place::Lesson(name) = &route.place else { return None };
+    let old = FIRST_ORDER.into_iter().find(|old| *old == without_number(name))?;
+    (is_figure && route.stop.is_none() || number(old).is_none()).then_some(old)
+}
+
+/// Returns the address of a stop, from 0.
+pub fn address(name: &str, place: usize) -> String {
+    Route { stop: (place > 0).then(|| (place + 1).to_string()), ..Place::Lesson(name.into()).into() }.to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_old_name_and_number_opens_the_lesson_about_the_same_thing() {
+        let expected = [8, 7, 5, 23, 22, 6, 11, 24, 12, 0, 25];
+        for (place, name) in FIRST_ORDER.into_iter().enumerate() {
+            let lesson = Some(expected[place]).filter(|number| *number > 0);
+            for given in [name.to_owned(), (place + 1).to_string()] {
+                let route = Place::Lesson(given.clone()).into();
+                assert_eq!(number(&given), lesson, "{given}");
+                assert_eq!(former_scenario(&route, false), lesson.is_none().then_some(name), "{given}");
+                assert_eq!(former_scenario(&route, true), Some(name), "{given}");
+            }
+        }
+        assert_eq!(number("12"), None);
+    }
+
+    #[test]
+    fn the_address_of_a_stop_opens_the_lesson_in_a_figure_too() {
+        let route = Route::parse(&address("split-vote", 2)).expect("a route");
+        assert_eq!((route.stop.as_deref(), former_scenario(&route, true)), (Some("3"), None));
+    }
+}

@@ -1,0 +1,335 @@
+//! The strip of a lesson under the picture: the text of a stop, and the button or the answers that go on.
+
+use leptos::prelude::*;
+use raft_sim_classroom::lesson::{Button, Detour, LessonStop};
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_scenario::Quiz;
+use raft_sim_scenario::text::Text;
+
+use super::navigation::{go_back, go_on, try_rule};
+use super::text as course_text;
+use crate::components::place_link::PlaceLink;
+use crate::components::sentence::lead_while;
+use crate::components::stop_view::{Dashes, LatestEvents, StopWords};
+use crate::dom::direction::directed;
+use crate::dom::flow::{Anew, When};
+use crate::dom::icons::DownIcon;
+use crate::dom::signal::{WithSome as _, react};
+use crate::dom::widgets::CloseButton;
+use crate::dom::{browser, scheduler};
+use crate::state::activity::Layout;
+use crate::state::app_state::{Page, use_page};
+use crate::state::course::Course;
+use crate::state::lesson_text as words;
+use crate::state::open_lesson::OpenLesson;
+use crate::text::common;
+use crate::text::language::{authored, t};
+
+/// The id of the button that goes on.
+const GO_ON: &str = "lesson-go-on";
+
+/// The id of the group of answers, which takes the place of this button.
+const ANSWERS: &str = "lesson-answers";
+
+/// The text and the controls of the open lesson, which take their places in the viewer's grid.
+#[component]
+pub fn LessonStrip() -> impl IntoView {
+    let page = use_page();
+    // The layout of a lesson has the name in its header.
+    let has_head = page.embed || page.layout.get_untracked() != Layout::Lesson;
+    // While the run moves, no stop is true of the picture.
+    let stop = Memo::new(move |_| page.lesson.with_some(|it| Some(it.stop().clone())).filter(|_| !page.playing.get()));
+    let is_asking = Memo::new(move |_| stop.with_some(|stop| stop.question.is_some() || !stop.options.is_empty()));
+    react(move || {
+        let is_asking = is_asking.get();
+        page.lesson.track();
+        scheduler::soon(move || follow(page, if is_asking { ANSWERS } else { GO_ON }));
+    });
+    view! {
+        <section id="lesson" aria-labelledby="lesson-name">
+            {has_head.then(|| view! { <LessonHead /> })}
+            <StopText stop />
+            <div class="talk-buttons">
+                <When holds=move || is_asking.get() fallback=move || view! { <GoOnButton /> }>
+                    <Answers stop />
+                </When>
+                <ChapterEndLink />
+            </div>
+            <LessonProgress />
+        </section>
+    }
+}
+
+/// The name of the open lesson, and the ways out of it.
+#[component]
+pub fn LessonHead() -> impl IntoView {
+    let page = use_page();
+    let name = move || {
+        let of_course = page.lesson.with_some(|lesson| lesson.number.map(|_| lesson.title.clone()));
+        directed(t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED).into())))
+    };
+    if page.embed {
+        return view! {
+            <h2 class="unseen" id="lesson-name">
+                {name}
+            </h2>
+        }
+        .into_any();
+    }
+    view! {
+        <div class="talk-head">
+            <h2>
+                <button
+                    class="chooser"
+                    on:click=move |_| {
+                        page.go(Place::Library(String::new()));
+                    }
+                >
+                    <span id="lesson-name">{name}</span>
+                    <DownIcon />
+                </button>
+            </h2>
+            <button class="small quiet with-tools" on:click=move |_| page.experiment()>
+                {t(words::WITH_TOOLS)}
+            </button>
+            <CloseButton
+                name=course_text::LEAVE
+                close=move || {
+                    page.go(Place::Start);
+                }
+            />
+        </div>
+    }
+    .into_any()
+}
+
+/// The sentences of a stop, with the verdict on the last prediction and the rule of a chapter that ends.
+#[component]
+fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
+    let page = use_page();
+    let said = Memo::new(move |_| {
+        authored(page.lesson.with_some(summary).unwrap_or_else(|| stop.with_some(|stop| stop.text.clone())))
+    });
+    let is_still = Memo::new(move |_| !page.playing.get());
+    lead_while(page, is_still, said);
+    let after = move |text: fn(&OpenLesson) -> Option<Text>| {
+        move || t(page.lesson.with_some(|it| text(it).filter(|_| is_still.get())).unwrap_or_default())
+    };
+    view! {
+        <div class="talk-text" tabindex="0" role="status">
+            <When holds=move || !is_still.get()>
+                <EventCaptions />
+            </When>
+            <p class="stop-verdict">{after(verdict)}</p>
+            <div id="stop-says">
+                <StopWords said />
+            </div>
+            <p class="stop-rule">{after(rule)}</p>
+            <p class="stop-price">{after(price)}</p>
+        </div>
+    }
+}
+
+/// The latest events on the way to the next stop.
+#[component]
+fn EventCaptions() -> impl IntoView {
+    const SHOWN: usize = 4;
+    let page = use_page();
+    let captions = move || {
+        let Some((run, left)) = page.lesson.with_some(|it| it.previous().map(|stop| (stop.run.clone(), stop.event)))
+        else {
+            return Vec::new();
+        };
+        let mut all = page.watch(|playback| {
+            let records = playback.records();
+            run.captions(&records[records.partition_point(|record| record.event <= left)..])
+        });
+        all.split_off(all.len().saturating_sub(SHOWN))
+    };
+    view! { <LatestEvents captions /> }
+}
+
+/// Returns the verdict on the answer to the question of the stop before, and the reason for the right one.
+fn verdict(lesson: &OpenLesson) -> Option<Text> {
+    let asked = lesson.previous()?;
+    let answers = asked.question.as_ref()?.answers.listed();
+    let (answer, right) = (answers.get(lesson.answer?)?, answers.iter().find(|answer| answer.right)?);
+    Some(Text::sentences([words::verdict(answer, right), asked.reason.clone().into()]))
+}
+
+/// Returns the rule of a chapter at its last stop.
+fn rule(lesson: &OpenLesson) -> Option<Text> {
+    let number = lesson.number.filter(|_| lesson.is_at_end() && !lesson.is_summary())?;
+    let course = Course::first();
+    course.lesson(number).filter(|it| !it.rule.is_empty()).map(|it| words::rule(number, &it.rule))
+}
+
+/// Returns the price of a trade-off at its last stop.
+fn price(lesson: &OpenLesson) -> Option<Text> {
+    lesson.detour.as_deref().filter(|_| lesson.ends_detour()).and_then(|(_, detour)| detour.verdict())
+}
+
+/// Returns the text under the summary of a part.
+fn summary(lesson: &OpenLesson) -> Option<String> {
+    let number = lesson.number.filter(|_| lesson.is_summary())?;
+    Some(Course::first().part_of(number)?.end.clone())
+}
+
+/// The button that goes on. It names the deed or the rule of its stop.
+#[component]
+fn GoOnButton() -> impl IntoView {
+    let page = use_page();
+    let button = move || page.lesson.with_some(|lesson| lesson.stop().button.clone()).filter(|_| !page.playing.get());
+    // In a detour, a switch brings another fault and no rule.
+    let is_switch =
+        move || matches!(button(), Some(Button::Switch(_))) && page.lesson.with_some(|it| it.detour.is_none());
+    let words = move || match button() {
+        _ if page.playing.get() => t(words::SKIP),
+        Some(Button::Deed(words) | Button::Switch(words)) => authored(words),
+        _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.embed))),
+    };
+    view! {
+        <button id=GO_ON class:primary=move || !page.playing.get() on:click=move |_| go_on(page, None)>
+            <When holds=is_switch>
+                <small>{t(words::NEW_RULE)}</small>
+                " "
+            </When>
+            <span>{move || directed(words())}</span>
+        </button>
+    }
+}
+
+/// Returns the words of the button at a stop without a deed.
+fn way_on(lesson: &OpenLesson, is_figure: bool) -> &'static str {
+    let course = Course::first();
+    match lesson.number {
+        _ if lesson.ends_detour() => words::CHOOSE_AGAIN,
+        _ if !lesson.is_at_end() => common::GO_ON,
+        Some(number) if course.ends_part(number) && !lesson.is_summary() => words::TO_SUMMARY,
+        Some(number) if number < course.chapters() && lesson.is_summary() => words::TO_PART_TWO,
+        Some(number) if number < course.chapters() => words::NEXT_CHAPTER,
+        Some(number) if number == course.chapters() && number < course.lessons.len() => words::TO_EXTRAS,
+        Some(number) if number < course.lessons.len() => words::NEXT_EXTRA,
+        Some(_) if !is_figure => words::PLAY,
+        _ => words::AGAIN,
+    }
+}
+
+/// The link from the end of a chapter to the level that breaks its rule, or to a comparison. Both lead back to this stop.
+#[component]
+fn ChapterEndLink() -> impl IntoView {
+    let page = use_page();
+    let link = move || {
+        let lesson = page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.playing.get())?;
+        let course = Course::first();
+        let chapter = course.lesson(lesson.number?)?;
+        let (route, label) = match chapter.comparison {
+            Some(load) => (Route { overlay: Some(Overlay::CompareModes(load)), ..lesson.route() }, words::COMPARE),
+            None if chapter.level.is_empty() => return None,
+            None => {
+                let back = Some(Box::new(lesson.route()));
+                (Route { back, ..Place::Level(chapter.level.clone()).into() }, words::BREAK_IT)
+            }
+        };
+        (!page.embed).then(|| {
+            view! {
+                <PlaceLink route class="button break-it">
+                    {t(label)}
+                </PlaceLink>
+            }
+        })
+    };
+    view! { <Anew view=link /> }
+}
+
+/// The question of a stop, or its choice of a rule.
+#[component]
+fn Answers(stop: Memo<Option<LessonStop>>) -> impl IntoView {
+    let answers = move || {
+        stop.get().map(|stop| match stop.question.clone() {
+            Some(quiz) => view! { <Prediction quiz /> }.into_any(),
+            None => view! { <RuleChoice stop /> }.into_any(),
+        })
+    };
+    view! {
+        <div id=ANSWERS class="prediction" role="group" tabindex="-1" aria-labelledby="stop-asks">
+            <Anew view=answers />
+        </div>
+    }
+}
+
+/// The rules among which the reader chooses. They all look the same, until one has been tried.
+#[component]
+fn RuleChoice(stop: LessonStop) -> impl IntoView {
+    let page = use_page();
+    let tried = page.lesson.with_untracked(|lesson| lesson.as_ref().map(|it| it.tried.clone()).unwrap_or_default());
+    let button = |(rule, detour): (&str, Option<&Detour>)| {
+        let name = detour.map(|detour| detour.name.clone());
+        let outcome = detour.filter(|detour| tried.contains(&detour.name)).map(words::tried);
+        let is_tried = outcome.is_some();
+        let choose = move |_| match &name {
+            Some(name) => try_rule(page, name),
+            None => go_on(page, None),
+        };
+        view! {
+            <button disabled=is_tried on:click=choose>
+                {directed(outcome.map_or_else(|| authored(rule), t))}
+            </button>
+        }
+    };
+    view! {
+        <p id="stop-asks">
+            <b>{t(words::CHOOSE)}</b>
+        </p>
+        <div class="answers rule-choice">{stop.choices().into_iter().map(button).collect_view()}</div>
+    }
+}
+
+/// A question. An answer lets the run go on, and the next stop says if it was right.
+#[component]
+fn Prediction(quiz: Quiz) -> impl IntoView {
+    let page = use_page();
+    let answer = |(place, answer): (usize, &raft_sim_scenario::Answer)| {
+        view! { <button on:click=move |_| go_on(page, Some(place))>{directed(authored(&answer.text))}</button> }
+    };
+    view! {
+        <p id="stop-asks">
+            <b>{t(words::PREDICT)}</b>
+            " "
+            <span>{directed(authored(&quiz.question))}</span>
+        </p>
+        <div class="answers">{quiz.answers.listed().iter().enumerate().map(answer).collect_view()}</div>
+    }
+}
+
+/// The way back, and a dash for each stop. A detour stays at the dash of its choice.
+#[component]
+fn LessonProgress() -> impl IntoView {
+    let page = use_page();
+    let place = move || page.lesson.with_some(|it| it.detour.as_deref().map_or(it.place, |(choice, _)| *choice));
+    let count = move || page.lesson.with_some(|lesson| lesson.script.stops().len());
+    let is_first = move || {
+        page.lesson
+            .with_some(|lesson| lesson.place == 0 && lesson.detour.is_none() && lesson.number.is_none_or(|it| it == 1))
+    };
+    view! {
+        <button class="story-back" disabled=is_first on:click=move |_| go_back(page)>
+            {t(words::EARLIER)}
+        </button>
+        <div class="story-progress">
+            <Dashes progress=Memo::new(move |_| ((place() + 1).min(count()), count())) />
+        </div>
+    }
+}
+
+/// Shows the start of the text, and moves the focus to the next thing to do, unless the reader is elsewhere.
+fn follow(page: Page, next: &'static str) {
+    browser::find(".talk-text").iter().for_each(|text| text.set_scroll_top(0));
+    let at = browser::document().active_element();
+    let is_free = at.is_none_or(|at| {
+        at.tag_name() == "BODY" || browser::closest(&at, ".talk-buttons, dialog:not([open])").is_some()
+    });
+    if is_free && browser::may_take_focus(page.embed) {
+        browser::focus(next);
+    }
+}

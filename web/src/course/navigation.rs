@@ -1,0 +1,173 @@
+//! Opening a lesson, moving between its stops, and the reader's progress.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_classroom::lesson::LessonScript;
+use raft_sim_classroom::mistake::LineMistake;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::labels::Labelled;
+
+use super::{lesson_link, text as course_text};
+use crate::dom::browser;
+use crate::dom::signal::react;
+use crate::state::activity::Activity;
+use crate::state::app_state::Page;
+use crate::state::chapter_link::go;
+use crate::state::course::{Course, Watch};
+use crate::state::keymap::Command;
+use crate::state::lesson_files;
+use crate::state::lesson_text as words;
+use crate::state::open_lesson::OpenLesson;
+use crate::state::progress::add;
+use crate::text::common;
+
+/// Opens a lesson of the course, or the text of one, at the stop of a route. Returns false if either has a mistake.
+pub fn open(page: Page, route: &Route) -> bool {
+    let course = Course::first();
+    let read = match &route.place {
+        Place::Text(text) => of_text(text),
+        Place::Lesson(name) => {
+            let Some(number) = lesson_link::number(name) else {
+                page.tell(course_text::NO_LESSON, words::NAMED, name);
+                return false;
+            };
+            of_course(&course, number)
+        }
+        _ => return false,
+    };
+    let Ok(mut lesson) = read.map_err(|mistake| page.tell(words::UNREADABLE, words::mistake(&mistake), mistake.found))
+    else {
+        return false;
+    };
+    if let Some(name) = &route.detour {
+        let Some(trying) = lesson.trying(name) else {
+            page.tell(course_text::NO_LESSON, words::NO_DETOUR, ["try=", name].concat());
+            return false;
+        };
+        lesson = trying;
+    }
+    let has_summary = route.detour.is_none() && lesson.number.is_some_and(|number| course.ends_part(number));
+    let count = lesson.stops().len() + usize::from(has_summary);
+    let stop = route.stop.as_deref().unwrap_or("1");
+    let Some(stop) = stop.parse().ok().filter(|stop: &usize| (1..=count).contains(stop)) else {
+        page.tell(course_text::NO_LESSON, words::so_many_stops(count), ["stop=", stop].concat());
+        return false;
+    };
+    let lesson = lesson.at(stop - 1, None);
+    page.enter(Activity::Lesson(lesson.clone()));
+    show(page, lesson, false);
+    page.notice.set(None);
+    page.poster.set(false);
+    page.tried.update(|tried| tried.course = true);
+    true
+}
+
+fn of_course(course: &Course, number: usize) -> Result<OpenLesson, LineMistake> {
+    let lesson = &course.lessons[number - 1];
+    Ok(OpenLesson {
+        number: Some(number),
+        source: Place::Lesson(lesson.scenario.clone()),
+        title: words::title(course, number),
+        script: Arc::new(lesson.script(&|name| lesson_files::text(name).map(String::from))?),
+        ..OpenLesson::default()
+    })
+}
+
+/// Reads a lesson of the user. A false claim in it is a mistake.
+fn of_text(text: &str) -> Result<OpenLesson, LineMistake> {
+    let script = Arc::new(LessonScript::read(text)?);
+    if let Some((_, claim)) = script.false_claims().first() {
+        return Err(claim.clone());
+    }
+    let title = script.stops().first().map(|stop| stop.run.scenario().title.clone()).filter(|title| !title.is_empty());
+    let title = title.map_or(common::UNTITLED.into(), Into::into);
+    Ok(OpenLesson { number: None, source: Place::Text(text.into()), title, script, ..OpenLesson::default() })
+}
+
+/// Goes to the stop of a lesson. With `plays`, the reader sees the way there.
+fn show(page: Page, lesson: OpenLesson, plays: bool) {
+    let stop = lesson.stop();
+    let is_same_run = page.read(|playback| playback.is_run_of(stop));
+    if !is_same_run {
+        page.replace_run(Labelled::plain(stop.run.scenario().clone()), Time::ZERO, false);
+    }
+    page.change(|playback| playback.go_to_stop(stop, plays && is_same_run && !browser::reduced_motion()));
+    if let Place::Lesson(name) = &lesson.source
+        && lesson.is_at_end()
+        && !page.embed
+    {
+        add(name);
+    }
+    page.advance(Activity::Lesson(lesson));
+}
+
+/// Goes on to the next stop, perhaps with an answer, or to the next lesson. A run that moves goes to its stop at once.
+pub fn go_on(page: Page, answer: Option<usize>) {
+    let Some(lesson) = page.lesson.get_untracked() else { return };
+    let course = Course::first();
+    match lesson.number {
+        _ if page.read(|playback| playback.playing) => page.pause(),
+        _ if lesson.ends_detour() => lesson.at_choice().into_iter().for_each(|choice| show(page, choice, false)),
+        _ if !lesson.is_at_end() => show(page, lesson.at(lesson.place + 1, answer), true),
+        Some(number) if course.ends_part(number) && !lesson.is_summary() => {
+            show(page, lesson.at(lesson.place + 1, None), false);
+        }
+        Some(number) if number < course.lessons.len() => go(page, number + 1),
+        Some(_) if !page.embed => _ = page.go(Overlay::Map),
+        _ => show(page, lesson.at(0, None), false),
+    }
+}
+
+/// Tries a wrong rule of the open lesson.
+pub fn try_rule(page: Page, name: &str) {
+    if let Some(lesson) = page.lesson.get_untracked().and_then(|lesson| lesson.trying(name)) {
+        show(page, lesson, false);
+    }
+}
+
+/// Goes to the stop before. The first stop leads back to the choice of a rule, or to the lesson before.
+pub fn go_back(page: Page) {
+    let Some(lesson) = page.lesson.get_untracked() else { return };
+    match (lesson.place, lesson.at_choice(), lesson.number) {
+        (0, Some(choice), _) => show(page, choice, false),
+        (0, None, Some(number @ 2..)) => go(page, number - 1),
+        (0, ..) => {}
+        (place, ..) => show(page, lesson.at(place - 1, None), false),
+    }
+}
+
+/// Executes the command of a key in a lesson. Returns `None` if it has its usual effect.
+pub fn command(page: Page, command: Command) -> Option<bool> {
+    use Command::{Close, FullScreen, Help, Present, SavedRuns, Scenarios, Share};
+    match command {
+        Command::Play | Command::StepForward | Command::NextSection => go_on(page, None),
+        Command::StepBack | Command::PreviousSection => go_back(page),
+        Close | FullScreen | Help | Present | SavedRuns | Scenarios | Share => return None,
+        _ => return Some(false),
+    }
+    Some(true)
+}
+
+/// Records when a scenario of the library is completed.
+pub fn watch(page: Page) {
+    react(move || {
+        page.visit.track();
+        if let Some(name) = page.library_scenario.get() {
+            watch_scenario(page, name);
+        }
+    });
+}
+
+fn watch_scenario(page: Page, name: &'static str) {
+    let Some(Ok(parsed)) = page.shipped(name).map(|shipped| scenario::parse(shipped.text)) else { return };
+    let (mut watch, mut is_done) = (Watch::of(parsed.scenario), false);
+    react(move || {
+        if !is_done && page.watch(|playback| watch.looks(playback.run())) {
+            is_done = true;
+            add(name);
+        }
+    });
+}

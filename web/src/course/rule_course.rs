@@ -1,0 +1,112 @@
+//! A step of the course in which the reader writes rules: the typed rule, its hints and the answer of the page. Plain
+//! data; `rule_course_view` shows it.
+
+use raft_core::compact;
+use raft_sim_scenario::rule::{EditedRule, Rule, Type};
+use raft_sim_scenario::text::Text;
+
+use crate::state::course::Nearly;
+
+/// The reader's work on a step.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Work {
+    /// The name of the step's scenario.
+    pub step: &'static str,
+    /// The typed expression; `None` before the reader types.
+    pub draft: Option<String>,
+    /// The number of hints that the reader has asked for.
+    pub hints: usize,
+    /// The answer of the page, or the last hint.
+    pub says: Text,
+    /// True if the last checked rule is right.
+    pub is_right: bool,
+    /// The run that the reader expects to fail with a rule that is nearly right.
+    pub guess: Option<String>,
+    /// True while the page shows the run in which that rule fails. It is no solution to share.
+    pub shows_other: bool,
+}
+
+/// Returns the runs of a question in alphabetical order, so that their place tells nothing.
+pub fn choices(nearly: &Nearly) -> Vec<String> {
+    let mut runs = nearly.runs.clone();
+    compact::sort(&mut runs);
+    runs
+}
+
+/// Reads a typed expression.
+pub fn read(rule: Rule, text: &str) -> Result<EditedRule, Text> {
+    EditedRule::typed(rule, text).map_err(|error| error.text().capital())
+}
+
+/// Returns the inputs of a rule, and the words and signs that its expression can have.
+pub fn words(rule: Rule) -> Vec<String> {
+    let row = rule.row();
+    let mut words = Vec::new();
+    for input in row.inputs {
+        match input.kind {
+            Type::Position => words.extend([".index", ".term"].map(|part| [input.name, part].concat())),
+            _ => words.push(input.name.to_owned()),
+        }
+    }
+    let (can_be_none, has_truth) = (
+        row.inputs.iter().any(|input| matches!(input.kind, Type::MaybeNumber | Type::MaybeServer)),
+        row.inputs.iter().any(|input| input.kind == Type::Truth),
+    );
+    words.extend(can_be_none.then(|| "none".to_owned()));
+    let more: &[&str] = match row.answer {
+        Type::Truth if has_truth => &["and", "or", "not"],
+        Type::Truth => &["=", "!=", "<", "<=", ">", ">=", "and", "or", "not"],
+        _ => &["+", "-", "*", "/", "min(a, b)", "max(a, b)"],
+    };
+    words.extend(more.iter().map(|word| (*word).to_owned()));
+    words
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use raft_library::counterexamples::{known_runs, worse_runs};
+    use raft_sim_scenario::parse;
+
+    use super::*;
+    use crate::state::course::Course;
+    use crate::state::scenarios;
+
+    #[test]
+    fn the_course_has_twelve_steps_from_majority_to_may_change_in_term() {
+        let course = Course::read(crate::state::course::RULES).expect("the course");
+        let names: Vec<&str> = course.lessons.iter().map(|lesson| &*lesson.scenario).collect();
+        assert_eq!(names, scenarios::RULES.iter().map(|shipped| shipped.name).collect::<Vec<_>>());
+        assert_eq!((names.len(), names[0], names[11]), (12, "majority", "may-change-in-term"));
+        assert!(course.lessons.iter().all(|lesson| lesson.hints.len() == 3));
+    }
+
+    /// The first run of each question fails with the rule of the question.
+    #[test]
+    fn a_rule_that_is_nearly_right_fails_in_a_known_or_simple_run() {
+        let course = Course::read(crate::state::course::RULES).expect("the course");
+        let asked: Vec<_> = course.lessons.iter().filter(|lesson| !lesson.nearly.rule.is_empty()).collect();
+        assert_eq!(asked.len(), 7, "the rules that compare two inputs");
+        for lesson in asked {
+            let rule = Rule::find(&lesson.scenario).expect("a rule");
+            let edited = [read(rule, &lesson.nearly.rule).expect("a valid expression")];
+            assert!(lesson.nearly.runs.len() == 3 && !lesson.nearly.because.is_empty(), "{}", lesson.title);
+            let fails = known_runs(&edited).finish().is_some() || worse_runs(&edited).finish().is_some();
+            assert!(fails, "{}", edited[0]);
+        }
+    }
+
+    /// A reader can write the paper's rule with the words that the step lists.
+    #[test]
+    fn the_listed_words_are_enough_for_the_papers_rule() {
+        for shipped in scenarios::RULES {
+            let rule = parse(shipped.text).expect("a scenario").scenario.rules_to_write[0];
+            let listed: BTreeSet<String> = words(rule).into_iter().collect();
+            for word in rule.row().paper.split([' ', '(', ')', ',']).filter(|word| !word.is_empty()) {
+                let is_there = listed.iter().any(|known| known.split('(').next() == Some(word));
+                assert!(is_there || word.parse::<u64>().is_ok(), "{}: {word}", rule.name());
+            }
+        }
+    }
+}

@@ -1,0 +1,397 @@
+//! The current step of the course "Write Raft", above the picture: the reader writes a rule, and the page answers with a run
+//! in which it fails, or shows that it is right.
+
+use std::cell::RefCell;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_core::compact::SortedMap;
+use raft_sim_engine::share_link::route::Place;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Scenario, parse};
+
+use super::chunks::{COURSE, TOOLS};
+use super::rule_course::{Work, choices, read, words};
+use super::{rule_course_text as says, text as course_text};
+use crate::components::done_sign::DoneSign;
+use crate::dom::events::on_enter;
+use crate::dom::fields::for_code;
+use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::{CloseButton, Prose};
+use crate::dom::{browser, scheduler};
+use crate::state::activity::Layout;
+use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::course::{Course, Lesson, Nearly};
+use crate::state::progress::{add, done};
+use crate::state::quiz::Mark;
+use crate::state::quiz_text;
+use crate::state::rule_failure::{Failure, find};
+use crate::state::scenarios;
+use crate::text::common;
+use crate::text::language::{authored, t};
+
+/// The field for the rule.
+const FIELD: &str = "rule-answer";
+/// The button that opens the next step.
+const NEXT: &str = "rule-next";
+
+/// The reader's work on the course.
+#[derive(Default)]
+struct CourseWork {
+    /// The rules that the reader has typed in the other steps.
+    drafts: RefCell<SortedMap<&'static str, String>>,
+    /// The work stays while the page shows other runs of the same step.
+    step: RwSignal<Work>,
+}
+
+fn work(page: Page) -> RwSignal<Work> {
+    page.state::<CourseWork>().step
+}
+
+/// Begins the work on a step, with the rule that the reader has typed there before.
+fn begin(page: Page, step: &'static str) {
+    let (left, mut drafts) = (work(page).get_untracked(), page.state::<CourseWork>().drafts.borrow_mut());
+    if let Some(draft) = left.draft {
+        drafts.insert(left.step, draft);
+    }
+    work(page).set(Work { step, draft: drafts.get(step).cloned(), ..Work::default() });
+}
+
+/// Puts a rule into the field and into the URL.
+fn type_rule(page: Page, draft: Option<String>) {
+    page.change_sandbox(|sandbox| sandbox.typed_rule.clone_from(&draft));
+    if work(page).with_untracked(|work| work.draft != draft) {
+        work(page).update(|work| (work.draft, work.is_right, work.guess) = (draft, false, None));
+    }
+}
+
+/// Opens a step, from 1, by its address, so that it can be shared.
+pub fn go(page: Page, step: usize) {
+    let Some(name) = Course::rules().lesson(step).and_then(|lesson| scenarios::name(&lesson.scenario)) else { return };
+    begin(page, name);
+    page.go(Place::Demo(name.into()));
+    scheduler::later(100, || browser::focus(FIELD));
+}
+
+/// Returns true if the open scenario belongs to the course, and subscribes to that.
+pub fn is_step(page: Page) -> bool {
+    let has_task = move |name| {
+        page.shipped(name).and_then(|it| parse(it.text).ok()).is_some_and(|it| !it.scenario.rules_to_write.is_empty())
+    };
+    !page.embed && page.library_scenario.get().is_some_and(has_task)
+}
+
+/// The card of the step, if the open scenario belongs to the course.
+#[component]
+pub fn RuleStepCard() -> impl IntoView {
+    let page = use_page();
+    view! { <When holds=move || is_step(page)>{COURSE.view(|course| (course.rule_step)())}</When> }
+}
+
+/// The task of the open step, and the reader's work on it.
+#[component]
+pub(super) fn RuleStep() -> impl IntoView {
+    let page = use_page();
+    let card = move || {
+        let study = page.library_scenario.get()?;
+        let course = Course::rules();
+        let number = course.number(study)?;
+        let given = parse(page.shipped(study)?.text).ok()?.scenario;
+        let rule = *given.rules_to_write.first()?;
+        if work(page).with_untracked(|work| work.step != study) {
+            begin(page, study);
+        }
+        // The rule in the URL has priority over the one that this tab remembers.
+        page.visit.track();
+        let linked = untrack(|| page.activity()).sandbox()?.typed_rule.clone();
+        type_rule(page, linked.or(work(page).get_untracked().draft));
+        let (about, is_last) = (given.about.join(" "), number == course.lessons.len());
+        let given_rules = given.rules.clone();
+        let Lesson { hints, nearly, .. } = course.lessons[number - 1].clone();
+        Some(view! {
+            <section class="lesson" id="rule-step" aria-labelledby="rule-step-name">
+                <RuleStepHead course number />
+                <small>
+                    <Prose words=rule.row().means />
+                </small>
+                <RuleField study rule given>
+                    <RuleHintButton hints />
+                </RuleField>
+                <RuleVerdict rule is_last />
+                <NearlyRightQuestion study rule nearly />
+                // The text describes the run with the given rule.
+                <When holds=move || page.watch(|playback| playback.scenario().rules == given_rules)>
+                    <p>{authored(&about)}</p>
+                </When>
+                <RuleWords rule />
+            </section>
+        })
+    };
+    view! { <Anew view=card /> }
+}
+
+/// The name of a step, and the ways to other steps.
+#[component]
+fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
+    let (page, lesson, count) = (use_page(), &course.lessons[number - 1], course.lessons.len());
+    let work = work(page);
+    let previous = (number > 1).then(|| {
+        view! {
+            <button class="small" on:click=move |_| go(page, number - 1)>
+                {t(course_text::PREVIOUS)}
+            </button>
+        }
+    });
+    let next = (number < count).then(|| {
+        let class = move || if work.with(|work| work.is_right) { "small primary" } else { "small" };
+        view! {
+            <button id=NEXT class=class on:click=move |_| go(page, number + 1)>
+                {t(says::NEXT)}
+            </button>
+        }
+    });
+    view! {
+        <div class="lesson-head">
+            <h2 id="rule-step-name">
+                <small>{t(says::step(number, count))}</small>
+                " "
+                <span>{authored(&lesson.title)}</span>
+                <When holds=move || work.with(|work| done().has(work.step))>
+                    <DoneSign />
+                </When>
+            </h2>
+            <When holds=move || work.with(|work| work.is_right && !work.shows_other)>
+                <button class="small" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
+                    {t(says::SHARE)}
+                </button>
+            </When>
+            {previous}
+            {next}
+            <CloseButton name=course_text::LEAVE close=move || leave(page) />
+        </div>
+    }
+}
+
+/// Closes the step. With all tools, its run stays.
+fn leave(page: Page) {
+    match page.layout.get_untracked() {
+        Layout::Tools => page.change_sandbox(|sandbox| (sandbox.library_scenario, sandbox.typed_rule) = (None, None)),
+        _ => _ = page.go(Place::Start),
+    }
+}
+
+/// The field for a rule, with the button that checks it. Its children stand after this button.
+#[component]
+fn RuleField(study: &'static str, rule: Rule, given: Scenario, children: Children) -> impl IntoView {
+    let (page, given) = (use_page(), StoredValue::new_local(given));
+    let work = work(page);
+    let own = move |given: &Scenario| given.rules.first().map(|edited| edited.expression.shown(rule).to_string());
+    let typed = move || work.with(|work| work.draft.clone()).or_else(|| given.with_value(own)).unwrap_or_default();
+    let edit = move |event| type_rule(page, Some(event_target_value(&event)));
+    let check = move || {
+        if let Ok(edited) = read(rule, &untrack(typed)) {
+            let given = given.get_value();
+            TOOLS.with(move |tools| {
+                // The reader may have left this step by then.
+                if page.library_scenario.get_untracked() == Some(study) {
+                    (tools.check_rule)(page, study, given, edited);
+                }
+            });
+        }
+    };
+    let name = format!("{} =", rule.name());
+    view! {
+        <div class="why-row rule-row">
+            <label class="rule">
+                <code>{name}</code>
+                <input
+                    use:for_code
+                    id=FIELD
+                    aria-describedby="rule-step-says"
+                    aria-invalid=move || read(rule, &typed()).is_err().to_string()
+                    prop:value=typed
+                    on:input=edit
+                    on:keydown=on_enter(check)
+                />
+            </label>
+            <button class="primary" on:click=move |_| check()>
+                {t(says::CHECK)}
+            </button>
+            {children()}
+        </div>
+    }
+}
+
+/// The mistake in the typed rule, or the answer of the page. After a right rule, it also says why the rule is needed.
+#[component]
+fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
+    let work = work(use_page());
+    let message = move || {
+        work.with(|work| match work.draft.as_ref().map(|draft| read(rule, draft)) {
+            Some(Err(mistake)) => mistake,
+            _ => work.says.clone(),
+        })
+    };
+    view! {
+        <div>
+            <p id="rule-step-says" role="status">
+                {move || t(message())}
+            </p>
+            <When holds=move || work.with(|work| work.is_right)>
+                <div>
+                    <p>
+                        <span>{t(rule.row().why)}</span>
+                        " "
+                        <span class="ref">{t(common::section(rule.row().section))}</span>
+                    </p>
+                    {is_last.then(|| view! { <p>{t(says::ALL_DONE)}</p> })}
+                </div>
+            </When>
+        </div>
+    }
+}
+
+/// The question after a right rule: a run in which a rule that is nearly right fails.
+#[component]
+fn NearlyRightQuestion(study: &'static str, rule: Rule, nearly: Nearly) -> impl IntoView {
+    let (page, is_asked, nearly) = (use_page(), !nearly.rule.is_empty(), StoredValue::new(nearly));
+    let work = work(page);
+    let guess = move |run: String| {
+        let is_right = run == nearly.read_value().runs[0];
+        view! { <GuessButton run is_right /> }
+    };
+    let show = move |_| show(page, study, rule, &nearly.get_value().rule);
+    view! {
+        <div>
+            <When holds=move || is_asked && work.with(|work| work.is_right)>
+                <div>
+                    <p id="rule-nearly">{t(says::NEARLY)} " " <code>{nearly.get_value().rule}</code></p>
+                    <div class="answers" role="group" aria-labelledby="rule-nearly">
+                        {nearly.with_value(choices).into_iter().map(guess).collect_view()}
+                    </div>
+                    <div role="status">
+                        <When holds=move || work.with(|work| work.guess.is_some())>
+                            <p>
+                                {authored(nearly.get_value().because)} " " <button class="small" on:click=show>
+                                    {t(says::SHOW)}
+                                </button>
+                            </p>
+                        </When>
+                    </div>
+                </div>
+            </When>
+        </div>
+    }
+}
+
+/// The button of a run that the reader can expect to fail.
+#[component]
+fn GuessButton(run: String, is_right: bool) -> impl IntoView {
+    let (work, run) = (work(use_page()), StoredValue::new(run));
+    let is_chosen = move || work.with(|work| work.guess == Some(run.get_value()));
+    let mark = move || match work.with(|work| work.guess.is_some()) {
+        true if is_right => Mark::Right,
+        true if is_chosen() => Mark::Wrong,
+        true => Mark::Other,
+        false => Mark::Open,
+    };
+    view! {
+        <button
+            data-right=move || (mark() == Mark::Right).to_string()
+            data-wrong=move || (mark() == Mark::Wrong).to_string()
+            aria-pressed=move || is_chosen().to_string()
+            disabled=move || mark() != Mark::Open
+            on:click=move |_| work.update(|work| work.guess = Some(run.get_value()))
+        >
+            {authored(run.get_value())}
+            {move || t(quiz_text::sign(mark()))}
+        </button>
+    }
+}
+
+/// Opens a run in which a rule fails, and keeps the step open.
+fn show(page: Page, study: &'static str, rule: Rule, expression: &str) {
+    let Ok(edited) = read(rule, expression) else { return };
+    find(page, vec![edited], move |failure| {
+        if page.library_scenario.get_untracked() == Some(study)
+            && let Failure::Violates(run) | Failure::Stalls(run, _) = failure
+        {
+            work(page).update(|work| work.shows_other = true);
+            open(page, Scenario { rules_to_write: vec![rule], ..run }, Time::ZERO);
+        }
+    });
+}
+
+/// The words that the expression can have.
+#[component]
+fn RuleWords(rule: Rule) -> impl IntoView {
+    let list = words(rule).into_iter().map(|word| {
+        view! {
+            <li>
+                <code>{word}</code>
+            </li>
+        }
+    });
+    view! {
+        <div>
+            <small>{t(says::WORDS)}</small>
+            <ul class="rule-words">{list.collect_view()}</ul>
+        </div>
+    }
+}
+
+/// The button that shows the next hint. After the last one, it begins again.
+#[component]
+fn RuleHintButton(hints: Vec<String>) -> impl IntoView {
+    let (page, count) = (use_page(), hints.len());
+    let next = move || work(page).with(|work| work.hints % 3);
+    let show = move |_| {
+        let place = untrack(next);
+        if let Some(hint) = hints.get(place) {
+            page.live.set(hint.clone().into());
+            work(page).update(|work| (work.says, work.hints) = (hint.clone().into(), place + 1));
+        }
+    };
+    view! { <button on:click=show>{move || t(says::hint(next() + 1, count))}</button> }
+}
+
+/// Shows that a rule is right, or a run in which it fails.
+pub(super) fn check(page: Page, study: &'static str, given: Scenario, edited: EditedRule) {
+    let comparison = edited.compare();
+    let with_rule = Scenario { rules: vec![edited.clone()], ..given };
+    if comparison == Comparison::Same {
+        add(study);
+        say(page, says::RIGHT.into(), true);
+        return open(page, with_rule, Time::ZERO);
+    }
+    let why = comparison.text(edited.rule);
+    say(page, says::LOOKS.into(), false);
+    find(page, vec![edited], move |failure| {
+        // The reader may have left the course.
+        if page.library_scenario.get_untracked() != Some(study) {
+            return;
+        }
+        let (result, run, at) = match failure {
+            Failure::Violates(run) => (says::VIOLATES, run, Time::ZERO),
+            Failure::Stalls(run, end) => (says::STALLS, run, end),
+            Failure::None => (says::NO_RUN, with_rule.clone(), Time::ZERO),
+        };
+        say(page, Text::sentences([why, result.into()]), false);
+        let run = Scenario { title: with_rule.title, rules_to_write: with_rule.rules_to_write, ..run };
+        open(page, run, at);
+    });
+}
+
+fn say(page: Page, says: Text, is_right: bool) {
+    page.live.set(says.clone());
+    work(page).update(|work| (work.says, work.is_right, work.shows_other) = (says, is_right, false));
+}
+
+/// Opens a run of the step, and keeps the step open.
+fn open(page: Page, run: Scenario, at: Time) {
+    page.replace_run(Labelled::plain(run), at, at == Time::ZERO);
+    let is_right = work(page).with_untracked(|work| work.is_right);
+    browser::focus_soon(if is_right { NEXT } else { FIELD });
+}

@@ -1,0 +1,40 @@
+//! The data behind the page's pictures, and the code that paints them.
+//!
+//! The picture of the cluster is the data of the crate `raft-sim-picture`: a `screen` asks for it in each frame, and a
+//! `canvas` writes its differences to the elements. [`ClusterState`] is what components follow with signals.
+
+mod cluster;
+pub mod links;
+pub mod emphasis;
+pub mod partition;
+pub mod text;
+pub mod history;
+pub mod hidden_setup;
+pub mod spacetime;
+pub mod geometry;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod painter;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod canvas;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod screen;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod still;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod checks;
+
+use raft_core::Term;
+
+pub use cluster::{ClientScene, ClusterState, Cut, ServerScene, VotingRole};
+
+/// Returns a text of the picture in the reader's language. A picture takes the names from its own run.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn translated(text: raft_sim_scenario::text::Text) -> String {
+    crate::text::language::in_language(text)
+}
+
+/// Returns the number of the style for a term's colour. There are six colours, and the number of the term
+/// distinguishes terms of the same colour.
+pub fn tint(term: Term) -> u64 {
+    raft_sim_picture::marks::hue(term).into()
+}

@@ -1,0 +1,138 @@
+//! Drawing the parts that change with every frame. The painter writes them directly to the elements. With signals,
+//! each of the sixty frames per second would notify every listener.
+
+use std::collections::HashMap;
+
+use leptos::wasm_bindgen::JsCast;
+use leptos::web_sys::{self, Element};
+use raft_sim_scenario::text::Text;
+
+use super::canvas::svg_element;
+use super::emphasis::Fact;
+use super::geometry::{Point, translate};
+use crate::dom::browser;
+use crate::text::language::{Say, is_read};
+
+/// The elements by id, with the last value of each attribute.
+#[derive(Default)]
+pub struct Painter {
+    known: HashMap<String, CachedElement>,
+}
+
+struct CachedElement {
+    /// The element; `None` if it does not exist.
+    element: Option<Element>,
+    written: Vec<(&'static str, String)>,
+}
+
+impl CachedElement {
+    /// Returns the element if it exists and this value differs from the last written one, and records the value.
+    fn outdated(&mut self, name: &'static str, value: &str) -> Option<&Element> {
+        let element = self.element.as_ref()?;
+        match self.written.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, before)) if before == value => return None,
+            Some((_, before)) => value.clone_into(before),
+            None => self.written.push((name, value.to_owned())),
+        }
+        Some(element)
+    }
+}
+
+impl Painter {
+    /// Removes all elements from the cache after the page has built new ones.
+    pub fn forget(&mut self) {
+        self.known.clear();
+    }
+
+    fn find(&mut self, id: &str) -> &mut CachedElement {
+        let element = self.known.get(id).and_then(|known| known.element.as_ref());
+        if element.is_none_or(|element| !element.is_connected()) {
+            let known = CachedElement { element: browser::document().get_element_by_id(id), written: Vec::new() };
+            self.known.insert(id.to_owned(), known);
+        }
+        self.known.get_mut(id).expect("it is there, or was just put there")
+    }
+
+    /// Draws a path above a picture.
+    pub fn draw_above(&mut self, picture: &str, id: &str, d: String) {
+        overlay("path", picture, id);
+        self.write(id, "d", d);
+    }
+
+    /// Sets an attribute if its value differs from the last one.
+    pub fn write(&mut self, id: &str, name: &'static str, value: impl Into<Text>) {
+        let value: Text = value.into();
+        self.set(id, name, &if is_read(name) { value.said() } else { value.into() });
+    }
+
+    fn set(&mut self, id: &str, name: &'static str, value: &str) {
+        let Some(element) = self.find(id).outdated(name, value) else { return };
+        browser::set(element, name, value);
+    }
+
+    /// Writes the text of an element into its existing node. The browser would compute the style of a new node again.
+    pub fn say(&mut self, id: &str, text: impl Say) {
+        let text = text.said();
+        let Some(element) = self.find(id).outdated("#text", &text) else { return };
+        match element.first_child().and_then(|node| node.dyn_into::<web_sys::Text>().ok()) {
+            Some(node) => node.set_data(&text),
+            None => element.set_text_content(Some(&text)),
+        }
+    }
+
+    /// Moves an element by a transform. With new coordinates, the browser would compute the layout of a text again.
+    pub fn place(&mut self, id: &str, at: Point) {
+        self.write(id, "transform", translate(at));
+    }
+}
+
+/// The position of an element in the window. Reading it forces a layout of the page, so a caller that needs it often
+/// reads it once.
+#[derive(Clone, Copy)]
+pub struct Place {
+    left: f64,
+    top: f64,
+    /// The scale of the page, which is larger in presentation mode.
+    larger: f64,
+}
+
+impl Place {
+    /// Returns the current position of the element.
+    pub fn of(element: &Element) -> Place {
+        let rect = element.get_bounding_client_rect();
+        let larger = rect.width() / f64::from(element.client_width()).max(1.0);
+        // A picture that has shrunk to fit names its units in a thousand pixels.
+        let units = element.get_attribute("data-scale").and_then(|units| units.parse().ok()).unwrap_or(1_000_u32);
+        let larger = if larger > 1.05 { larger } else { 1.0 } * 1e3 / f64::from(units);
+        Place { left: rect.left(), top: rect.top(), larger }
+    }
+
+    /// Converts a point of the window to the units of the element.
+    pub fn point(self, client_x: i32, client_y: i32) -> Point {
+        let inside = |client: i32, edge: f64| (f64::from(client) - edge) / self.larger;
+        Point { x: inside(client_x, self.left), y: inside(client_y, self.top) }
+    }
+}
+
+/// Returns the position of the pointer in the units of an SVG that fills its box.
+pub fn point_in(svg: &Element, client_x: i32, client_y: i32) -> Point {
+    Place::of(svg).point(client_x, client_y)
+}
+
+/// Returns the fact that an element shows.
+pub fn fact_of(element: &Element) -> Option<Fact> {
+    Fact::read(&element.get_attribute("data-fact")?)
+}
+
+/// Creates a path or a text above a picture if it does not exist yet.
+pub fn overlay(tag: &'static str, into: &str, id: &str) {
+    if browser::document().get_element_by_id(id).is_none()
+        && let Some(picture) = browser::find(into)
+    {
+        let mark = svg_element(tag);
+        for (name, value) in [("class", id), ("id", id), ("aria-hidden", "true"), ("pointer-events", "none")] {
+            browser::set(&mark, name, value);
+        }
+        let _ = picture.append_child(&mark);
+    }
+}

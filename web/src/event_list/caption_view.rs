@@ -1,0 +1,54 @@
+//! The caption under the picture.
+
+use leptos::prelude::*;
+use raft_sim_explain::situation::{Caption, Situation};
+
+use crate::components::sentence::{PointingSentence, Sentence};
+use crate::dom::flow::When;
+use crate::state::app_state::{Page, use_page};
+use crate::state::playback::Playback;
+
+/// Returns the caption of the present moment.
+pub fn present(page: Page) -> Memo<Caption> {
+    Memo::new(move |_| {
+        // A caption changes in the same frame as the roles in the picture.
+        page.cluster.track();
+        page.watch(Playback::caption)
+    })
+}
+
+/// The caption. The things that it names keep their colour in the picture.
+#[component]
+pub fn CaptionLine() -> impl IntoView {
+    let page = use_page();
+    let caption = present(page);
+    // The cards of a lens, a violation and an exercise take its place, and a calm cluster would be pale for good.
+    let leads = Memo::new(move |_| {
+        caption.with(|caption| caption.situation != Situation::Calm)
+            && page.watch(|playback| playback.scenario().goals.is_empty())
+            && page.lens.with(Option::is_none)
+            && page.cluster.with(|cluster| cluster.broken.is_empty())
+    });
+    let is_note = move || caption.with(|caption| caption.situation == Situation::Note);
+    view! {
+        <div class="hint">
+            <p class=move || if is_note() { "says by-author" } else { "says" }>
+                <PointingSentence text=move || caption.get().text leads is_modest=true />
+            </p>
+        </div>
+    }
+}
+
+/// The note of the step at which the run waits. A question often refers to it.
+#[component]
+pub fn NoteBeforeHalt() -> impl IntoView {
+    let page = use_page();
+    let caption = present(page);
+    view! {
+        <When holds=move || page.watch(Playback::has_note_at_halt)>
+            <p class="note-before">
+                <Sentence text=move || caption.get().text />
+            </p>
+        </When>
+    }
+}

@@ -1,0 +1,130 @@
+//! The description of a moment in a few sentences, for readers who do not see the picture.
+
+use raft_core::{Index, RoleName, ServerId, compact};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MessageKind, text};
+
+use crate::drawing::{ClusterState, ServerScene, partition};
+use crate::text::common;
+
+/// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
+/// separate, because each is translated separately.
+pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
+    let (now, commit) = (world.now(), world.committed());
+    let last = world.servers().iter().map(|server| server.log().last_index()).max().unwrap_or_default();
+    let mut says = vec![text!("Time: {moment}.", moment = common::moment(now))];
+    let leader = cluster.leader.and_then(|id| cluster.server(id));
+    says.push(match leader {
+        Some(leader) => text!("{server} is the leader of term {term}.", server = leader.id, term = leader.term),
+        None => text!("There is no leader. The highest term is {term}.", term = newest_term(cluster)),
+    });
+    let of = |is: &dyn Fn(&ServerScene) -> bool| {
+        cluster.servers.iter().filter(|server| is(server)).map(|server| server.id).collect::<Vec<_>>()
+    };
+    let stands = |s: &ServerScene| s.condition == Condition::Up && s.role == RoleName::Candidate;
+    for (head, those) in [
+        ("Candidates", of(&stands)),
+        ("Crashed", of(&|s| s.condition == Condition::Down)),
+        ("Paused", of(&|s| s.condition == Condition::Paused)),
+    ] {
+        if !those.is_empty() {
+            says.push(text!("{state}: {who}.", state = head, who = common::list(&those)));
+        }
+    }
+    let sides = sides(cluster);
+    match (sides.len(), cluster.cuts.len()) {
+        (0 | 1, 0) => {}
+        (0 | 1, 1) => says.push("One link is cut.".into()),
+        (0 | 1, n) => says.push(text!("{n} links are cut.", n)),
+        _ => says.extend(sides.iter().map(|side| match side.as_slice() {
+            [alone] => text!("{server} is isolated.", server = alone),
+            side => text!("{who} are connected.", who = common::list(side)),
+        })),
+    }
+    says.push(match last {
+        Index(0) => "The logs are empty.".into(),
+        last => text!("Committed up to entry {index} of {last}.", index = commit, last),
+    });
+    says.extend(in_transit(world.flights().iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.kind())));
+    says
+}
+
+fn newest_term(cluster: &ClusterState) -> u64 {
+    cluster.servers.iter().map(|server| server.term.0).max().unwrap_or_default()
+}
+
+/// Returns the groups of servers between which all links are cut in both directions.
+fn sides(cluster: &ClusterState) -> Vec<Vec<ServerId>> {
+    let cuts = cluster.cuts.iter().filter(|cut| cut.both).flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]);
+    let servers: Vec<ServerId> = cluster.servers.iter().map(|server| server.id).collect();
+    let mut sides = partition::sides(&cuts.collect::<Vec<_>>(), &servers);
+    compact::sort(&mut sides);
+    sides
+}
+
+/// Returns the number of messages of each kind.
+fn in_transit(flights: impl Iterator<Item = MessageKind>) -> Vec<Text> {
+    let mut kinds: Vec<(&'static str, usize)> = Vec::new();
+    for name in flights.map(common::kind) {
+        match kinds.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, count)) => *count += 1,
+            None => kinds.push((name, 1)),
+        }
+    }
+    let all: usize = kinds.iter().map(|(_, count)| count).sum();
+    let head = match all {
+        0 => "No message is in flight.".into(),
+        1 => "One message is in flight.".into(),
+        n => text!("{n} messages are in flight.", n),
+    };
+    let each = kinds.iter().map(|(kind, n)| text!("{n} × {kind}.", n, kind = *kind));
+    std::iter::once(head).chain(each).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::playback::Playback;
+    use raft_core::Time;
+    use raft_sim_scenario as scenario;
+
+    fn at(text: &str, to: Time) -> String {
+        let mut playback = Playback::plain(scenario::parse(text).expect("a scenario").scenario);
+        playback.seek(to);
+        let world = playback.world();
+        summary(&ClusterState::of(world), world).iter().map(|text| text.as_str()).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn the_description_has_the_leader_missing_servers_and_messages() {
+        let text = "raft 1\nservers 5\nseed 3\nat 1ms timeout S2\nat 300ms crash S1\nat 300ms pause S3\n";
+        assert_eq!(
+            at(text, Time::millis(1)),
+            "Time: 1.0 ms. There is no leader. The highest term is 1. Candidates: S2. The logs are empty. 4 messages are in flight. 4 × RequestVote."
+        );
+        let later = at(text, Time::millis(300));
+        assert!(later.starts_with(
+            "Time: 300.0 ms. S2 is the leader of term 1. Crashed: S1. Paused: S3. Committed up to entry 1 of 1."
+        ));
+    }
+
+    #[test]
+    fn the_description_has_the_groups_of_connected_servers() {
+        let text = "raft 1\nservers 5\nseed 3\nat 1ms partition S1 S2 | S3 S4 | S5\n";
+        let says = at(text, Time::millis(1));
+        assert!(says.contains("S1 and S2 are connected. S3 and S4 are connected. S5 is isolated."), "{says}");
+        assert!(at("raft 1\nservers 3\nat 1ms cut S1-S2\n", Time::millis(1)).contains("One link is cut."));
+    }
+
+    #[test]
+    fn messages_are_counted_by_kind() {
+        use MessageKind::{Append, Vote};
+        assert_eq!(in_transit([Vote].into_iter()), ["One message is in flight.", "1 × RequestVote."]);
+        assert_eq!(
+            in_transit([Vote, Append, Vote].into_iter()),
+            ["3 messages are in flight.", "2 × RequestVote.", "1 × AppendEntries."]
+        );
+    }
+}

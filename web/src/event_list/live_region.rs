@@ -1,0 +1,83 @@
+//! The announcements for screen readers: the state of the picture, and the effect of a step.
+
+use leptos::prelude::*;
+use raft_sim_explain::narration::line_at;
+use raft_sim_picture::description::{in_words, mechanisms_in_words};
+use raft_sim_scenario::text::Text;
+
+use super::description::summary;
+use crate::dom::flow::Anew;
+use crate::dom::signal::SetIfNew as _;
+use crate::drawing::history::told;
+use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
+use crate::state::playback::Playback;
+use crate::text::common;
+use crate::text::language::t;
+
+/// The description of the picture. It is updated while time stands still.
+#[component]
+pub fn PictureSummary() -> impl IntoView {
+    let page = use_page();
+    let says = move || {
+        let sentences = page.cluster.with(|cluster| {
+            page.watch(|playback| match playback.is_staged() {
+                true => in_words(&page.shown_moment(playback)),
+                false => {
+                    [summary(cluster, playback.world()), mechanisms_in_words(&page.shown_moment(playback))].concat()
+                }
+            })
+        });
+        view! { <span>{sentences.iter().map(|sentence| t(sentence) + " ").collect::<String>()}</span> }
+    };
+    view! {
+        <p class="unseen" id=PICTURE_SUMMARY>
+            <Anew view=says />
+        </p>
+    }
+}
+
+/// Announces the events of a step. In an exam, it announces only the time, because the events explain the run.
+pub fn say_step(page: Page) {
+    page.live.set(if page.figure.exam { Text::verbatim(common::moment(page.now())) } else { page.read(of_step) });
+}
+
+fn of_step(playback: &Playback) -> Text {
+    let event = playback.world().events();
+    let records = playback.records();
+    let here = &records[records.iter().rposition(|record| record.event != event).map_or(0, |last| last + 1)..];
+    let here: Vec<_> = (0..here.len()).rev().filter_map(|place| line_at(here, place)).collect();
+    // The most important line is announced: a new leader, and not its first actions. Of equally important lines the
+    // earliest is chosen. The latest line comes first in this list.
+    let Some(most) = here.iter().max_by_key(|line| line.weight) else {
+        return common::quiet(playback.now());
+    };
+    common::and_more(most.text.clone(), here.len() - 1)
+}
+
+/// Announces new lines of the story: the effect of the reader's own action at once, and other events at intervals.
+pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
+    let playback = &model.playback;
+    let current = playback.history.current(playback.place());
+    if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
+        model.announce_due = real + 1_500_000;
+        let since = std::mem::replace(&mut model.announced, current);
+        // In an exam, a lesson, a level and the viewer, the description of the picture has to do.
+        if since != usize::MAX
+            && !page.figure.exam
+            && !playback.is_staged()
+            && playback.reader().is_none()
+            && let Some(news) = news(playback, since)
+        {
+            page.live.set_if_new(news);
+        }
+    }
+}
+
+/// Returns the newest line of the story since the last announcement, and the number of other new lines.
+fn news(playback: &Playback, since: usize) -> Option<Text> {
+    let past = playback.history.current(playback.place());
+    let story = playback.history.story.get(if since < past { since } else { 0 }..past)?;
+    let mut told = told(story);
+    let newest = line_at(story, told.next_back()?.0)?.text;
+    Some(common::and_more(newest, if since < past { told.count() } else { 0 }))
+}

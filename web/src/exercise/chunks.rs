@@ -1,0 +1,23 @@
+//! The split points of this feature: the code that it loads on demand.
+
+use leptos::prelude::*;
+
+use super::counterfactual::{self, RunSearch};
+use super::view::AttemptCard;
+use crate::dom::loading::split_points;
+use crate::state::app_state::Page;
+use crate::state::quiz::Counterfactual;
+
+split_points! {
+    /// The card of an exercise.
+    pub(super) static COURSE: ExerciseCards in Course {
+        attempt: fn() -> AnyView = || AttemptCard().into_any();
+    }
+}
+
+split_points! {
+    /// The search for a run in which a wrong answer is correct.
+    pub(super) static TOOLS: ExerciseTools in Tools {
+        otherwise: fn(Page, RwSignal<RunSearch>, Counterfactual, u64) = counterfactual::look;
+    }
+}

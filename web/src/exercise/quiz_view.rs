@@ -1,0 +1,173 @@
+//! The card under the picture while the run waits: a text or a question of the scenario.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+
+use super::counterfactual::CounterfactualOffer;
+use super::text as exercise_text;
+use super::writing_view::WrittenAnswer;
+use crate::components::sentence::{PointingSentence, Sentence};
+use crate::dom::direction::directed;
+use crate::dom::flow::{Repeat, When};
+use crate::dom::signal::WithSome as _;
+use crate::state::app_state::{Page, use_page};
+use crate::state::keymap::Command;
+use crate::state::playback::Playback;
+use crate::state::quiz::{Asked, Halt, Mark};
+use crate::state::quiz_text as words;
+use crate::text::common;
+use crate::text::language::{authored, t, verbatim};
+
+/// The card with a text or a question of the scenario.
+#[component]
+pub fn QuizCard() -> impl IntoView {
+    let page = use_page();
+    let asked = present_question(page);
+    let said = move || {
+        page.waits.with(|waits| match waits {
+            Some(Halt::Said(text)) => text.clone(),
+            Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
+            Some(Halt::Violated) | None => String::new(),
+        })
+    };
+    // Only the error of a program has several lines.
+    let has_traceback = move || said().contains('\n');
+    let open = move || asked.with_some(|asked| !asked.given);
+    let verdict = Memo::new(move |_| asked.with_some(Asked::verdict));
+    let reason = move || asked.with_some(Asked::reason).unwrap_or_default();
+    // The server of a wrong answer to the question for the leader.
+    let missed = move || asked.with_some(Asked::not_leader);
+    let why_not = move |_| untrack(missed).into_iter().for_each(|id| page.ask_about_server(id));
+    // After the last step of an exercise, the reader has to act, and merely going on can miss the goal.
+    let hands_over = |playback: &Playback| {
+        let scenario = playback.scenario();
+        !scenario.goals.is_empty() && playback.run().steps_done() == scenario.steps.len()
+    };
+    let way_on = Memo::new(move |_| match open() {
+        true => ("quiet", words::SKIP),
+        false if asked.with(Option::is_none) && page.watch(hands_over) => ("", exercise_text::LET_RUN),
+        false => ("primary", common::GO_ON),
+    });
+    view! {
+        <div class="stop-card">
+            <span role="status" id="stop-says" class=move || if has_traceback() { "traceback" } else { "" }>
+                <PointingSentence text=move || Text::from(said()) />
+            </span>
+            <When holds=move || asked.with(Option::is_some)>
+                <QuizAnswers asked />
+            </When>
+            <When holds=move || open() && asked.with_some(Asked::wants_all)>
+                <GiveAnswersButton asked />
+            </When>
+            <span class="verdict" role="status">
+                {move || t(verdict.get().unwrap_or_default())}
+            </span>
+            <span class=move || if reason().is_empty() { "reason" } else { "reason given" } role="status">
+                <When holds=move || !reason().is_empty()>
+                    <PointingSentence text=reason />
+                </When>
+            </span>
+            <When holds=move || page.figure.allows(Command::Why) && missed().is_some()>
+                <button on:click=why_not>{move || t(missed().map(words::why_not).unwrap_or_default())}</button>
+            </When>
+            {(!page.figure.readonly).then(|| view! { <CounterfactualOffer asked /> })}
+            // The buttons with the answers come before this one.
+            <button class=move || way_on.get().0 on:click=move |_| page.change(Playback::skip)>
+                {move || t(way_on.get().1)}
+            </button>
+        </div>
+    }
+}
+
+fn present_question(page: Page) -> Memo<Option<Asked>> {
+    Memo::new(move |_| {
+        page.waits.with(|waits| match waits {
+            Some(Halt::Asked(asked)) => Some(asked.clone()),
+            _ => None,
+        })
+    })
+}
+
+/// The question of a stop in the viewer. The verdict takes the place of the answers, so that the picture keeps its room.
+#[component]
+pub fn StoryQuestion() -> impl IntoView {
+    let page = use_page();
+    let asked = present_question(page);
+    let has_answers = move || asked.with_some(|asked| !asked.given || asked.written().is_some());
+    view! {
+        <When holds=move || asked.with(Option::is_some)>
+            <div class="story-question" class:is-answered=move || !has_answers()>
+                <p id="stop-says">
+                    <PointingSentence text=move || Text::from(asked.with_some(|it| it.quiz.question.clone())) />
+                </p>
+                <When holds=has_answers>
+                    <QuizAnswers asked />
+                </When>
+                <When holds=move || has_answers() && asked.with_some(Asked::wants_all)>
+                    <GiveAnswersButton asked />
+                </When>
+                <p class="story-verdict" hidden=move || !asked.with_some(|asked| asked.given)>
+                    <b>{move || t(asked.with_some(Asked::verdict).unwrap_or_default())}</b>
+                    " "
+                    <Sentence text=move || asked.with_some(Asked::reason).unwrap_or_default() />
+                    " "
+                    {(!page.embed).then(|| view! { <CounterfactualOffer asked /> })}
+                </p>
+            </div>
+        </When>
+    }
+}
+
+/// The answers to choose from, or the field for a written one.
+#[component]
+pub fn QuizAnswers(asked: Memo<Option<Asked>>) -> impl IntoView {
+    let count = move || asked.with_some(|asked| asked.answers().len());
+    view! {
+        <span class="answers" role="group" aria-labelledby="stop-says" aria-describedby="stop-how">
+            <span class="how" id="stop-how">
+                {move || t(asked.with_some(Asked::way))}
+            </span>
+            <Repeat count let:place>
+                <AnswerButton asked place />
+            </Repeat>
+            <WrittenAnswer asked />
+        </span>
+    }
+}
+
+/// The button of one answer.
+#[component]
+fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
+    let page = use_page();
+    let mark = move || asked.with(|asked| asked.as_ref().map_or(Mark::Open, |asked| asked.mark(place)));
+    let text = move || {
+        let text = asked.with_some(|asked| asked.answers().into_iter().nth(place));
+        authored(text.unwrap_or_default()) + words::sign(mark())
+    };
+    let turn = move || asked.with_some(|asked| asked.turn(place));
+    view! {
+        <button
+            data-right=move || (mark() == Mark::Right).to_string()
+            data-wrong=move || (mark() == Mark::Wrong).to_string()
+            aria-pressed=move || asked.with_some(|asked| asked.picked.contains(&place)).to_string()
+            disabled=move || mark() != Mark::Open
+            class=move || if mark() == Mark::Open { "" } else { "spent" }
+            on:click=move |_| page.answer(place)
+        >
+            {move || verbatim(turn().map(words::turn).unwrap_or_default())}
+            {move || directed(verbatim(text()))}
+        </button>
+    }
+}
+
+/// The button that submits the selected answers.
+#[component]
+pub fn GiveAnswersButton(asked: Memo<Option<Asked>>) -> impl IntoView {
+    let page = use_page();
+    let is_empty = move || asked.with(|asked| asked.as_ref().is_none_or(|asked| asked.picked.is_empty()));
+    view! {
+        <button class="primary" disabled=is_empty on:click=move |_| page.change(Playback::give)>
+            {t(words::GIVE)}
+        </button>
+    }
+}

@@ -1,0 +1,196 @@
+//! The texts of the lenses.
+
+use raft_core::{Term, Time};
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Protocol, text};
+
+use super::{Belief, Half, Known, Quorum, Safety, Side, Standing};
+use crate::state::highlight::Lens;
+use crate::text::common::{length, letter, list, role, said};
+
+/// The button that opens the lenses.
+pub const LENS: &str = "Highlight …";
+/// The name of the panel.
+pub const LENSES: &str = "Lenses";
+/// The button that closes the lens.
+pub const CLOSE: &str = "Close lens";
+/// The instruction before a server is selected.
+pub const CHOOSE: &str =
+    "Choose servers in the picture to see whether they are a majority, and which votes and entries they have.";
+/// The meaning of the grey parts.
+pub const GREY: &str =
+    "The server cannot know the grey parts now. Choose another server in the picture to see its view.";
+/// The message if there is no entry yet.
+pub const NO_ENTRY: &str = "No log has an entry yet.";
+
+/// Returns the name of a lens.
+pub fn name(lens: &Lens) -> &'static str {
+    match lens {
+        Lens::Quorum(_) => "Quorum",
+        Lens::Knowledge(_) => "Knowledge",
+        Lens::Commit => "Commit",
+    }
+}
+
+/// Returns the decisions that the selected servers can make, one sentence per line.
+pub fn quorum(quorum: &Quorum) -> Vec<Text> {
+    if quorum.chosen.is_empty() {
+        return vec![CHOOSE.into()];
+    }
+    let mut lines = vec![majority(quorum)];
+    if let Some((term, whom, voters)) = &quorum.ballot {
+        let common = quorum.common(voters);
+        let who = list(voters);
+        let voters = list(&common);
+        lines.push(match (common.is_empty(), quorum.decides) {
+            (true, _) => text!("▲ None of them voted for {whom} in term {term}. {who} did.", whom, term, who),
+            (false, true) => text!(
+                "▲ {voters} voted for {whom} in term {term}: they cannot elect another leader of that term (§5.2).",
+                voters,
+                whom,
+                term
+            ),
+            (false, false) => text!("▲ {voters} voted for {whom} in term {term}.", voters, whom, term),
+        });
+    }
+    if let Some((at, holders)) = &quorum.entry {
+        let common = quorum.common(holders);
+        let those = list(&common);
+        let rest = match (common.is_empty(), quorum.decides) {
+            (true, true) => "none of them stores it: they could elect a leader without it".into(),
+            (true, false) => "none of them stores it".into(),
+            (false, true) if quorum.protocol == Protocol::MultiPaxos => {
+                text!("{those} of them: their votes carry it to the next leader", those)
+            }
+            (false, true) => {
+                text!("{those} of them: a leader that they elect has a log at least as up to date (§5.4.1)", those)
+            }
+            (false, false) => text!("{those} of them", those),
+        };
+        let (index, term) = (at.index, at.term);
+        let who = list(holders);
+        lines.push(text!("■ Entry {index} of term {term} is on {who}; {rest}.", index, term, who, rest));
+    }
+    lines
+}
+
+fn majority(quorum: &Quorum) -> Text {
+    let counts = quorum.halves.iter().map(half).reduce(|old, new| text!("{old}; {new}", old, new)).unwrap_or_default();
+    let who = list(&quorum.chosen);
+    match (quorum.decides, quorum.halves.len()) {
+        (true, 1) => text!("✓ {who}: a majority ({counts}).", who, counts),
+        (false, 1) => text!("✕ {who}: no majority ({counts}).", who, counts),
+        (true, _) => text!("✓ {who}: a majority of both configurations ({counts}; §6).", who, counts),
+        (false, _) => text!("✕ {who}: not a majority of both configurations ({counts}; §6).", who, counts),
+    }
+}
+
+fn half(half: &Half) -> Text {
+    let Half { have, need, of, .. } = half;
+    match half.side {
+        Side::Only => text!("{have} of {all}, {need} needed", have, all = of, need),
+        Side::Old => text!("C_old: {have} of {all}, {need} needed", have, all = of, need),
+        Side::New => text!("C_new: {have} of {all}, {need} needed", have, all = of, need),
+    }
+}
+
+/// Returns the durability of an entry.
+pub fn safety(safety: &Safety) -> Text {
+    let copies = (safety.halves.iter())
+        .map(|Half { side, have, of, .. }| match side {
+            Side::Only => text!("{have} of {all}", have, all = of),
+            Side::Old => text!("{have} of {all} of C_old", have, all = of),
+            Side::New => text!("{have} of {all} of C_new", have, all = of),
+        })
+        .reduce(|old, new| text!("{old} and {new}", old, new));
+    let stands = match safety.standing {
+        Standing::Few => "✕ not committed yet: no majority stores it",
+        Standing::OldTerm => {
+            "✕ not committed yet: a majority stores it, but it is of an earlier term, and no entry of the current term follows it there (§5.4.2)"
+        }
+        Standing::Safe => "✓ safe, but no server knows it yet",
+        Standing::Committed => "✓ safe",
+    };
+    let (index, term, entry) = (safety.at.index, safety.at.term, said(&safety.caption));
+    let line = text!(
+        "{index} {entry} (term {term}): on {copies} · {standing}",
+        index,
+        entry,
+        term,
+        copies = copies.unwrap_or_default(),
+        standing = stands
+    );
+    if safety.known.is_empty() {
+        return line;
+    }
+    text!("{line} · commit known to {who}", line, who = list(&safety.known))
+}
+
+/// Returns the durability in short form, for the head of a column: `3/5 ✓`.
+pub fn safety_short(safety: &Safety) -> String {
+    let on: Vec<String> = safety.halves.iter().map(|half| format!("{}/{}", half.have, half.of)).collect();
+    let safe = matches!(safety.standing, Standing::Safe | Standing::Committed);
+    format!("{}{}", on.join("+"), if safe { "✓" } else { "" })
+}
+
+/// Returns the knowledge of a server: its name, then one line for each other server.
+pub fn knowledge(known: &Known<'_>, now: Time, leads: bool) -> Vec<Text> {
+    let server = known.knowledge.server;
+    let title = Text::sentences([text!("The view of {server}.", server), GREY.into()]);
+    core::iter::once(title).chain(known.beliefs.iter().map(|belief| believed(belief, now, leads))).collect()
+}
+
+fn believed(belief: &Belief, now: Time, leads: bool) -> Text {
+    let server = belief.heard.server;
+    let Some(said) = belief.heard.said else {
+        return match belief.heard.until {
+            Some(until) => text!(
+                "{server}: no message from it. Other servers may have reported its state of {time} ago.",
+                server,
+                time = since(until, now)
+            ),
+            None => text!("{server}: no message from it.", server),
+        };
+    };
+    let (role, term, time) = (role(said.role, Condition::Up), said.term, since(said.sent, now));
+    let state = match (said.log.index.0, said.log.term) {
+        (0, _) => text!("{server}: {role} of term {term}, {time} ago.", server, role, term, time),
+        (index, Term(0)) => text!(
+            "{server}: {role} of term {term}, log matches up to entry {index}, {time} ago.",
+            server,
+            role,
+            term,
+            index,
+            time
+        ),
+        (index, of) => text!(
+            "{server}: {role} of term {term}, log has entry {index} of term {term2}, {time} ago.",
+            server,
+            role,
+            term,
+            index,
+            term2 = of,
+            time
+        ),
+    };
+    match (leads, belief.next) {
+        (true, Some(next)) => Text::sentences([
+            state,
+            text!("Leader state: matchIndex {matched}, nextIndex {next}.", matched = belief.agrees, next),
+        ]),
+        _ => state,
+    }
+}
+
+/// Returns the label of a server in the picture: `leader T2?`.
+pub fn believed_short(belief: &Belief) -> String {
+    match belief.heard.said {
+        Some(said) => format!("{} T{}?", letter(said.role, Condition::Up), said.term),
+        None => "?".into(),
+    }
+}
+
+fn since(at: Time, now: Time) -> String {
+    length(now.since(at))
+}

@@ -1,0 +1,140 @@
+//! The sections of the library, and the links and pictures of a topic. Plain data; `library_view` shows it.
+
+pub mod search;
+pub mod search_text;
+pub mod text;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod chunks;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod related_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod search_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod story_card_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod view;
+
+use raft_library::answers::{Answer, answers};
+use raft_library::stories::{Related, TOPICS, Topic};
+use raft_library::{levels, scenarios};
+use raft_sim_engine::share_link::route::Place;
+use raft_sim_explain::storyboard::Walk;
+use raft_sim_picture::{Arrangement, Picture, Seating, View};
+use raft_sim_scenario::text::Text;
+
+use self::text as words;
+use crate::state::activity::EXERCISES_SECTION;
+use crate::state::course::{Course, Lesson};
+use crate::state::embed_options::is_about_logs;
+use crate::state::lesson_text;
+
+/// The stories that a newcomer reads first.
+pub const FIRST_STORIES: [&str; 4] = ["first-election", "write-and-commit", "leader-crash", "minority-leader-and-heal"];
+
+/// A page of the library.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Section {
+    /// The first stories and the courses.
+    Start,
+    /// The stories of a topic, and all that relates to them.
+    Topic(Topic),
+    /// The levels and exercises of all topics.
+    Exercises,
+    /// The saved runs, and the ways to a new one.
+    YourRuns,
+}
+
+impl Section {
+    /// Returns all sections in their order.
+    pub fn all() -> impl Iterator<Item = Section> {
+        [Section::Start].into_iter().chain(TOPICS.map(Section::Topic)).chain([Section::Exercises, Section::YourRuns])
+    }
+
+    /// Returns the section of `#library=NAME`.
+    pub fn named(name: &str) -> Option<Section> {
+        Section::all().find(|section| section.name() == name)
+    }
+
+    /// Returns its name in a URL.
+    pub fn name(self) -> &'static str {
+        match self {
+            Section::Start => "",
+            Section::Topic(topic) => topic.name,
+            Section::Exercises => EXERCISES_SECTION,
+            Section::YourRuns => "your-runs",
+        }
+    }
+
+    /// Returns its place in a route.
+    pub fn place(self) -> Place {
+        Place::Library(self.name().into())
+    }
+
+    /// Returns its heading, and the line below it.
+    pub fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Section::Start => words::START_HERE,
+            Section::Topic(topic) => (topic.title, topic.about),
+            Section::Exercises => words::EXERCISES,
+            Section::YourRuns => words::YOUR_RUNS,
+        }
+    }
+}
+
+/// Returns the chapters of a topic in the order of the course.
+pub fn chapters(topic: Topic) -> Vec<(Text, Place)> {
+    let course = Course::first();
+    let related = topic.related(Related::Lesson);
+    let lessons = course.lessons.iter().zip(1..).filter(|(lesson, _)| related.contains(&lesson.scenario.as_str()));
+    let link = |(lesson, number): (&Lesson, usize)| {
+        (lesson_text::title(&course, number), Place::Lesson(lesson.scenario.clone()))
+    };
+    lessons.map(link).collect()
+}
+
+/// Returns the levels of a topic, then its exercises, then its rules to write.
+pub fn practice(topic: Topic) -> Vec<(Text, Place)> {
+    let title = |source: &'static str| source.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or_default();
+    let related_levels = topic.related(Related::Level);
+    let levels = levels::NAMES.iter().copied().filter(|name| related_levels.contains(name)).filter_map(|name| {
+        let n = levels::number(name)?;
+        let title = title(levels::source(name)?);
+        Some((raft_sim_scenario::text!("Level {n}: {title}", n, title), Place::Level(name.into())))
+    });
+    let related_exercises = topic.related(Related::Exercise);
+    let exercises = scenarios::EXERCISES.iter().chain(scenarios::RULES);
+    let exercises = exercises.filter(|exercise| related_exercises.contains(&exercise.name));
+    levels.chain(exercises.map(|exercise| (title(exercise.text).into(), Place::Demo(exercise.name.into())))).collect()
+}
+
+/// Returns the frequent questions that a story of this topic answers.
+pub fn questions(topic: Topic) -> Vec<Answer> {
+    let is_about_raft = |answer: &Answer| search::tool_for(answer).is_none();
+    answers()
+        .into_iter()
+        .filter(is_about_raft)
+        .filter(|answer| Topic::of(answer.moment.scenario) == Some(topic))
+        .collect()
+}
+
+/// The number of messages above which a card with rows leaves out the routine ones.
+const MAX_MESSAGES: usize = 4;
+
+/// Returns the picture of a stop for a card, in the format 4:3.
+pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
+    let mut moment = stop.moment();
+    let has_rows = is_about_logs(&stop.story().scenario);
+    if !has_rows {
+        moment.hide_values();
+    }
+    if has_rows && moment.messages.len() > MAX_MESSAGES {
+        moment.messages.retain(|message| !message.is_routine);
+    }
+    let mut view = View::new(400.0, 300.0, if has_rows { Arrangement::Rows } else { Arrangement::Ring });
+    view.has_key = false;
+    view.translate = translate;
+    // The card shrinks a picture with many rows, which therefore gets the width to match.
+    view.height = Seating::of(&moment, &view).height;
+    view.width = view.height * 4.0 / 3.0;
+    raft_sim_picture::picture(&moment, &view)
+}

@@ -1,0 +1,173 @@
+//! The search field of the page: what a reader types, pastes or drops, and what the page offers for it. Plain data;
+//! `question_view` shows it.
+
+use raft_library::answers::Answer;
+use raft_library::search::Library;
+use raft_sim_engine::share_link::route::Route;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::text::Text;
+use raft_sim_traces::problems::Advice;
+
+use super::search_text as words;
+
+/// The maximum number of scenarios below the field.
+const MOST: usize = 5;
+
+/// The words of a reader who looks for the editor. The library has only runs.
+const OWN_RAFT: [&str; 8] = [
+    " own raft",
+    "write raft",
+    "write a raft",
+    "implement raft",
+    "test my raft",
+    "my implementation",
+    "javascript",
+    "自己的 raft",
+];
+
+/// A row below the search field.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Offer {
+    /// The question that it answers, the title of a scenario, or an action.
+    pub title: Text,
+    /// The answer, or what the scenario shows. Only the first row has a complete answer.
+    pub text: Text,
+    /// The line of the reader's log on which the answer rests.
+    pub line: Option<String>,
+    /// The causes and checks for that line.
+    pub advice: Option<Advice>,
+    /// The thing that it opens.
+    pub opens: Opens,
+}
+
+/// The target of a row.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Opens {
+    /// The run of an answer, at the moment that shows it.
+    Answer(&'static str),
+    /// A scenario of the page.
+    Scenario(&'static str),
+    /// A link, or the text of a scenario.
+    Given(String),
+    /// The check of a log.
+    Log(String),
+    /// The tasks of an instructor, with homework and exercises.
+    Exercises,
+    /// The answer to "Could these logs exist?".
+    PossibleLogs,
+    /// The legend of the picture.
+    Legend,
+    /// The editor for the reader's own Raft.
+    Program,
+}
+
+/// Returns the part of the page that an answer is about, if it is not about its run.
+pub fn tool_for(answer: &Answer) -> Option<Opens> {
+    match answer.name {
+        "exercises" => Some(Opens::Exercises),
+        "possible-logs" => Some(Opens::PossibleLogs),
+        "shapes" => Some(Opens::Legend),
+        _ => None,
+    }
+}
+
+/// Returns the rows for a text, the best first. No row means that nothing was found.
+pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
+    let text = text.trim();
+    let of_reader = |title: &'static str, opens: Opens| Offer {
+        title: title.into(),
+        text: Text::default(),
+        line: None,
+        advice: None,
+        opens,
+    };
+    if Route::is_link(text) || scenario::has_opening(text) {
+        return vec![of_reader(words::OPEN, Opens::Given(text.into()))];
+    }
+    let mut offers: Vec<Offer> = Vec::new();
+    for hit in library.search(text).into_iter().take(MOST) {
+        let is_first = offers.is_empty();
+        if let Some(diagnosis) = &hit.diagnosis {
+            offers.push(Offer {
+                title: diagnosis.meaning.clone().capital(),
+                text: hit.found.map(|found| words::mechanism(&found.entry.title)).unwrap_or_default(),
+                line: hit.quoted_line(text),
+                advice: Some(diagnosis.advice.clone()),
+                opens: diagnosis.advice.scenario.map_or_else(|| Opens::Log(text.into()), Opens::Scenario),
+            });
+            continue;
+        }
+        let Some(found) = hit.found else { continue };
+        let text = match (is_first, hit.fits) {
+            (true, true) => found.text().to_owned().into(),
+            (true, false) => Text::sentences([words::NEAR.into(), found.text().to_owned().into()]),
+            (false, _) => Text::default(),
+        };
+        let title = found.answer.map_or(found.entry.title.as_str(), |answer| answer.question);
+        let opens = match found.answer {
+            Some(answer) => tool_for(answer).unwrap_or(Opens::Answer(answer.name)),
+            None => Opens::Scenario(found.entry.shipped.name),
+        };
+        offers.push(Offer { title: title.to_owned().into(), text, line: None, advice: None, opens });
+    }
+    if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
+        offers.insert(0, of_reader(words::OWN_RAFT, Opens::Program));
+    }
+    if text.contains('\n') {
+        offers.push(of_reader(words::CHECK_LOG, Opens::Log(text.into())));
+    }
+    offers
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_a_reader_gives_decides_what_the_page_offers() {
+        let library = Library::new();
+        let first = |text: &str| offers(&library, text).into_iter().next().map(|offer| (offer.title, offer.opens));
+        let open = |given: &str| Some((Text::from(words::OPEN), Opens::Given(given.into())));
+        assert_eq!(first(" #demo=figure-8 "), open("#demo=figure-8"));
+        assert_eq!(
+            first("https://example.org/raft/#demo=figure-8&at=1s"),
+            open("https://example.org/raft/#demo=figure-8&at=1s")
+        );
+        assert_eq!(first("raft 1\nservers 3"), open("raft 1\nservers 3"));
+        assert_eq!(first("homework").map(|(_, opens)| opens), Some(Opens::Exercises));
+        assert_eq!(first("write my own Raft").map(|(_, opens)| opens), Some(Opens::Program));
+        assert_ne!(first("shutting down raft").map(|(_, opens)| opens), Some(Opens::Program));
+        assert_eq!(first("what do the shapes mean").map(|(_, opens)| opens), Some(Opens::Legend));
+        assert_eq!(first("xylophone"), None);
+    }
+
+    #[test]
+    fn the_first_row_answers_and_opens_the_moment_that_shows_it() {
+        let library = Library::new();
+        let rows = offers(&library, "why is votedFor on disk");
+        assert!(rows[0].text.starts_with("A server has one vote in each term"), "{:?}", rows[0]);
+        assert_eq!(rows[0].opens, Opens::Answer("vote-on-disk"));
+        assert!(rows[1..].iter().all(|row| row.text.is_empty()));
+    }
+
+    #[test]
+    fn a_cause_outside_raft_has_its_advice_and_no_run() {
+        let line = "x509: certificate has expired";
+        let [row] = &*offers(&Library::new(), line) else { panic!("one row") };
+        assert_eq!(
+            (row.title.as_str(), &row.opens),
+            ("A TLS certificate has expired, or is not yet valid", &Opens::Log(line.into()))
+        );
+        assert!(row.advice.as_ref().is_some_and(|advice| advice.about.ends_with("no fault of Raft.")), "{row:?}");
+    }
+
+    #[test]
+    fn a_log_with_several_lines_can_be_checked() {
+        let library = Library::new();
+        let log =
+            "raft: S1 starts\netcdserver: re-configuration failed due to not enough started members\nraft: S1 stops";
+        let rows = offers(&library, log);
+        assert_eq!(rows[0].opens, Opens::Scenario("add-before-remove"));
+        assert_eq!(rows.last().map(|row| &row.opens), Some(&Opens::Log(log.into())));
+    }
+}

@@ -1,0 +1,238 @@
+//! The library as a page: its sections, the search, and the content of one section.
+
+use leptos::prelude::*;
+use raft_library::stories::{OPERATION, Related, Story, TOPICS, Topic};
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::search_view::SearchField;
+use super::story_card_view::StoryCards;
+use super::{FIRST_STORIES, Section};
+use super::{search_text, text as words};
+use crate::components::done_sign::DoneSign;
+use crate::components::place_link::PlaceLink;
+use crate::dom::flow::Anew;
+use crate::dom::widgets::OuterLink;
+use crate::dom::{browser, scheduler};
+use crate::library;
+use crate::state::answer_link;
+use crate::state::app_state::{Page, use_page};
+use crate::state::course::Course;
+use crate::state::progress;
+use crate::text::language::t;
+
+/// The id of the search field.
+const SEARCH: &str = "library-words";
+
+/// The library below its header.
+#[component]
+pub fn LibraryPage(
+    /// The content of "Your runs".
+    #[prop(into)]
+    your_runs: ViewFn,
+    /// The button that opens the check of a log.
+    #[prop(into)]
+    log_button: ViewFn,
+    /// The cards of the courses.
+    #[prop(into)]
+    courses: ViewFn,
+) -> impl IntoView {
+    let page = use_page();
+    // The view outlives its activity by a frame.
+    let open = Memo::new(move |last: Option<&Section>| {
+        let named = page.activity().library().and_then(|library| Section::named(library.section));
+        named.or(last.copied()).unwrap_or(Section::Start)
+    });
+    let content = move || {
+        let section = open.get();
+        let (title, about) = section.words();
+        let action = match section {
+            // The log of a cluster says more than a symptom.
+            Section::Topic(OPERATION) => Some(log_button.run()),
+            Section::Topic(topic) => Some(view! { <LearnLink topic /> }.into_any()),
+            Section::Start | Section::Exercises | Section::YourRuns => None,
+        };
+        let body = match section {
+            Section::Start => view! { <StartHere courses=courses.clone() /> }.into_any(),
+            Section::Topic(topic) => view! { <TopicContent topic /> }.into_any(),
+            Section::Exercises => view! { <AllExercises /> }.into_any(),
+            Section::YourRuns => your_runs.run(),
+        };
+        scroll_to_top();
+        view! {
+            <div class="library-head">
+                <div>
+                    <h2 id="library-section">{t(title)}</h2>
+                    <p>{t(about)}</p>
+                </div>
+                {action}
+            </div>
+            {body}
+        }
+    };
+    let item = move |section: Section| {
+        let is_current = Signal::derive(move || open.get() == section);
+        view! {
+            <PlaceLink route=section.place().into() class="button" is_current>
+                {t(section.words().0)}
+            </PlaceLink>
+        }
+    };
+    scheduler::soon(move || place_focus(page));
+    on_cleanup(scroll_to_top);
+    view! {
+        <div class="library">
+            <SearchField id=SEARCH resting=search_text::IN_LIBRARY />
+            <nav class="topics" aria-label=t("Topics")>
+                {Section::all().map(item).collect_view()}
+            </nav>
+            <main aria-labelledby="library-section">
+                <Anew view=content />
+            </main>
+        </div>
+    }
+}
+
+fn scroll_to_top() {
+    browser::root().set_scroll_top(0);
+}
+
+/// Focuses the story or the chapter that the reader has left, or else the search.
+fn place_focus(page: Page) {
+    let story = untrack(|| page.activity()).library().and_then(|library| library.last_story);
+    let card = story.and_then(|name| browser::find(&format!("[data-story={name}] .card-title")));
+    let is_focus_taken = browser::find(".library :focus, dialog[open]").is_some();
+    match card.or_else(|| browser::find(".library .first")) {
+        _ if is_focus_taken => {}
+        Some(left) => browser::focus_on(&left),
+        // On a phone, a focused field opens the keyboard.
+        None if !browser::coarse() => browser::focus(SEARCH),
+        None => {}
+    }
+}
+
+/// The first stories, the courses, and the ways for players, instructors and operators.
+#[component]
+fn StartHere(courses: ViewFn) -> impl IntoView {
+    let way = |(route, (name, about)): (Route, (&'static str, &'static str))| {
+        view! {
+            <PlaceLink route class="button">
+                <b>{t(name)}</b>
+                " "
+                <small>{t(about)}</small>
+            </PlaceLink>
+        }
+    };
+    let ways = [
+        (Section::Topic(OPERATION).place().into(), words::PROBLEMS),
+        (Overlay::Teach.into(), words::FOR_CLASS),
+        (Overlay::Map.into(), words::PLAY),
+        (Place::FreePlay.into(), words::SANDBOX),
+    ];
+    view! {
+        <StoryCards stories=FIRST_STORIES.into_iter().filter_map(Story::find).collect() />
+        <div class="library-ways">{ways.map(way).collect_view()}</div>
+        {courses.run()}
+    }
+}
+
+/// The link to the chapter for a topic's first story.
+#[component]
+fn LearnLink(topic: Topic) -> impl IntoView {
+    let course = Course::first();
+    let lesson = course.lesson(course.number(topic.related(Related::Lesson).first()?)?)?;
+    let label = t(text!("Learn it: {title}", title = lesson.title.clone()));
+    let route = Place::Lesson(lesson.scenario.clone()).into();
+    Some(view! {
+        <PlaceLink route class="button primary">
+            {label}
+        </PlaceLink>
+    })
+}
+
+/// The stories of a topic, its questions, chapters and exercises, and then its bugs.
+#[component]
+fn TopicContent(topic: Topic) -> impl IntoView {
+    let (bugs, stories): (Vec<_>, Vec<_>) = topic.stories().partition(|story| Bug::find(story.name).is_some());
+    let questions = library::questions(topic);
+    let questions = questions.iter().map(|answer| (answer.question.into(), answer_link::route(answer))).collect();
+    let bugs = (!bugs.is_empty()).then(|| {
+        view! {
+            <div class="library-head">
+                <div>
+                    <h2>{t(words::BUGS.0)}</h2>
+                    <p>{t(words::BUGS.1)}</p>
+                </div>
+            </div>
+            <StoryCards stories=bugs />
+        }
+    });
+    view! {
+        <StoryCards stories />
+        <div class="library-lists">
+            <LinkList title="Frequent questions" links=questions>
+                <AnswerPagesLink />
+            </LinkList>
+            <LinkList title="Chapters" links=routes(library::chapters(topic)) />
+            <LinkList title="Practise" links=routes(library::practice(topic)) />
+        </div>
+        {bugs}
+    }
+}
+
+/// The levels and exercises by topic.
+#[component]
+fn AllExercises() -> impl IntoView {
+    let list = |topic: Topic| view! { <LinkList title=topic.title links=routes(library::practice(topic)) /> };
+    view! { <div class="library-lists">{TOPICS.map(list).collect_view()}</div> }
+}
+
+fn routes(links: Vec<(Text, Place)>) -> Vec<(Text, Route)> {
+    links.into_iter().map(|(label, place)| (label, place.into())).collect()
+}
+
+/// Links below a heading, unless there are none. Its children follow the links.
+#[component]
+fn LinkList(
+    title: &'static str,
+    links: Vec<(Text, Route)>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let done = progress::done();
+    let item = |(label, route): (Text, Route)| {
+        let is_done = matches!(&route.place, Place::Demo(name) | Place::Lesson(name) if done.has(name));
+        let sign = (is_done && route.answer.is_none()).then(|| view! { <DoneSign /> });
+        view! {
+            <li>
+                <PlaceLink route class="related">
+                    {t(label)}
+                </PlaceLink>
+                " "
+                {sign}
+            </li>
+        }
+    };
+    (!links.is_empty()).then(|| {
+        view! {
+            <section aria-label=t(title)>
+                <h3>{t(title)}</h3>
+                <ul role="list">{links.into_iter().map(item).collect_view()}</ul>
+                {children.map(|children| children())}
+            </section>
+        }
+    })
+}
+
+/// The link to the pages of the answers, if they exist: a release has them, a development build does not.
+#[component]
+fn AnswerPagesLink() -> impl IntoView {
+    let docs = browser::root().get_attribute("data-docs")?;
+    let href = [docs.strip_suffix("docs/")?, "a/"].concat();
+    Some(view! {
+        <p>
+            <OuterLink href>{t(words::PAGES)}</OuterLink>
+        </p>
+    })
+}
